@@ -120,7 +120,12 @@ internal sealed class Member(string node, string region, StartedServer? server, 
         (server is null ? null : await server.Leads(setting.Space)) ?? await Direct.Leads();
 
     /// <inheritdoc/>
-    public Task Kill() => Signal(started => started.Kill(), "kill", isRunning: false);
+    public Task Kill() =>
+        Change(() =>
+        {
+            _isRunning = false;
+            return server?.Kill() ?? Container?.Do("kill") ?? Task.CompletedTask;
+        });
 
     /// <inheritdoc/>
     public Task Pause() => Signal(started => started.Pause(), "pause", isRunning: false);

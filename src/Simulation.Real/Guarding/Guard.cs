@@ -57,6 +57,9 @@ internal sealed class Guard : IAsyncDisposable
     /// <summary>A folder is about to be made.</summary>
     public void Own(string folder) => Tell(new GuardOrder { Folder = folder });
 
+    /// <summary>A PostgreSQL is about to be started, which names its shared memory in this file.</summary>
+    public void OwnSegment(string pidFile) => Tell(new GuardOrder { PidFile = pidFile });
+
     /// <summary>Something is about to be made in a system that was there before.</summary>
     public void Own(SpaceOrder space) => Tell(new GuardOrder { Space = space });
 

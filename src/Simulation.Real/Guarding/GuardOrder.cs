@@ -23,6 +23,9 @@ internal sealed record GuardOrder
     /// <summary>A folder that is about to be made; it goes at the end with all that is in it.</summary>
     public string? Folder { get; init; }
 
+    /// <summary>The pid file of a PostgreSQL; the shared memory that it names goes at the end.</summary>
+    public string? PidFile { get; init; }
+
     /// <summary>A program to start; it ends at the end with all that it started.</summary>
     public ProgramOrder? Start { get; init; }
 

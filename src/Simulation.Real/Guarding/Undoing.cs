@@ -45,6 +45,11 @@ internal static class Undoing
             await container.Restore();
         }
 
+        if (order.PidFile is { } pidFile)
+        {
+            await PostgresSegment.Remove(pidFile);
+        }
+
         if (order.Folder is { } folder)
         {
             await Delete(folder);

@@ -47,14 +47,16 @@ internal sealed class PostgresProgram : ServerProgram
     {
         try
         {
-            return File.ReadLines(Path.Combine(Data(place), "postmaster.pid"))
-                .Any(line => line.Trim() is "ready" or "standby");
+            return File.ReadLines(PidFile(place)).Any(line => line.Trim() is "ready" or "standby");
         }
         catch (IOException)
         {
             return false;
         }
     }
+
+    /// <inheritdoc/>
+    public override string PidFile(ProgramPlace place) => Path.Combine(Data(place), "postmaster.pid");
 
     /// <summary>Nobody but the lab and the other members can reach an own network.</summary>
     public override IReadOnlyList<(string Name, string Text)> Files(ProgramPlace place) =>

@@ -1,5 +1,6 @@
 using System.Net;
 using Simulation.Real.Faults;
+using Simulation.Real.Guarding;
 using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Targets;
@@ -86,6 +87,9 @@ internal abstract class ServerProgram
 
     /// <summary>Whether a server that listens also lets other members join.</summary>
     public virtual bool IsReady(ProgramPlace place) => true;
+
+    /// <summary>The file that names its <see cref="PostgresSegment"/>; null where it has none.</summary>
+    public virtual string? PidFile(ProgramPlace place) => null;
 
     /// <summary>Files that it finds in its folder at its first start, and may write to.</summary>
     /// <param name="place">Where it lives.</param>

@@ -61,6 +61,12 @@ internal sealed class StartedServer
     {
         string folder = place.Folder;
         guard.Own(folder);
+        if (program.PidFile(place) is { } pidFile)
+        {
+            // The last is undone first: after the server has ended, and before its folder goes.
+            guard.OwnSegment(pidFile);
+        }
+
         Directory.CreateDirectory(folder);
         var server = new StartedServer(guard, program, path, place);
         if (server.AsOther is [_, ..])
@@ -93,7 +99,7 @@ internal sealed class StartedServer
     /// <summary>Kills it, and starts it as a fresh copy of another member.</summary>
     public async Task Rebuild(MemberPorts upstream)
     {
-        Kill();
+        await Kill();
         _place = _place with { Upstream = upstream };
         await Wipe();
         await Start();
@@ -153,10 +159,15 @@ internal sealed class StartedServer
     }
 
     /// <summary>Kills it with all that it started, as a kill -9 does.</summary>
-    public void Kill()
+    public async Task Kill()
     {
         ProcessTree.Kill(_process);
-        Companion?.Kill();
+        await (Companion?.Kill() ?? Task.CompletedTask);
+        if (_program.PidFile(_place) is { } pidFile)
+        {
+            // After a wipe or another start the file would not name this segment any more.
+            await PostgresSegment.Remove(pidFile);
+        }
     }
 
     /// <summary>Lets it stand still.</summary>

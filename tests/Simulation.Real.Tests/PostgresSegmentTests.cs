@@ -1,0 +1,110 @@
+using Simulation.Real.Guarding;
+using Simulation.Scenarios.Format;
+
+namespace Simulation.Real.Tests;
+
+/// <summary>The shared memory of a PostgreSQL that the lab killed goes, and nobody else's.</summary>
+public sealed class PostgresSegmentTests
+{
+    private const string Table = "/proc/sysvipc/shm";
+    private const string Scenario = """
+        scenario: v1
+        name: struck
+        duration: 6s
+        topology: {regions: {here: {nodes: [p1]}}}
+        components: {db: {kind: kv-store, protocol: primary-backup, runs-on: [p1]}}
+        workload: [{name: users, target: db, clients: {here: 2}, rate: 50/s}]
+        faults:
+          - {id: kill, at: 1s, for: 500ms, inject: crash, nodes: [p1]}
+          - {id: gone, at: 3s, inject: wipe, restart-after: 500ms, nodes: [p1]}
+        real: {db: {speaks: postgres, nodes: {p1: {start: postgres}}}}
+        """;
+
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+
+    public PostgresSegmentTests()
+    {
+        Assert.SkipUnless(File.Exists(Table), "this machine lists no shared memory");
+        Server.Program(RealLanguage.Postgres);
+    }
+
+    [Fact]
+    public void None_stays_after_a_crash_a_wipe_and_the_end_of_the_run()
+    {
+        using TestFolder folder = new();
+        using Lab lab = Lab.Start(Scenario, folder);
+        HashSet<string> made = AwaitSegments(folder, count: 3);
+
+        lab.Finish();
+
+        Assert.Empty(made.Intersect(Existing()));
+    }
+
+    [Fact]
+    public void None_stays_when_the_lab_is_killed()
+    {
+        using TestFolder folder = new();
+        using Lab lab = Lab.Start(Scenario, folder);
+        HashSet<string> made = AwaitSegments(folder, count: 1);
+
+        lab.Kill(withChildren: true);
+
+        Assert.True(SpinWait.SpinUntil(() => folder.Left is ["scenario.yaml"], Patience), "nothing heals");
+        Assert.Empty(made.Intersect(Existing()));
+    }
+
+    /// <summary>After a power cut an old pid file may name what another server has now.</summary>
+    [Theory]
+    [InlineData("1", "{key} {id}")]
+    [InlineData("{creator}", "1 {id}")]
+    [InlineData("{creator}", "{key}")]
+    public async Task That_of_another_server_stays(string creator, string segment)
+    {
+        using TestFolder folder = new();
+        await using Server server = await Server.Start(RealLanguage.Postgres, folder);
+        string[] lines = File.ReadAllLines(Path.Combine(folder.Path, "server", "data", "postmaster.pid"));
+        string[] words = WordsOf(lines[6]);
+        lines[0] = creator.Replace("{creator}", lines[0]);
+        lines[6] = segment.Replace("{key}", words[0]).Replace("{id}", words[1]);
+        string old = Path.Combine(folder.Path, "old.pid");
+        File.WriteAllLines(old, lines);
+
+        await PostgresSegment.Remove(old);
+
+        // One that is removed while in use keeps its id, and loses its key.
+        Assert.NotEqual("0", File.ReadLines(Table).Select(WordsOf).Single(row => row[1] == words[1])[0]);
+    }
+
+    /// <summary>The ids of the segments of so many servers, each seen while it existed.</summary>
+    private static HashSet<string> AwaitSegments(TestFolder folder, int count)
+    {
+        HashSet<string> ids = [];
+        bool AreSeen()
+        {
+            try
+            {
+                ids.UnionWith(
+                    Directory
+                        .GetDirectories(folder.Path, "simlab_*")
+                        .Select(server => File.ReadAllLines(Path.Combine(server, "data", "postmaster.pid")))
+                        .Where(lines => lines.Length > 7 && !lines[0].StartsWith('-'))
+                        .Select(lines => WordsOf(lines[6])[1])
+                        .Intersect(Existing())
+                );
+            }
+            catch (IOException)
+            {
+                // No server runs just now.
+            }
+
+            return ids.Count >= count;
+        }
+
+        Assert.True(SpinWait.SpinUntil(AreSeen, Patience), $"only {ids.Count} servers had a segment");
+        return ids;
+    }
+
+    private static string[] Existing() => [.. File.ReadLines(Table).Select(line => WordsOf(line)[1])];
+
+    private static string[] WordsOf(string line) => line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+}
