@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Simulation.Real.Targets;
 using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Tests;
@@ -27,6 +28,27 @@ public sealed class RabbitTests
             Assert.Equal(2, expectations.Length);
             Assert.All(expectations, one => Assert.Equal("held", one.GetProperty("judgement").GetString()));
         }
+    }
+
+    /// <summary>Followers whose failure detector has not polled yet would wait for a minute.</summary>
+    [Fact]
+    public void A_leader_whose_machine_dies_as_the_load_begins_is_replaced()
+    {
+        Server.Program(RealLanguage.Rabbitmq);
+        Assert.SkipWhen(OwnNetwork.Obstacle is not null, "no network namespaces");
+        string text = File.ReadAllText(
+                Testing.Repository.PathOf("scenarios", "real", "real-rabbitmq-leader.yaml")
+            )
+            .Replace("matrix: {machine-dies: [false, true]}\n", "")
+            .Replace("machine-dies: false", "machine-dies: true")
+            .Replace("duration: 16s", "duration: 22s")
+            .Replace("warmup: 1s", "warmup: 0s")
+            .Replace("at: 3s", "at: 200ms")
+            .Replace("{that: lost_writes == 0}", "{that: p50(latency) < 2s, during: 15s..17s}");
+
+        RealReport report = Lab.Run(text);
+
+        Assert.Empty(report.Unheld);
     }
 
     [Fact]

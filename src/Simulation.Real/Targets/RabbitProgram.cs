@@ -19,6 +19,12 @@ internal sealed class RabbitProgram : ServerProgram
     /// <summary>Starts the directory of Erlang's nodes beside the server, so that both end together.</summary>
     private const string Script = "epmd -port \"$ERL_EPMD_PORT\" & exec \"$0\" \"$@\"";
 
+    /// <summary>A new subscriber hears "up" only of a node that a poll has found alive.</summary>
+    private const string CountWatched = """
+        length([Node || Node <- nodes(), ok == aten:register(Node),
+            receive {node_event, Node, State} -> State == up after 1000 -> false end]).
+        """;
+
     /// <inheritdoc/>
     public override string Package => "rabbitmq-server";
 
@@ -31,25 +37,20 @@ internal sealed class RabbitProgram : ServerProgram
     /// <summary>AMQP does not tell who leads a queue, and rabbitmq-queues takes a second to start.</summary>
     public override async Task<bool?> Leads(ProgramPlace place, string space)
     {
-        string call = $"ra_leaderboard lookup_leader ['%2F_{QueueShape.NamesIn(space).Own}']";
-        string address = $"{place.Own.Host}:{place.Own.PeerPort}";
-        string leader = await Tool.Run(
-            "start",
-            [
-                "env",
-                "HOME=" + place.Folder,
-                "erl_call",
-                "-R",
-                "-timeout",
-                "5",
-                "-address",
-                address,
-                "-a",
-                call,
-            ]
-        );
+        string queue = QueueShape.NamesIn(space).Own;
+        string leader = await Evaluate(place, $"ra_leaderboard:lookup_leader('%2F_{queue}').");
         return leader.Contains(NameOf(place.Own), StringComparison.Ordinal);
     }
+
+    /// <summary>
+    /// The failure detector polls every 5 s, and reports a node as up at the first poll that knows of it,
+    /// even a dead one. After that it reports only changes. So a machine that dies before that poll is missed
+    /// until Erlang gives up its connection, a minute later.
+    /// </summary>
+    /// <remarks>Source: aten 0.5.8, module aten_detector.</remarks>
+    public override async Task<bool> WatchesOthers(ProgramPlace place) =>
+        place.Members.Count == 1
+        || await Evaluate(place, CountWatched) == $"{{ok, {place.Members.Count - 1}}}";
 
     /// <inheritdoc/>
     public override IReadOnlyList<(string Name, string Text)> Files(ProgramPlace place)
@@ -102,6 +103,17 @@ internal sealed class RabbitProgram : ServerProgram
             program.StartsWith("/usr/", StringComparison.Ordinal) && File.Exists(Behind) ? Behind : program,
             .. place.Words.Skip(1),
         ];
+    }
+
+    /// <summary>Has a running node evaluate Erlang; gives <c>{ok, VALUE}</c>.</summary>
+    private static Task<string> Evaluate(ProgramPlace place, string expression)
+    {
+        string address = $"{place.Own.Host}:{place.Own.PeerPort}";
+        return Tool.Run(
+            "start",
+            ["env", "HOME=" + place.Folder, "erl_call", "-R", "-timeout", "5", "-address", address, "-e"],
+            input: expression + "\n"
+        );
     }
 
     private static string NameOf(MemberPorts member) => $"simlab{member.Port}@{member.Host}";

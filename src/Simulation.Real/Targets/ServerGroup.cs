@@ -53,6 +53,11 @@ internal static class ServerGroup
             await server.AwaitListening();
         }
 
+        foreach (StartedServer server in servers.OfType<StartedServer>())
+        {
+            await server.AwaitWatching();
+        }
+
         if (named.Value.Route == RealRoute.Sentinel)
         {
             await Watch([.. servers.OfType<StartedServer>()], guard);

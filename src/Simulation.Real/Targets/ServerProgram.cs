@@ -88,6 +88,10 @@ internal abstract class ServerProgram
     /// <summary>Whether a server that listens also lets other members join.</summary>
     public virtual bool IsReady(ProgramPlace place) => true;
 
+    /// <summary>Whether a new member is ready to notice the death of any other.</summary>
+    /// <exception cref="Adapters.RealFailure">It cannot be asked.</exception>
+    public virtual Task<bool> WatchesOthers(ProgramPlace place) => Task.FromResult(true);
+
     /// <summary>The file that names its <see cref="PostgresSegment"/>; null where it has none.</summary>
     public virtual string? PidFile(ProgramPlace place) => null;
 

@@ -158,6 +158,26 @@ internal sealed class StartedServer
         }
     }
 
+    /// <summary>Waits until it would notice the death of another member; all of them listen.</summary>
+    /// <exception cref="RealFailure">It would not in time, or cannot be asked.</exception>
+    public async Task AwaitWatching()
+    {
+        long begun = Stopwatch.GetTimestamp();
+        while (!await _program.WatchesOthers(_place))
+        {
+            if (Stopwatch.GetElapsedTime(begun) > _program.Patience)
+            {
+                throw new RealFailure(
+                    "start",
+                    $"'{_place.Own.Node}' does not see all other nodes after "
+                        + $"{_program.Patience.TotalSeconds} s; its last lines: {LastLines}"
+                );
+            }
+
+            await Task.Delay(200);
+        }
+    }
+
     /// <summary>Kills it with all that it started, as a kill -9 does.</summary>
     public async Task Kill()
     {
