@@ -160,13 +160,15 @@ internal static class SoftwareFigures
             Lab = new Bounds(0.1, 0.8),
             Real = new Bounds(0.1, 1),
         },
+        // The run ends 13 s after the kill. Timers decide this figure, so nothing is added for a busy
+        // processor: that would let a cluster pass that never elects.
         new("real-rabbitmq-leader", "longest time without a confirm, s", Outage)
         {
             Design = "machine-dies true",
             IsTimed = true,
-            Cause = "unexplained: in 2 of 11 runs the real cluster confirmed nothing until the end",
+            KnownSpread = 6.5,
             Lab = new Bounds(5, 11.2),
-            Real = new Bounds(5, double.PositiveInfinity),
+            Real = new Bounds(5, 11.7),
         },
         new("real-rabbitmq-leader", "confirmed messages lost", Lost),
         new("real-http-service", "promises broken", Broken)
