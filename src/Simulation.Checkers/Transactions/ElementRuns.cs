@@ -1,13 +1,18 @@
+using System.Runtime.InteropServices;
+using Simulation.Histories;
+
 namespace Simulation.Checkers.Transactions;
 
 /// <summary>
 /// The elements of all lists that were read. A list with which a longer one of its key begins takes no room
 /// of its own, so that memory grows with what was appended and not with what was read of it.
 /// </summary>
-internal sealed class ElementRuns
+/// <param name="values">Numbers the elements.</param>
+internal sealed class ElementRuns(ValueNumbers values)
 {
     private readonly List<Run> _runs = [];
     private int[] _elements = new int[1_024];
+    private int[] _read = [];
     private int _count;
 
     /// <summary>A list that was added, or the first elements of one.</summary>
@@ -16,33 +21,49 @@ internal sealed class ElementRuns
     public ReadOnlySpan<int> Of(int start, int count) => _elements.AsSpan(start, count);
 
     /// <summary>Adds a list that was read from a key, and tells where it begins.</summary>
-    public int Add(int key, ReadOnlySpan<int> list)
+    public int Add(int key, Value list)
     {
         while (_runs.Count <= key)
         {
             _runs.Add(default);
         }
 
-        Run run = _runs[key];
-        int common = Math.Min(run.Count, list.Length);
-        if (!Of(run.Start, common).SequenceEqual(list[..common]))
+        ref Run run = ref CollectionsMarshal.AsSpan(_runs)[key];
+        ReadOnlySpan<Value> items = list.Items;
+        int common = Math.Min(run.Count, items.Length);
+
+        // Lists that begin in the same memory have the same elements, as far as both go.
+        int known = items.Overlaps(run.Longest.Items, out int offset) && offset == 0 ? common : 0;
+        ReadOnlySpan<int> rest = Number(items[known..]);
+        if (!Of(run.Start, common)[known..].SequenceEqual(rest[..(common - known)]))
         {
-            return Take(list, list.Length);
+            return Take(rest, rest.Length);
         }
 
-        if (list.Length > run.Capacity)
+        if (items.Length > run.Capacity)
         {
-            int capacity = Math.Max(list.Length, 2 * run.Capacity);
-            run = new Run(Take(list, capacity), list.Length, capacity);
-        }
-        else if (list.Length > run.Count)
-        {
-            list[common..].CopyTo(_elements.AsSpan(run.Start + common));
-            run = run with { Count = list.Length };
+            int capacity = Math.Max(items.Length, 2 * run.Capacity);
+            run = run with { Start = Take(Of(run.Start, run.Count), capacity), Capacity = capacity };
         }
 
-        _runs[key] = run;
+        if (items.Length > run.Count)
+        {
+            rest[(common - known)..].CopyTo(_elements.AsSpan(run.Start + common));
+            run = run with { Count = items.Length, Longest = list };
+        }
+
         return run.Start;
+    }
+
+    private ReadOnlySpan<int> Number(ReadOnlySpan<Value> items)
+    {
+        if (_read.Length < items.Length)
+        {
+            _read = new int[2 * items.Length];
+        }
+
+        values.NumberAll(items, _read);
+        return _read.AsSpan(0, items.Length);
     }
 
     private int Take(ReadOnlySpan<int> list, int capacity)
@@ -59,5 +80,5 @@ internal sealed class ElementRuns
     }
 
     /// <summary>The longest list of a key and the room that it has.</summary>
-    private readonly record struct Run(int Start, int Count, int Capacity);
+    private readonly record struct Run(int Start, int Count, int Capacity, Value Longest);
 }

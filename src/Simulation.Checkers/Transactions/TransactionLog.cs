@@ -55,9 +55,8 @@ internal sealed class TransactionLog
     private readonly int[] _completed;
     private readonly ValueNumbers _keys = new();
     private readonly ValueNumbers _values = new();
-    private readonly ElementRuns _elements = new();
+    private readonly ElementRuns _elements;
     private Step[] _steps;
-    private int[] _read = [];
 
     private TransactionLog(History history)
     {
@@ -68,7 +67,8 @@ internal sealed class TransactionLog
         _sessions = new int[count];
         _invoked = new int[count];
         _completed = new int[count];
-        _steps = new Step[3 * count];
+        _steps = new Step[2 * count];
+        _elements = new ElementRuns(_values);
         _values.NumberOf(Value.Nil);
     }
 
@@ -122,6 +122,9 @@ internal sealed class TransactionLog
     public ReadOnlySpan<Step> StepsOf(int transaction) =>
         _steps.AsSpan(_stepStarts[transaction], _stepStarts[transaction + 1] - _stepStarts[transaction]);
 
+    /// <summary>The place of a transaction's step among all steps, below <see cref="StepCount"/>.</summary>
+    public int IndexOf(int transaction, int step) => _stepStarts[transaction] + step;
+
     /// <summary>The values of a list read, in order.</summary>
     public ReadOnlySpan<int> ElementsOf(in Step step) => _elements.Of(step.Value, step.Count);
 
@@ -158,8 +161,9 @@ internal sealed class TransactionLog
                 Outcome.Refused => TransactionStatus.Aborted,
                 _ => TransactionStatus.Unknown,
             };
-            sessions.TryAdd(operation.Process, sessions.Count);
-            _sessions[i] = sessions[operation.Process];
+            _sessions[i] = sessions.TryGetValue(operation.Process, out int session)
+                ? session
+                : sessions[operation.Process] = sessions.Count;
             _invoked[i] = operation.InvokedOrder;
             _completed[i] = operation.CompletedOrder;
             _stepStarts[i + 1] = StepCount;
@@ -194,23 +198,11 @@ internal sealed class TransactionLog
             _steps[StepCount++] =
                 kind == StepKind.Read && !isKnown ? new Step(StepKind.Read, key, Step.NotKnown, 0)
                 : kind == StepKind.Read && value.IsList
-                    ? new Step(StepKind.ReadList, key, AddElements(key, value.Items), value.Items.Length)
+                    ? new Step(StepKind.ReadList, key, _elements.Add(key, value), value.Items.Length)
                 : new Step(kind.Value, key, _values.NumberOf(value), 0);
         }
 
         return told.IsList;
-    }
-
-    private int AddElements(int key, ReadOnlySpan<Value> list)
-    {
-        if (_read.Length < list.Length)
-        {
-            _read = new int[2 * list.Length];
-        }
-
-        Span<int> elements = _read.AsSpan(0, list.Length);
-        _values.NumberAll(list, elements);
-        return _elements.Add(key, elements);
     }
 
     /// <summary>

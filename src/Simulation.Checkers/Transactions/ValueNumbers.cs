@@ -11,8 +11,9 @@ internal sealed class ValueNumbers
     /// </summary>
     private const int Reach = 1 << 16;
 
-    /// <summary>The numbers of all but small whole values.</summary>
+    /// <summary>The numbers of all but texts and small whole values.</summary>
     private readonly Dictionary<Value, int> _numbers = [];
+    private readonly Dictionary<string, int> _texts = new(StringComparer.Ordinal);
     private readonly List<Value> _values = [];
 
     /// <summary>One more than the number of each small whole value; most histories have no others.</summary>
@@ -44,7 +45,7 @@ internal sealed class ValueNumbers
             return place - 1;
         }
 
-        return NumberOfRare(value);
+        return value.AsText is { } text ? NumberIn(_texts, text, value) : NumberIn(_numbers, value, value);
     }
 
     /// <summary>The numbers of many values, to the beginning of a span.</summary>
@@ -71,9 +72,10 @@ internal sealed class ValueNumbers
         return _values.Count - 1;
     }
 
-    private int NumberOfRare(Value value)
+    private int NumberIn<TKey>(Dictionary<TKey, int> numbers, TKey key, Value value)
+        where TKey : notnull
     {
-        ref int number = ref CollectionsMarshal.GetValueRefOrAddDefault(_numbers, value, out bool isKnown);
+        ref int number = ref CollectionsMarshal.GetValueRefOrAddDefault(numbers, key, out bool isKnown);
         if (!isKnown)
         {
             number = _values.Count;

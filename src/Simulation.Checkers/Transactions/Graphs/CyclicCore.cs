@@ -24,6 +24,22 @@ internal sealed class CyclicCore
     /// <summary>Whether there is no cycle at all.</summary>
     public bool IsEmpty => Transactions.Count == 0;
 
+    /// <summary>
+    /// Finds the core of a graph that is yet to be drawn. Most of its edges are those of real time, which are drawn only
+    /// where there is a cycle.
+    /// </summary>
+    /// <param name="log">The transactions.</param>
+    /// <param name="isPresent">Which of them belong to the graph.</param>
+    /// <param name="draw">Adds all edges; those of real time only when told so.</param>
+    public static CyclicCore Of(
+        TransactionLog log,
+        ReadOnlySpan<bool> isPresent,
+        Action<IEdgeSink, bool> draw
+    ) =>
+        RealtimeAgreement.Holds(log, isPresent, DependencyGraph.Draw(log.Count, edges => draw(edges, false)))
+            ? new CyclicCore(log, new GraphBuilder(0).Build(), [])
+            : Of(log, DependencyGraph.Draw(log.Count, edges => draw(edges, log.History.HasRealTime)));
+
     /// <summary>Finds the core of a graph whose nodes are the transactions of a log. Linear.</summary>
     public static CyclicCore Of(TransactionLog log, DependencyGraph graph)
     {

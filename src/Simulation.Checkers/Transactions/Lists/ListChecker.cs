@@ -31,7 +31,7 @@ internal static class ListChecker
         [
             .. ListReads.Find(log, orders, words).Where(anomaly => !switches.Allows(anomaly.Kind.Name)),
         ];
-        CyclicCore core = CyclicCore.Of(log, ListGraph.Build(log, orders));
+        CyclicCore core = ListGraph.CoreOf(log, orders);
         UnreadOrder unread = new(log, orders);
         ModelJudge judge = new(
             ListAccesses.Of(log, orders, core),

@@ -11,7 +11,11 @@ internal static class ListGraph
     /// where the history has it, of real time.
     /// </summary>
     public static DependencyGraph Build(TransactionLog log, VersionOrders orders) =>
-        DependencyGraph.Draw(log.Count, edges => Draw(log, orders, edges));
+        DependencyGraph.Draw(log.Count, edges => Draw(log, orders, edges, log.History.HasRealTime));
+
+    /// <summary>The part of that graph in which its cycles lie.</summary>
+    public static CyclicCore CoreOf(TransactionLog log, VersionOrders orders) =>
+        CyclicCore.Of(log, orders.IsPresent, (edges, hasRealtime) => Draw(log, orders, edges, hasRealtime));
 
     /// <summary>
     /// How many elements of a list read were there before the transaction: all but those that it had appended
@@ -50,7 +54,7 @@ internal static class ListGraph
         }
     }
 
-    private static void Draw(TransactionLog log, VersionOrders orders, IEdgeSink edges)
+    private static void Draw(TransactionLog log, VersionOrders orders, IEdgeSink edges, bool hasRealtime)
     {
         DrawWrites(log, orders, edges);
         for (int transaction = 0; transaction < log.Count; transaction++)
@@ -66,7 +70,7 @@ internal static class ListGraph
         }
 
         OrderEdges.AddSessions(log, orders.IsPresent, edges);
-        if (log.History.HasRealTime)
+        if (hasRealtime)
         {
             OrderEdges.AddRealtime(log, orders.IsPresent, edges);
         }

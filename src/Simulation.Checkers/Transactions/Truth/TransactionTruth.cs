@@ -50,11 +50,17 @@ public static class TransactionTruth
             .. TrueAnomalies.Find(log, versions, reads, words),
             .. Visible(log, lists),
         ];
-        DependencyGraph graph = DependencyGraph.Draw(
-            log.Count,
-            edges =>
+        var core = CyclicCore.Of(
+            log,
+            versions.IsPresent,
+            (edges, hasRealtime) =>
             {
                 Draw(log, versions, reads, edges);
+                if (hasRealtime)
+                {
+                    OrderEdges.AddRealtime(log, versions.IsPresent, edges);
+                }
+
                 if (lists is not null)
                 {
                     // What lists show of the order agrees with it, or they show the mix of a write with others.
@@ -62,7 +68,6 @@ public static class TransactionTruth
                 }
             }
         );
-        var core = CyclicCore.Of(log, graph);
         ModelJudge judge = new(Accesses(log, versions, reads, core), direct, options.ConfigurationsMax);
         return
         [
@@ -141,10 +146,6 @@ public static class TransactionTruth
         }
 
         OrderEdges.AddSessions(log, versions.IsPresent, edges);
-        if (log.History.HasRealTime)
-        {
-            OrderEdges.AddRealtime(log, versions.IsPresent, edges);
-        }
     }
 
     private static void DrawRead(TrueVersions versions, int reader, in TrueRead read, IEdgeSink edges)
@@ -159,13 +160,13 @@ public static class TransactionTruth
             return;
         }
 
-        IReadOnlyList<int> writers = versions.WritersOf(read.Key);
-        while (number < writers.Count && !versions.IsPresent[writers[number]])
+        ReadOnlySpan<int> writers = versions.WritersOf(read.Key);
+        while (number < writers.Length && !versions.IsPresent[writers[number]])
         {
             number++;
         }
 
-        if (number < writers.Count && writers[number] != reader)
+        if (number < writers.Length && writers[number] != reader)
         {
             // Where the reader itself wrote the next version, that write leads on to the later ones.
             edges.Add(reader, writers[number], EdgeKinds.ReadWrite);

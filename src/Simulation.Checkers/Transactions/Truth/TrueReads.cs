@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Simulation.Checkers.Transactions.Lists;
 using Simulation.Histories;
 
@@ -15,61 +16,77 @@ internal readonly record struct TrueRead(int Step, int Key, int Writer);
 /// </summary>
 internal sealed class TrueReads
 {
+    private const int None = -1;
+    private const int Several = -2;
+
     private readonly TransactionLog _log;
-    private readonly Dictionary<(int Transaction, int Step), List<int>> _observed = [];
-    private readonly Dictionary<(int Key, int Value), List<int>> _writers = [];
-    private readonly TrueRead[][] _reads;
+
+    /// <summary>The observation that was made last of each step, by <see cref="TransactionLog.IndexOf"/>.</summary>
+    private readonly int[] _lastObserved;
+    private readonly List<(int Write, int Before)> _observed;
+    private readonly List<TrueRead> _reads;
+    private readonly int[] _readStarts;
+    private Dictionary<(int Key, int Value), int>? _writers;
 
     /// <summary>Resolves all reads. Linear in steps, and in how often they were done.</summary>
     public TrueReads(TransactionLog log, GroundTruth truth)
     {
         _log = log;
-        foreach (Observed observed in truth.Observations)
+        _lastObserved = new int[log.StepCount];
+        Array.Fill(_lastObserved, None);
+        _observed = new(truth.Observations.Count);
+        foreach ((int transaction, int step, int write) in truth.Observations)
         {
-            (int, int) place = (observed.Operation, observed.Step);
-            _observed.TryAdd(place, []);
-            _observed[place].Add(observed.Write);
-        }
-
-        for (int transaction = 0; transaction < log.Count; transaction++)
-        {
-            foreach (Step step in log.StepsOf(transaction))
+            if (IsTransaction(transaction) && step >= 0 && step < log.StepsOf(transaction).Length)
             {
-                if (step.Kind is StepKind.Write or StepKind.Append)
-                {
-                    _writers.TryAdd((step.Key, step.Value), []);
-                    _writers[(step.Key, step.Value)].Add(transaction);
-                }
+                ref int last = ref _lastObserved[log.IndexOf(transaction, step)];
+                _observed.Add((write, last));
+                last = _observed.Count - 1;
             }
         }
 
-        _reads = [.. Enumerable.Range(0, log.Count).Select(Resolve)];
+        _reads = new(log.Count);
+        _readStarts = new int[log.Count + 1];
+        for (int transaction = 0; transaction < log.Count; transaction++)
+        {
+            if (log.StatusOf(transaction) == TransactionStatus.Committed)
+            {
+                Resolve(transaction);
+            }
+
+            _readStarts[transaction + 1] = _reads.Count;
+        }
     }
 
     /// <summary>How many reads returned what cannot be told apart.</summary>
     public int UnknownCount { get; private set; }
 
     /// <summary>What a transaction read of others, in the order of its steps.</summary>
-    public IReadOnlyList<TrueRead> Of(int transaction) => _reads[transaction];
+    public ReadOnlySpan<TrueRead> Of(int transaction) =>
+        CollectionsMarshal.AsSpan(_reads)[_readStarts[transaction].._readStarts[transaction + 1]];
 
     /// <summary>
     /// Whose version a step was given to append to; null where the lab did not see it, or where attempts at
     /// the transaction saw different ones.
     /// </summary>
-    public int? BaseOf(int transaction, int step) =>
-        _observed.TryGetValue((transaction, step), out List<int>? sources)
-        && sources.TrueForAll(source => source == sources[0])
-            ? sources[0]
-            : null;
-
-    private TrueRead[] Resolve(int transaction)
+    public int? BaseOf(int transaction, int step)
     {
-        if (_log.StatusOf(transaction) != TransactionStatus.Committed)
+        int? source = null;
+        for (int at = _lastObserved[_log.IndexOf(transaction, step)]; at != None; at = _observed[at].Before)
         {
-            return [];
+            if ((source ??= _observed[at].Write) != _observed[at].Write)
+            {
+                return null;
+            }
         }
 
-        List<TrueRead> reads = [];
+        return source;
+    }
+
+    private bool IsTransaction(int number) => number >= 0 && number < _log.Count;
+
+    private void Resolve(int transaction)
+    {
         ReadOnlySpan<Step> steps = _log.StepsOf(transaction);
         for (int i = 0; i < steps.Length; i++)
         {
@@ -86,11 +103,9 @@ internal sealed class TrueReads
             }
             else if (writer != transaction)
             {
-                reads.Add(new TrueRead(i, steps[i].Key, writer));
+                _reads.Add(new TrueRead(i, steps[i].Key, writer));
             }
         }
-
-        return [.. reads];
     }
 
     /// <summary>Whether a read returned what its own transaction had written before.</summary>
@@ -108,26 +123,57 @@ internal sealed class TrueReads
             value = length == 0 ? 0 : _log.ElementsOf(step)[length - 1];
         }
 
-        List<int>? writers = value == 0 ? null : _writers.GetValueOrDefault((step.Key, value));
-        if (_observed.TryGetValue((transaction, index), out List<int>? sources))
+        // Of several attempts at it the one counts that saw what the client was told.
+        for (int at = _lastObserved[_log.IndexOf(transaction, index)]; at != None; at = _observed[at].Before)
         {
-            // Of several attempts at it the one counts that saw what the client was told.
-            for (int i = sources.Count - 1; i >= 0; i--)
+            int source = _observed[at].Write;
+            bool isIt =
+                source == Applied.Nothing ? value == 0
+                : source == transaction ? value == 0 || SoleWriterOf(step.Key, value) == None
+                : value != 0 && HasWritten(source, step.Key, value);
+            if (isIt)
             {
-                int source = sources[i];
-                bool isIt =
-                    source == Applied.Nothing ? value == 0
-                    : source == transaction ? writers is null
-                    : writers is not null && writers.Contains(source);
-                if (isIt)
-                {
-                    return source;
-                }
+                return source;
             }
         }
 
         return value == 0 ? Applied.Nothing
-            : writers is { Count: 1 } ? writers[0]
+            : SoleWriterOf(step.Key, value) is >= 0 and int writer ? writer
             : null;
+    }
+
+    private bool HasWritten(int transaction, int key, int value)
+    {
+        foreach (Step step in IsTransaction(transaction) ? _log.StepsOf(transaction) : [])
+        {
+            if (step.Kind is StepKind.Write or StepKind.Append && step.Key == key && step.Value == value)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Who wrote a value to a key: a transaction, <see cref="None"/> or <see cref="Several"/>.</summary>
+    private int SoleWriterOf(int key, int value) =>
+        (_writers ??= FindWriters()).GetValueOrDefault((key, value), None);
+
+    private Dictionary<(int Key, int Value), int> FindWriters()
+    {
+        Dictionary<(int Key, int Value), int> writers = [];
+        for (int transaction = 0; transaction < _log.Count; transaction++)
+        {
+            foreach (Step step in _log.StepsOf(transaction))
+            {
+                bool isWrite = step.Kind is StepKind.Write or StepKind.Append;
+                if (isWrite && !writers.TryAdd((step.Key, step.Value), transaction))
+                {
+                    writers[(step.Key, step.Value)] = Several;
+                }
+            }
+        }
+
+        return writers;
     }
 }

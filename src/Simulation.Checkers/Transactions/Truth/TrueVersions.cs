@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Simulation.Histories;
 
 namespace Simulation.Checkers.Transactions.Truth;
@@ -9,11 +10,15 @@ namespace Simulation.Checkers.Transactions.Truth;
 internal sealed class TrueVersions
 {
     private readonly List<int>[] _writers;
-    private readonly Dictionary<(int Key, int Transaction), int> _numbers = [];
+
+    /// <summary>The version that each transaction installed last, which leads to its others.</summary>
+    private readonly Version[] _last;
+    private readonly List<Version> _earlier = [];
 
     private TrueVersions(TransactionLog log)
     {
         _writers = [.. Enumerable.Range(0, log.KeyCount).Select(_ => new List<int>())];
+        _last = new Version[log.Count];
         IsPresent = new bool[log.Count];
     }
 
@@ -40,11 +45,7 @@ internal sealed class TrueVersions
 
         foreach (Applied change in truth.Changes)
         {
-            if (
-                change.Write != Applied.Nothing
-                && change.Write < log.Count
-                && keys.TryGetValue(change.Key, out int key)
-            )
+            if (change.Write >= 0 && change.Write < log.Count && keys.TryGetValue(change.Key, out int key))
             {
                 versions.Add(key, change.Write);
                 versions.IsPresent[change.Write] |= log.StatusOf(change.Write) == TransactionStatus.Unknown;
@@ -55,16 +56,39 @@ internal sealed class TrueVersions
     }
 
     /// <summary>The writers of a key's versions, from version 1 on.</summary>
-    public IReadOnlyList<int> WritersOf(int key) => _writers[key];
+    public ReadOnlySpan<int> WritersOf(int key) => CollectionsMarshal.AsSpan(_writers[key]);
 
     /// <summary>The number of a transaction's version of a key; 0 where it installed none.</summary>
-    public int NumberOf(int key, int transaction) => _numbers.GetValueOrDefault((key, transaction));
+    public int NumberOf(int key, int transaction)
+    {
+        Version version = _last[transaction];
+        while (version.Key != key && version.EarlierEnd > 0)
+        {
+            version = _earlier[version.EarlierEnd - 1];
+        }
+
+        return version.Key == key ? version.Number : 0;
+    }
 
     private void Add(int key, int transaction)
     {
-        if (_numbers.TryAdd((key, transaction), _writers[key].Count + 1))
+        if (NumberOf(key, transaction) > 0)
         {
-            _writers[key].Add(transaction);
+            return;
         }
+
+        bool isFirst = _last[transaction].Number == 0;
+        if (!isFirst)
+        {
+            _earlier.Add(_last[transaction]);
+        }
+
+        _writers[key].Add(transaction);
+        _last[transaction] = new Version(key, _writers[key].Count, isFirst ? 0 : _earlier.Count);
     }
+
+    /// <param name="Key">The key's number.</param>
+    /// <param name="Number">Its place among the versions of the key, from 1.</param>
+    /// <param name="EarlierEnd">Behind the index of the writer's version before it; 0 for none.</param>
+    private readonly record struct Version(int Key, int Number, int EarlierEnd);
 }

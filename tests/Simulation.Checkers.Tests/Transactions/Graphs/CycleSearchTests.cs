@@ -69,6 +69,36 @@ public sealed class CycleSearchTests
         Assert.True(cyclic > 5_000, $"only {cyclic} cycles");
     }
 
+    [Fact]
+    public void Real_time_agrees_with_a_graph_exactly_when_its_edges_would_close_no_cycle()
+    {
+        int[] found = new int[3];
+        Gen.Select(Graphs, Gen.Int[0, 5].Select(draw => draw > 0).Array[NodeCount])
+            .Sample(
+                (sample, isPresent) =>
+                {
+                    TransactionLog log = Log(sample.Times);
+                    GraphBuilder builder = new(NodeCount);
+                    foreach (DependencyEdge edge in sample.Edges)
+                    {
+                        builder.Add(edge.Source, edge.Target, edge.Kind);
+                    }
+
+                    DependencyGraph without = builder.Build();
+                    OrderEdges.AddRealtime(log, isPresent, builder);
+                    bool isAcyclic = CyclicCore.Of(log, builder.Build()).IsEmpty;
+
+                    Assert.Equal(isAcyclic, RealtimeAgreement.Holds(log, isPresent, without));
+                    found[(isAcyclic ? 1 : 0) + (CyclicCore.Of(log, without).IsEmpty ? 1 : 0)]++;
+                },
+                iter: 20_000,
+                threads: 1
+            );
+
+        // Cycles of their own, cycles by real time alone, and none.
+        Assert.All(found, count => Assert.True(count > 1_000));
+    }
+
     private static bool IsForbidden(IReadOnlyList<DependencyEdge> cycle, CycleRule rule)
     {
         for (int i = 0; i < cycle.Count; i++)

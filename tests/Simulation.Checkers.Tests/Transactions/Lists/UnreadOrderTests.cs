@@ -29,7 +29,7 @@ public sealed class UnreadOrderTests
                 TransactionLog log = TransactionLog.Of(history)!;
                 VersionOrders orders = VersionOrders.Infer(log);
                 bool hasFaults = ListReads.Find(log, orders, new ListWords(log, orders)).Count > 0;
-                CyclicCore core = CyclicCore.Of(log, ListGraph.Build(log, orders));
+                CyclicCore core = ListGraph.CoreOf(log, orders);
                 ModelJudge judge = new(ListAccesses.Of(log, orders, core), [], 1_000_000);
                 bool expected = judge.Judge(axioms, out bool isDecided) is null;
                 long steps = 1_000_000;
