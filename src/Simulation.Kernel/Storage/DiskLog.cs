@@ -16,11 +16,14 @@ namespace Simulation.Kernel.Storage;
 public sealed class DiskLog<T> : DiskFile
 {
     private readonly SpillingList<T> _records = new();
-    private readonly SpillingList<T> _durable = new();
-    private readonly List<T> _syncing = [];
+    private readonly DeferredCopy<T> _durable;
+    private readonly DeferredCopy<T> _syncing;
     private long _first;
     private long _durableFirst;
     private long _unsyncedFrom;
+
+    /// <summary>What the records from there on take; null where they have to be looked at again.</summary>
+    private long? _unsyncedBytes;
     private long _syncingFirst;
     private long _syncingFrom;
     private readonly Func<T, T>? _garble;
@@ -34,6 +37,8 @@ public sealed class DiskLog<T> : DiskFile
 
     internal DiskLog(Func<T, T>? garble, bool isMirrored, Func<T, long>? size)
     {
+        _durable = new DeferredCopy<T>(position => this[position]);
+        _syncing = new DeferredCopy<T>(position => this[position]);
         _size = size;
         _garble = garble;
         _isMirrored = isMirrored;
@@ -51,6 +56,11 @@ public sealed class DiskLog<T> : DiskFile
     {
         get
         {
+            if (_unsyncedBytes is { } known)
+            {
+                return known;
+            }
+
             long size = 0;
             for (long position = _unsyncedFrom; _size is not null && position < End; position++)
             {
@@ -114,10 +124,14 @@ public sealed class DiskLog<T> : DiskFile
     /// Lets old records of a long file leave the lab's memory, which nothing in the simulated world notices. A file
     /// keeps the first codec that it is given.
     /// </summary>
-    public void SpillWith(IRecordCodec<T> codec) => _durable.Codec = _records.Codec ??= codec;
+    public void SpillWith(IRecordCodec<T> codec) => _durable.Records.Codec = _records.Codec ??= codec;
 
     /// <summary>Writes a record at the end.</summary>
-    public void Append(T record) => _records.Add(record);
+    public void Append(T record)
+    {
+        _records.Add(record);
+        _unsyncedBytes += _size?.Invoke(record) ?? 0;
+    }
 
     /// <summary>
     /// Cuts the file so that it ends before a position; nothing when it ends there already.
@@ -127,6 +141,7 @@ public sealed class DiskLog<T> : DiskFile
         Invariant.That(position >= _first);
         if (position < End)
         {
+            PrepareLoss();
             _records.KeepFirst((int)(position - _first));
             Forget(_damage, position, long.MaxValue);
             _unsyncedFrom = Math.Min(_unsyncedFrom, position);
@@ -142,6 +157,7 @@ public sealed class DiskLog<T> : DiskFile
         int count = (int)Math.Min(_records.Count, position - _first);
         if (count > 0)
         {
+            PrepareLoss();
             _records.RemoveFirst(count);
         }
 
@@ -155,12 +171,9 @@ public sealed class DiskLog<T> : DiskFile
         _syncing.Clear();
         _syncingFirst = _first;
         _syncingFrom = _unsyncedFrom;
-        for (long position = _unsyncedFrom; position < End; position++)
-        {
-            _syncing.Add(this[position]);
-        }
-
+        _syncing.Add(_unsyncedFrom, (int)(End - _unsyncedFrom));
         _unsyncedFrom = End;
+        _unsyncedBytes = 0;
         _isCut = false;
     }
 
@@ -169,10 +182,14 @@ public sealed class DiskLog<T> : DiskFile
     internal override void EndSync(DiskDevice? device)
     {
         int kept = (int)Math.Max(0, Math.Min(_durable.Count, _syncingFrom - _durableFirst));
-        _durable.KeepFirst(kept);
+        if (kept < _durable.Count)
+        {
+            _durable.Records.KeepFirst(kept);
+        }
+
         if (_syncingFirst > _durableFirst)
         {
-            _durable.RemoveFirst((int)Math.Min(_durable.Count, _syncingFirst - _durableFirst));
+            _durable.Records.RemoveFirst((int)Math.Min(_durable.Count, _syncingFirst - _durableFirst));
             _durableFirst = _syncingFirst;
         }
 
@@ -181,9 +198,14 @@ public sealed class DiskLog<T> : DiskFile
         Forget(_durableDamage, 0, _durableFirst);
         long from = _durableFirst + _durable.Count;
         Invariant.That(_syncing.Count == 0 || from == _syncingFrom);
-        foreach (T record in _syncing)
+        if (_syncing is { IsDeferred: true, Count: > 0 })
         {
-            _durable.Add(record);
+            _durable.Add(from, _syncing.Count);
+        }
+
+        for (int place = 0; !_syncing.IsDeferred && place < _syncing.Count; place++)
+        {
+            _durable.Records.Add(_syncing.Records[place]);
         }
 
         _syncing.Clear();
@@ -223,7 +245,7 @@ public sealed class DiskLog<T> : DiskFile
 
         if (torn < _syncing.Count)
         {
-            _syncing.RemoveRange(torn + 1, _syncing.Count - torn - 1);
+            _syncing.Records.KeepFirst(torn + 1);
         }
 
         EndSync(null);
@@ -241,6 +263,7 @@ public sealed class DiskLog<T> : DiskFile
         if (_syncing.Count > 0)
         {
             _unsyncedFrom = Math.Max(_first, Math.Min(_unsyncedFrom, _syncingFrom));
+            _unsyncedBytes = null;
             _syncing.Clear();
         }
     }
@@ -262,13 +285,22 @@ public sealed class DiskLog<T> : DiskFile
 
     internal override void Crash()
     {
-        _records.CopyFrom(_durable);
+        _records.CopyFrom(_durable.Records);
         _first = _durableFirst;
         _unsyncedFrom = End;
+        _unsyncedBytes = 0;
         _syncing.Clear();
         _isCut = false;
         _torn = _durableTorn;
         _damage = _durableDamage is null ? null : new SortedDictionary<long, T>(_durableDamage);
+    }
+
+    /// <summary>The file is about to lose records, which the disk may keep.</summary>
+    private void PrepareLoss()
+    {
+        _durable.Complete();
+        _syncing.Complete();
+        _unsyncedBytes = null;
     }
 
     private static void Forget(SortedDictionary<long, T>? damage, long from, long end)
@@ -295,7 +327,7 @@ public sealed class DiskLog<T> : DiskFile
             RecordFate fate = device.DecideRecord();
             if (fate == RecordFate.Misdirected && position > _durableFirst)
             {
-                Damage(position - 1, _durable[(int)(position - _durableFirst)]);
+                Damage(position - 1, _durable.Records[(int)(position - _durableFirst)]);
             }
 
             if (fate != RecordFate.Written)
@@ -315,7 +347,7 @@ public sealed class DiskLog<T> : DiskFile
 
     private T Garbled(long position)
     {
-        T whole = _durable[(int)(position - _durableFirst)];
+        T whole = _durable.Records[(int)(position - _durableFirst)];
         return _garble is null ? whole : _garble(whole);
     }
 }
