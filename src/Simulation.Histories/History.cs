@@ -29,9 +29,24 @@ public sealed record History(string Name, IReadOnlyList<Operation> Operations)
         Operations is Operation[] ? this : this with { Operations = Operations.ToArray() };
 
     /// <summary>Whether any operation has a function.</summary>
-    public bool Has(string function) =>
-        (Operations is not PackedOperations packed || packed.MayHave(function))
-        && Operations.Any(operation => operation.Function == function);
+    public bool Has(string function)
+    {
+        if (Operations is not Operation[] operations)
+        {
+            return (Operations is not PackedOperations packed || packed.MayHave(function))
+                && Operations.Select(operation => operation.Function).Contains(function);
+        }
+
+        foreach (Operation operation in operations)
+        {
+            if (operation.Function == function)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>The operations of some processes, each with the index that it has here.</summary>
     /// <param name="processes">For each process of the history, whether it is one of them.</param>

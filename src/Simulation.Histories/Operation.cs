@@ -83,11 +83,7 @@ public sealed record Operation
         {
             Functions.Read or Functions.Get or Functions.Query or Functions.Scan => true,
             Functions.Poll or Functions.Settle or Functions.Effect or Functions.Audit => true,
-            Functions.Transaction => Outcome != Outcome.Lost
-                && (Result.AsList ?? []).All(step =>
-                    step.AsList is not { Count: > 0 } parts
-                    || parts[0].AsText is Functions.StepRead or Functions.Read
-                ),
+            Functions.Transaction => Outcome != Outcome.Lost && AreReads(Result.Items),
             _ => false,
         };
 
@@ -111,6 +107,19 @@ public sealed record Operation
     /// never completed, since it stays open to the end.
     /// </summary>
     public required int CompletedOrder { get; init; }
+
+    private static bool AreReads(ReadOnlySpan<Value> steps)
+    {
+        foreach (Value step in steps)
+        {
+            if (step.Items is [{ AsText: not (Functions.StepRead or Functions.Read) }, ..])
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 }
 
 /// <summary>The names of the functions on objects, as Jepsen and Porcupine write them.</summary>

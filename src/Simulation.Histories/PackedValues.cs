@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Simulation.Kernel;
 using Simulation.Kernel.Archives;
 
@@ -22,6 +21,9 @@ public sealed class PackedValues
 
     private readonly Dictionary<string, int> _numbers = new(StringComparer.Ordinal);
     private readonly List<string> _names = [];
+
+    /// <summary>Numbers of names that were written lately: most come again as the same object.</summary>
+    private readonly (string? Name, int Number)[] _recent = new (string?, int)[64];
     private readonly List<Value> _large = [];
     private readonly List<ValueSize> _sizes = [];
 
@@ -44,20 +46,7 @@ public sealed class PackedValues
             return;
         }
 
-        if (_names.Count < NamesMax)
-        {
-            ref int number = ref CollectionsMarshal.GetValueRefOrAddDefault(_numbers, name, out bool isKnown);
-            if (!isKnown)
-            {
-                number = _names.Count;
-                _names.Add(name);
-            }
-
-            writer.Count((ulong)(number + FirstNumber));
-            return;
-        }
-
-        WriteText(writer, name);
+        WriteText(writer, name, isName: true);
     }
 
     /// <summary>False where a name was certainly never written.</summary>
@@ -78,11 +67,16 @@ public sealed class PackedValues
     /// <summary>Writes a value.</summary>
     public void Write(PackedWriter writer, Value value)
     {
-        if (value.IsNil)
+        if (value.Size == ValueSize.OfNumber)
+        {
+            writer.Count((ulong)Shape.Number);
+            writer.Number(value.AsNumber);
+        }
+        else if (value.IsNil)
         {
             writer.Count((ulong)Shape.Nil);
         }
-        else if (value.Size is { } size && size != ValueSize.OfNumber)
+        else if (value.Size is { } size)
         {
             if (!_sizes.Contains(size))
             {
@@ -93,15 +87,10 @@ public sealed class PackedValues
             writer.Number(value.AsNumber);
             writer.Number(_sizes.IndexOf(size));
         }
-        else if (value.IsNumber)
-        {
-            writer.Count((ulong)Shape.Number);
-            writer.Number(value.AsNumber);
-        }
         else if (value.AsText is { } text)
         {
             writer.Count((ulong)Shape.Text);
-            WriteText(writer, text);
+            WriteText(writer, text, isName: false);
         }
         else if (value.Items is { Length: > ItemsMax } items && !items[0].IsList)
         {
@@ -148,15 +137,28 @@ public sealed class PackedValues
     }
 
     /// <summary>By its number where it is also a name; new texts get none, since most of them come once.</summary>
-    private void WriteText(PackedWriter writer, string text)
+    private void WriteText(PackedWriter writer, string text, bool isName)
     {
-        if (_numbers.TryGetValue(text, out int number))
+        int mix = text.Length == 0 ? 0 : text[^1] + (text.Length * 10);
+        ref (string? Name, int Number) recent = ref _recent[mix & (_recent.Length - 1)];
+        if (!ReferenceEquals(recent.Name, text))
         {
-            writer.Count((ulong)(number + FirstNumber));
-            return;
+            if (!_numbers.TryGetValue(text, out int number))
+            {
+                if (!isName || _names.Count == NamesMax)
+                {
+                    writer.Count(SpeltOut);
+                    writer.Text(text);
+                    return;
+                }
+
+                _numbers.Add(text, number = _names.Count);
+                _names.Add(text);
+            }
+
+            recent = (text, number);
         }
 
-        writer.Count(SpeltOut);
-        writer.Text(text);
+        writer.Count((ulong)(recent.Number + FirstNumber));
     }
 }

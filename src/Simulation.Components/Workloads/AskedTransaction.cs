@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Simulation.Components.Transactions;
 using Simulation.Components.Workloads.Generators;
 using Simulation.Histories;
@@ -11,13 +12,17 @@ internal sealed class AskedTransaction(WrittenSize? written)
 {
     private readonly List<TransactionStep> _steps = [];
     private readonly List<Value> _results = [];
+
+    /// <summary>The steps as a history has them before anything is known of their results.</summary>
+    private readonly List<Value> _untold = [];
     private TransactionProgram _program = null!;
 
     /// <summary>The steps as far as they are known.</summary>
     public IReadOnlyList<TransactionStep> Steps => _steps;
 
     /// <summary>A stretch of the steps, as it stands now.</summary>
-    public IReadOnlyList<TransactionStep> StepsFrom(int first, int end) => _steps[first..end];
+    public IReadOnlyList<TransactionStep> StepsFrom(int first, int end) =>
+        CollectionsMarshal.AsSpan(_steps)[first..end].ToArray();
 
     /// <summary>How many steps have given something.</summary>
     public int ResultCount => _results.Count;
@@ -30,6 +35,7 @@ internal sealed class AskedTransaction(WrittenSize? written)
     {
         _program = program;
         _steps.Clear();
+        _untold.Clear();
         Add(program.Opening);
         _results.Clear();
         IsComplete = !program.IsInteractive;
@@ -53,8 +59,9 @@ internal sealed class AskedTransaction(WrittenSize? written)
     public void Learn(IReadOnlyList<Value> results)
     {
         Invariant.That(_results.Count + results.Count <= _steps.Count);
-        foreach (Value result in results)
+        for (int place = 0; place < results.Count; place++)
         {
+            Value result = results[place];
             bool isRead = _steps[_results.Count].Function == TransactionFunction.Read;
             _results.Add(isRead ? _program.Understand(result) : result);
         }
@@ -66,14 +73,8 @@ internal sealed class AskedTransaction(WrittenSize? written)
         var steps = new Value[_steps.Count];
         for (int i = 0; i < steps.Length; i++)
         {
-            TransactionStep step = _steps[i];
-            bool isRead = step.Function is TransactionFunction.Read or TransactionFunction.ReadRange;
-            Value told = i < _results.Count ? _results[i] : Value.Nil;
-            steps[i] = Value.Of(
-                Value.Of(NameOf(step.Function)),
-                Value.Of(step.Key),
-                isRead ? told : step.Argument
-            );
+            bool isTold = i < _results.Count && IsRead(_steps[i]) && !_results[i].IsNil;
+            steps[i] = isTold ? ToStep(_steps[i], _results[i]) : _untold[i];
         }
 
         return Value.Of(steps);
@@ -81,15 +82,19 @@ internal sealed class AskedTransaction(WrittenSize? written)
 
     private void Add(IReadOnlyList<TransactionStep> steps)
     {
-        if (written is null)
+        for (int place = 0; place < steps.Count; place++)
         {
-            _steps.AddRange(steps);
-        }
-        else
-        {
-            _steps.AddRange(steps.Select(written.Of));
+            TransactionStep step = written?.Of(steps[place]) ?? steps[place];
+            _steps.Add(step);
+            _untold.Add(ToStep(step, IsRead(step) ? Value.Nil : step.Argument));
         }
     }
+
+    private static bool IsRead(in TransactionStep step) =>
+        step.Function is TransactionFunction.Read or TransactionFunction.ReadRange;
+
+    private static Value ToStep(in TransactionStep step, Value value) =>
+        Value.Of(Value.Of(NameOf(step.Function)), Value.Of(step.Key), value);
 
     private static string NameOf(TransactionFunction function) =>
         function switch

@@ -146,8 +146,9 @@ public abstract class LoadSource
 
     private void Note(TransactionProgram program)
     {
-        foreach (TransactionStep step in program.Opening)
+        for (int place = 0; place < program.Opening.Count; place++)
         {
+            TransactionStep step = program.Opening[place];
             Mix((ulong)step.Function);
             Mix(Trace.Hash(step.Key));
             Mix(CodeOf(step.Argument));

@@ -34,8 +34,8 @@ public sealed class Archive
         _open = open;
     }
 
-    /// <summary>An empty one that keeps nothing in memory while there is a file.</summary>
-    internal static Archive OnDisk() => new(memoryMax: 0, OpenNameless);
+    /// <summary>An empty one that keeps only so many bytes in memory while there is a file.</summary>
+    internal static Archive OnDisk(int memoryMax = 0) => new(memoryMax, OpenNameless);
 
     /// <summary>Keeps a copy of some bytes.</summary>
     public ArchivedBytes Add(ReadOnlySpan<byte> bytes)

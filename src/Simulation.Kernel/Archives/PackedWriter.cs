@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text;
 
@@ -29,38 +30,45 @@ public sealed class PackedWriter
     public void Number(long number) => Count(unchecked((ulong)((number << 1) ^ (number >> 63))));
 
     /// <summary>Writes a number that is never negative.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Count(ulong number)
     {
-        Reserve(LongestNumber);
         byte[] bytes = _bytes;
         int place = Length;
-        while (number >= 0x80)
+        if (number < 0x80 && (uint)place < (uint)bytes.Length)
         {
-            bytes[place++] = (byte)((number & 0x7F) | 0x80);
-            number >>= 7;
+            bytes[place] = (byte)number;
+            Length = place + 1;
+            return;
         }
 
-        bytes[place++] = (byte)number;
-        Length = place;
+        WriteLong(number);
     }
 
     /// <summary>Writes a text, whatever its characters.</summary>
     public void Text(string text)
     {
-        // Not as UTF-8, which cannot tell of half a surrogate pair that somebody wrote.
-        bool isAscii = Ascii.IsValid(text);
-        ReadOnlySpan<byte> characters = MemoryMarshal.AsBytes(text.AsSpan());
-        Count(((ulong)text.Length << 1) | (isAscii ? 0u : 1u));
-        Reserve(characters.Length);
-        Span<byte> free = _bytes.AsSpan(Length);
-        if (isAscii)
+        int start = Length;
+        Count((ulong)text.Length << 1);
+        Reserve(text.Length * sizeof(char));
+        Span<byte> free = _bytes.AsSpan(Length, text.Length);
+        int all = 0;
+        for (int place = 0; place < free.Length; place++)
         {
-            Length += Encoding.ASCII.GetBytes(text, free);
+            all |= text[place];
+            free[place] = unchecked((byte)text[place]);
+        }
+
+        if (all < 0x80)
+        {
+            Length += text.Length;
             return;
         }
 
-        characters.CopyTo(free);
-        Length += characters.Length;
+        // Not as UTF-8, which cannot tell of half a surrogate pair that somebody wrote.
+        _bytes[start] |= 1;
+        MemoryMarshal.AsBytes(text.AsSpan()).CopyTo(_bytes.AsSpan(Length));
+        Length += text.Length * sizeof(char);
     }
 
     /// <summary>Writes bytes behind their number.</summary>
@@ -70,6 +78,24 @@ public sealed class PackedWriter
         Reserve(bytes.Length);
         bytes.CopyTo(_bytes.AsSpan(Length));
         Length += bytes.Length;
+    }
+
+    private void WriteLong(ulong number)
+    {
+        unchecked
+        {
+            Reserve(LongestNumber);
+            byte[] bytes = _bytes;
+            int place = Length;
+            while (number >= 0x80)
+            {
+                bytes[place++] = (byte)(number | 0x80);
+                number >>= 7;
+            }
+
+            bytes[place++] = (byte)number;
+            Length = place;
+        }
     }
 
     private void Reserve(int length)
@@ -95,19 +121,23 @@ public ref struct PackedReader(ReadOnlySpan<byte> bytes)
     }
 
     /// <summary>Reads a number that is never negative.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ulong Count()
     {
-        ulong number = 0;
-        int shift = 0;
-        byte part;
-        do
+        unchecked
         {
-            part = _bytes[_place++];
-            number |= (ulong)(part & 0x7F) << shift;
-            shift += 7;
-        } while (part >= 0x80);
+            int place = _place;
+            ulong part = _bytes[place++];
+            ulong number = part & 0x7F;
+            for (int shift = 7; part >= 0x80; shift += 7)
+            {
+                part = _bytes[place++];
+                number |= (part & 0x7F) << shift;
+            }
 
-        return number;
+            _place = place;
+            return number;
+        }
     }
 
     /// <summary>Reads bytes.</summary>

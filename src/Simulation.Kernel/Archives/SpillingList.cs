@@ -5,15 +5,20 @@ namespace Simulation.Kernel.Archives;
 /// <summary>A list that changes at its ends only. Given a codec, it keeps only its newest records in memory.</summary>
 internal sealed class SpillingList<T>
 {
-    private const int PageLength = 1_024;
+    private const int PageLength = 256;
 
     /// <summary>With so many records in memory, the older half of them is packed.</summary>
-    private const int RecentMax = 32 * PageLength;
+    /// <remarks>So few that most die young: to keep a record costs the garbage collector more than to pack it.</remarks>
+    private const int RecentMax = 2 * PageLength;
+
+    /// <summary>Only a list whose pages take more gets a file.</summary>
+    private const int PackedMaxBytes = 1 << 20;
 
     private readonly List<T> _recent = [];
     private readonly List<ArchivedBytes> _pages = [];
     private (ArchivedBytes Page, T[] Records)? _unpacked;
     private Archive? _archive;
+    private PackedWriter? _writer;
 
     /// <summary>How many records of the first page have been removed.</summary>
     private int _removed;
@@ -75,8 +80,8 @@ internal sealed class SpillingList<T>
 
     private void PackOlderHalf(IRecordCodec<T> codec)
     {
-        _archive ??= Archive.OnDisk();
-        var writer = new PackedWriter();
+        _archive ??= Archive.OnDisk(PackedMaxBytes);
+        PackedWriter writer = _writer ??= new PackedWriter();
         for (int first = 0; first < RecentMax / 2; first += PageLength)
         {
             writer.Clear();

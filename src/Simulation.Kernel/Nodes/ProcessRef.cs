@@ -43,7 +43,7 @@ public sealed class ProcessRef : MessageTarget, IHappening
     }
 
     /// <summary>What its name has before the node's: the same for all replicas of a group.</summary>
-    public string GroupName => Name.Split('@')[0];
+    public string GroupName => field ??= Name.Split('@')[0];
 
     /// <summary>
     /// Counts the lives of the process from 1: how many times its node has been started, or in a slot, how many

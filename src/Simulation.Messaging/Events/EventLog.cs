@@ -160,7 +160,11 @@ internal sealed class EventStream(string name, bool isSnapshot)
 
     /// <summary>All from one on.</summary>
     /// <param name="place">At most how many there are.</param>
-    public EventSlice From(int place) => new(_events, _payloads, place, Count);
+    public EventSlice From(int place) =>
+        new(_events, _payloads, place, Count)
+        {
+            SizeBytes = place == Count ? 0 : _sizeBytes - (place == 0 ? 0 : _events[place].BytesBefore),
+        };
 
     /// <summary>Adds an event that is not there.</summary>
     public void Add(in NewEvent added, long position)

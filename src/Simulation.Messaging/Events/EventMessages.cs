@@ -5,7 +5,7 @@ using Simulation.Kernel.Nodes;
 namespace Simulation.Components.Events;
 
 /// <summary>What an event says.</summary>
-internal enum EventKind
+internal enum EventKind : byte
 {
     /// <summary>One more element of a list.</summary>
     Added,

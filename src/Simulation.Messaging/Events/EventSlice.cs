@@ -64,16 +64,10 @@ internal readonly struct EventSlice(StoredEvent[] events, Value[] payloads, int 
         }
     }
 
-    /// <summary>What they take of a message.</summary>
-    public long SizeBytes =>
-        Count == 0
-            ? 0
-            : events[end - 1].BytesBefore
-                - events[from].BytesBefore
-                + Payload.Mark
-                + Payload.Of(payloads[end - 1]);
+    /// <summary>What they take of a message, as their stream tells when it hands them out.</summary>
+    public long SizeBytes { get; init; }
 
-    /// <summary>The same, up to an event.</summary>
+    /// <summary>The same, up to an event, for whoever has them already.</summary>
     public EventSlice UpTo(int other) => new(events, payloads, from, other);
 
     /// <summary>The state after them.</summary>

@@ -46,8 +46,11 @@ internal sealed class ProducerBatch(int partition, SimTime createdAt)
     /// <summary>Seals it with the producer's numbers; these change when the producer has begun anew.</summary>
     public void Seal(long producer, int epoch, int firstSequence, bool isTransactional)
     {
-        Content = RecordBatch.Of(Content?.Records ?? [.. _records], SizeBytes) with
+        Content = new RecordBatch
         {
+            Records = Content?.Records ?? [.. _records],
+            OffsetCount = _records.Count,
+            PayloadBytes = RecordBatch.HeaderBytes + SizeBytes,
             Producer = producer,
             ProducerEpoch = epoch,
             FirstSequence = firstSequence,

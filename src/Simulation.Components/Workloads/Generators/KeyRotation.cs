@@ -16,17 +16,15 @@ internal sealed class KeyRotation(GeneratorSetting setting)
     private readonly KeyTurns _turns = setting.Turns ?? new KeyTurns(setting.Plan.KeyCount);
 
     /// <summary>The name of a key to read.</summary>
-    public string DrawForRead() => Name(setting.Plan.PickKey(setting.Keys));
+    public string DrawForRead() => _turns.NameOf(setting.Plan.PickKey(setting.Keys));
 
     /// <summary>The name of a key to write, which counts.</summary>
     public string DrawForWrite()
     {
         int slot = setting.Plan.PickKey(setting.Keys);
         _turns.Write(slot, _writesMax);
-        return Name(slot);
+        return _turns.NameOf(slot);
     }
-
-    private string Name(int slot) => $"k{_turns.GenerationOf(slot) * setting.Plan.KeyCount + slot}";
 }
 
 /// <summary>How often each place of the window has got another key, and how often that one was written.</summary>
@@ -35,8 +33,10 @@ internal sealed class KeyTurns(int keyCount)
 {
     private readonly int[] _generations = new int[keyCount];
     private readonly int[] _writes = new int[keyCount];
+    private readonly string?[] _names = new string?[keyCount];
 
-    public int GenerationOf(int slot) => _generations[slot];
+    /// <summary>The key that has a place now.</summary>
+    public string NameOf(int slot) => _names[slot] ??= $"k{_generations[slot] * keyCount + slot}";
 
     /// <summary>Counts a write, which takes a new key where the old one has had its share.</summary>
     public void Write(int slot, int writesMax)
@@ -45,6 +45,7 @@ internal sealed class KeyTurns(int keyCount)
         {
             _writes[slot] = 0;
             _generations[slot]++;
+            _names[slot] = null;
         }
 
         _writes[slot]++;

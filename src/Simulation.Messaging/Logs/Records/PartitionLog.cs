@@ -16,9 +16,6 @@ internal readonly record struct EpochEnd(int Epoch, long End);
 /// Truncation".</remarks>
 internal sealed class PartitionLog
 {
-    /// <summary>How far from the end most readers are, in batches: no search is needed for these.</summary>
-    private const int NearMax = 8;
-
     private readonly DiskLog<RecordBatch> _file;
     private readonly List<RecordBatch> _read = [];
 
@@ -189,21 +186,22 @@ internal sealed class PartitionLog
     }
 
     /// <summary>The first position whose batch reaches beyond an offset.</summary>
+    /// <remarks>Searches from the end in growing steps: most readers are near it, and old batches are packed.</remarks>
     private long PositionOf(long offset)
     {
         long position = _file.End;
-        long near = Math.Max(_file.First, _file.End - NearMax);
-        while (position > near && _file[position - 1].EndOffset > offset)
-        {
-            position--;
-        }
-
-        if (position > near || position == _file.First)
-        {
-            return position;
-        }
-
         long low = _file.First;
+        for (long step = 1; position - step >= low; step *= 2)
+        {
+            if (_file[position - step].EndOffset <= offset)
+            {
+                low = position - step + 1;
+                break;
+            }
+
+            position -= step;
+        }
+
         while (low < position)
         {
             long middle = low + (position - low) / 2;

@@ -38,7 +38,7 @@ internal sealed record RecordBatch : ISized
     public const int Unnumbered = -1;
 
     /// <summary>What a batch needs beside its records.</summary>
-    private const int HeaderBytes = 61;
+    public const int HeaderBytes = 61;
 
     public required LogRecord[] Records { get; init; }
 
