@@ -8,7 +8,7 @@ internal sealed class SpillingList<T>
     private const int PageLength = 256;
 
     /// <summary>With so many records in memory, the older half of them is packed.</summary>
-    /// <remarks>So few that most die young: to keep a record costs the garbage collector more than to pack it.</remarks>
+    /// <remarks>So few that most die young: the garbage collector takes longer for a record than packing.</remarks>
     private const int RecentMax = 2 * PageLength;
 
     /// <summary>Only a list whose pages take more gets a file.</summary>

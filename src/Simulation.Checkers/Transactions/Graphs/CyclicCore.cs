@@ -25,8 +25,8 @@ internal sealed class CyclicCore
     public bool IsEmpty => Transactions.Count == 0;
 
     /// <summary>
-    /// Finds the core of a graph that is yet to be drawn. Most of its edges are those of real time, which are drawn only
-    /// where there is a cycle.
+    /// Finds the core of a graph that is yet to be drawn. Most of its edges are those of real time, which are drawn
+    /// only where there is a cycle.
     /// </summary>
     /// <param name="log">The transactions.</param>
     /// <param name="isPresent">Which of them belong to the graph.</param>

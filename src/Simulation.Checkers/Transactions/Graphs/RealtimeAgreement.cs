@@ -3,8 +3,8 @@ namespace Simulation.Checkers.Transactions.Graphs;
 /// <summary>Whether a graph has no cycle even with the order of real time, whose edges need not be drawn.</summary>
 /// <remarks>
 /// Real time is an interval order: where a precedes b and c precedes d, a precedes d or c precedes b (Fishburn, 1970).
-/// A cycle with two of its edges can therefore do with one. So it is enough that no path leads to a transaction that had
-/// returned before the path's first one was invoked. Linear, however many transactions are concurrent.
+/// A cycle with two of its edges can therefore do with one. So it is enough that no path leads to a transaction
+/// that had returned before its first one was invoked. Linear, however many transactions are concurrent.
 /// </remarks>
 internal static class RealtimeAgreement
 {
