@@ -17,7 +17,9 @@ internal sealed class CausalConvergence
     private readonly SessionLog _log;
     private readonly int[] _places;
     private readonly int[] _clocks;
-    private readonly Dictionary<(int Key, int Session), List<int>> _writes = [];
+
+    /// <summary>By key, the writes of each session that has any, in the order of the sessions.</summary>
+    private readonly List<(int Session, List<int> Steps)>?[] _writes;
     private readonly List<int>?[] _lostByKey;
     private readonly List<int>?[] _readers;
 
@@ -26,6 +28,7 @@ internal sealed class CausalConvergence
         _log = log;
         _places = new int[log.Count];
         _clocks = new int[(long)log.Count * log.SessionCount];
+        _writes = new List<(int, List<int>)>?[log.KeyCount];
         _lostByKey = new List<int>?[log.KeyCount];
         _readers = new List<int>?[log.Count];
         for (int session = 0; session < log.SessionCount; session++)
@@ -132,19 +135,20 @@ internal sealed class CausalConvergence
                 (_readers[_log.Sources[step]] ??= []).Add(step);
             }
 
-            if (!_log.IsWrite(step))
-            {
-                continue;
-            }
-
-            if (_log.IsLost(step))
+            if (_log.IsWrite(step) && _log.IsLost(step))
             {
                 (_lostByKey[_log.Keys[step]] ??= []).Add(step);
-                continue;
             }
+        }
 
-            _writes.TryAdd((_log.Keys[step], _log.Sessions[step]), []);
-            _writes[(_log.Keys[step], _log.Sessions[step])].Add(step);
+        IEnumerable<IGrouping<(int Key, int Session), int>> groups = Enumerable
+            .Range(0, _log.Count)
+            .Where(step => _log.IsWrite(step) && !_log.IsLost(step))
+            .GroupBy(step => (Key: _log.Keys[step], Session: _log.Sessions[step]))
+            .OrderBy(group => group.Key.Session);
+        foreach (IGrouping<(int Key, int Session), int> group in groups)
+        {
+            (_writes[group.Key.Key] ??= []).Add((group.Key.Session, [.. group]));
         }
     }
 
@@ -153,16 +157,12 @@ internal sealed class CausalConvergence
     {
         List<int> found = [];
         int key = _log.Keys[read];
-        for (int session = 0; session < _log.SessionCount; session++)
+        Span<int> clock = ClockOf(read);
+        foreach ((int session, List<int> writes) in _writes[key] ?? [])
         {
-            int known = ClockOf(read)[session];
-            if (known > 0 && _writes.TryGetValue((key, session), out List<int>? writes))
+            if (LastBelow(writes, clock[session]) is >= 0 and int last)
             {
-                int last = LastBelow(writes, known);
-                if (last >= 0)
-                {
-                    found.Add(writes[last]);
-                }
+                found.Add(writes[last]);
             }
         }
 
