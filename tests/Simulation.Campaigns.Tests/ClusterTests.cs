@@ -50,9 +50,8 @@ public sealed class ClusterTests : IDisposable
     public void A_stand_by_goes_on_when_the_sweep_is_killed_and_the_database_was_away()
     {
         using PostgresServer server = Database();
-        string undisturbed = Undisturbed("1..12000");
         (string at, string standBy) = (Cluster.FreeAddress(), Cluster.FreeAddress());
-        LabProcess first = Sweep("1..12000", "--listen", at, "--store", server.Place);
+        LabProcess first = Sweep(Undisturbed.Seeds, "--listen", at, "--store", server.Place);
         Thread.Sleep(TimeSpan.FromSeconds(3));
         _cluster.AddCoordinator(at, standBy, server.Place);
         _cluster.AddWorkers(1, at, standBy);
@@ -62,10 +61,10 @@ public sealed class ClusterTests : IDisposable
         server.Stop();
         Thread.Sleep(TimeSpan.FromSeconds(10));
         server.Start();
-        LabProcess second = Sweep("1..12000", "--join", standBy, "--store", server.Place);
+        LabProcess second = Sweep(Undisturbed.Seeds, "--join", standBy, "--store", server.Place);
         _cluster.AddWorkers(1, standBy);
 
-        AssertWhole(second, undisturbed);
+        AssertWhole(second);
     }
 
     [Fact]
@@ -174,50 +173,56 @@ public sealed class ClusterTests : IDisposable
     }
 
     /// <summary>
-    /// 2,000 trials on three workers, of which one is killed and replaced and one freezes for half a minute, while the
+    /// 2,000 trials on three workers, of which two are killed and one freezes for half a minute, while the
     /// coordinator's host is killed and started again, and more may happen: in the end all is as if nothing had been.
     /// </summary>
     private void HurtAll(string store, Func<IReadOnlyList<int>> recorded, Action more)
     {
-        TinyScenario.In(_cluster.Folder, duration: "40s");
-        string undisturbed = Undisturbed("1..2000");
         string at = Cluster.FreeAddress();
-        LabProcess first = Sweep("1..2000", "--listen", at, "--store", store);
+        LabProcess first = Sweep(
+            Undisturbed.Seeds,
+            "--listen",
+            at,
+            "--store",
+            store,
+            "--min-members",
+            "4",
+            "--join-limit",
+            "5m"
+        );
         LabProcess[] workers = _cluster.AddWorkers(3, at);
         Cluster.WaitFor(() => recorded().Count > 20, "no result is recorded");
 
         workers[0].Kill();
         workers[1].Stop();
         var frozen = Stopwatch.StartNew();
-        _cluster.AddWorkers(1, at);
         first.Kill();
-        LabProcess second = Sweep("1..2000", "--listen", at, "--store", store);
+        LabProcess second = Sweep(Undisturbed.Seeds, "--listen", at, "--store", store);
         Cluster.WaitFor(() => second.Told.Contains("going on: "), "the campaign does not go on");
         more();
+        int before = recorded().Count;
+        Cluster.WaitFor(() => recorded().Count > before, "the worker that is left does not go on");
+
+        // Without any worker the campaign is still open when the frozen one wakes, however fast the machine is.
+        workers[2].Kill();
         TimeSpan left = TimeSpan.FromSeconds(30) - frozen.Elapsed;
         Thread.Sleep(left > TimeSpan.Zero ? left : TimeSpan.Zero);
         workers[1].Continue();
+        _cluster.Add(LabProcess.Start("worker", "--jobs", "1", "--join", at));
 
-        AssertWhole(second, undisturbed);
-        Assert.Equal(Enumerable.Range(0, 2_000), recorded().Order());
+        AssertWhole(second);
+        Assert.Equal(Enumerable.Range(0, Undisturbed.Trials), recorded().Order());
     }
 
     private LabProcess Sweep(string seeds, params string[] more) =>
         _cluster.Add(LabProcess.Sweep(_scenario, seeds, Hurt, ["--only-coordinate", .. more]));
 
-    private string Undisturbed(string seeds)
-    {
-        string folder = Path.Combine(_cluster.Folder, "undisturbed");
-        _cluster.Add(LabProcess.Sweep(_scenario, seeds, folder)).Finish();
-        return SweepTable.Of(folder);
-    }
-
-    private void AssertWhole(LabProcess sweep, string undisturbed)
+    private void AssertWhole(LabProcess sweep)
     {
         (_, int exit) = sweep.Finish();
         Assert.True(exit == 1, $"exit {exit}: {sweep.Told}");
         Assert.Contains("going on: ", sweep.Told);
         Assert.DoesNotContain("still to be done", sweep.Told);
-        Assert.Equal(undisturbed, SweepTable.Of(Hurt));
+        Assert.Equal(Undisturbed.Table(), SweepTable.Of(Hurt));
     }
 }

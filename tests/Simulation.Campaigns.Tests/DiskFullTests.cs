@@ -16,11 +16,8 @@ public sealed class DiskFullTests : IDisposable
     {
         MakeDisk();
         string scenario = TinyScenario.In(_folder);
-        string undisturbed = Path.Combine(_folder, "undisturbed");
-        using LabProcess whole = LabProcess.Sweep(scenario, "1..4000", undisturbed);
-        whole.Finish();
 
-        using LabProcess cut = LabProcess.Sweep(scenario, "1..4000", _disk, "--join-limit", "2s");
+        using LabProcess cut = LabProcess.Sweep(scenario, Undisturbed.Seeds, _disk, "--join-limit", "2s");
         (string said, int exit) = cut.Finish();
 
         Assert.Equal(74, exit);
@@ -30,11 +27,11 @@ public sealed class DiskFullTests : IDisposable
         Assert.Empty(Directory.GetFiles(_disk, "sweep-*", SearchOption.AllDirectories));
 
         Assert.True(Mount("-o", "remount,size=64m", _disk));
-        using LabProcess resumed = LabProcess.Sweep(scenario, "1..4000", _disk);
+        using LabProcess resumed = LabProcess.Sweep(scenario, Undisturbed.Seeds, _disk);
         resumed.Finish();
 
         Assert.Contains("going on: ", resumed.Told);
-        Assert.Equal(SweepTable.Of(undisturbed), SweepTable.Of(_disk));
+        Assert.Equal(Undisturbed.Table(), SweepTable.Of(_disk));
     }
 
     [Fact]

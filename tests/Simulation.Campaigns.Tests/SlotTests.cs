@@ -46,7 +46,6 @@ public sealed class SlotTests : IDisposable
     {
         // Long enough that a fast machine is not through with all trials before the signal comes.
         string scenario = TinyScenario.In(_cluster.Folder, duration: "120s");
-        string undisturbed = Table(scenario, "undisturbed", "1..60");
         LabProcess sweep = Start(scenario, "ended", "--isolate");
         IReadOnlyList<Process> slots = sweep.AwaitSlots(2);
         Thread.Sleep(TimeSpan.FromSeconds(1));
@@ -61,7 +60,7 @@ public sealed class SlotTests : IDisposable
             Assert.Contains($"  simlab sweep {scenario} --seeds 1..60 ", sweep.Told);
         }
 
-        Assert.Equal(undisturbed, Table(scenario, "ended", "1..60"));
+        Assert.Equal(Undisturbed.Table("1..60", "120s"), Table(scenario, "ended", "1..60"));
     }
 
     [Fact]

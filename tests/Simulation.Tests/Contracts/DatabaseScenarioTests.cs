@@ -44,7 +44,7 @@ public sealed class DatabaseScenarioTests
         Assert.Contains(planted, text, StringComparison.Ordinal);
         Assert.NotEqual(planted, healthy);
 
-        RunResult result = TestScenario.Run(TestScenario.Load(text)[0]);
+        RunResult result = TestScenario.RunAsAsked(TestScenario.Load(text)[0]);
 
         ModelOutcome verdict = Assert.Single(result.Models);
         Assert.Equal(Judgement.Failed, verdict.Judgement);
