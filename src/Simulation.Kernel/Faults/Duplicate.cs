@@ -20,7 +20,7 @@ public sealed class Duplicate(DuplicateOptions options) : MessageFault(options)
         new(
             "duplicate",
             "Delivers a share of the messages of nodes or of a link twice; a client's only where it is named, "
-                + "and none within a mesh.",
+                + "and none within a mesh. Meanwhile a service cannot know that a refused write did not happen.",
             typeof(DuplicateOptions),
             options => new Duplicate((DuplicateOptions)options)
         )
@@ -45,6 +45,11 @@ public sealed class Duplicate(DuplicateOptions options) : MessageFault(options)
             if (filter.Matches(packet) && !IsNumbered(packet) && share.Happens(context.Random))
             {
                 _doubled.Add();
+                if (packet.Connection is null)
+                {
+                    packet.Source.DoubledAt = packet.Target.DoubledAt = context.World.Loop.Now;
+                }
+
                 context.World.Network.Release(packet);
             }
 

@@ -187,6 +187,7 @@ public sealed class Network
         if (link.Duplicates() && !(source.IsMeshed && target.IsMeshed))
         {
             _duplicated.Add();
+            source.DoubledAt = target.DoubledAt = _world.Loop.Now;
             Carry(link, source, target, message, sizeBytes, extra);
         }
     }

@@ -85,6 +85,9 @@ public sealed class ProcessRef : MessageTarget, IHappening
     /// <summary>Whether it is in a mesh, whose members talk over connections that drop a second copy.</summary>
     internal bool IsMeshed { get; set; }
 
+    /// <summary>When the network last made a second copy of a message from it or to it, in real time.</summary>
+    internal SimTime? DoubledAt { get; set; }
+
     /// <summary>The slot whose processes it stands for; null for a process that lives as long as its node.</summary>
     internal Slot? Slot { get; init; }
 

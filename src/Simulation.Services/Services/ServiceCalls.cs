@@ -303,6 +303,7 @@ internal sealed class ServiceCalls
             MarkUnanswered(attempt);
         }
 
+        MarkDoubled(attempt, reply);
         dependency.Free(attempt);
         if (promise is not null)
         {
@@ -311,6 +312,23 @@ internal sealed class ServiceCalls
         else
         {
             _onEnd(call, reply);
+        }
+    }
+
+    /// <summary>
+    /// Where messages are doubled, a refusal may be that of one copy of a write while another takes effect, or a copy
+    /// of the refusal of an earlier attempt.
+    /// </summary>
+    private void MarkDoubled(Attempt attempt, KvReply? reply)
+    {
+        if (
+            _tools.World.Loop.Now - _tools.Self.DoubledAt <= _options.CallTimeout * 2
+            && reply?.Status == KvStatus.Refused
+            && attempt.Asked is not null
+            && !KvFunctions.IsRead(attempt.Request!.Function)
+        )
+        {
+            attempt.Call!.Job.MayHappen = true;
         }
     }
 
