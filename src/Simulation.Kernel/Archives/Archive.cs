@@ -59,6 +59,10 @@ public sealed class Archive
         return new ArchivedBytes(bytes.ToArray());
     }
 
+    /// <summary>Keeps a copy of some bytes in the place of as many that nobody needs any more.</summary>
+    internal ArchivedBytes Replace(ArchivedBytes old, ReadOnlySpan<byte> bytes) =>
+        old.TryOverwrite(bytes) ? old : Add(bytes);
+
     /// <summary>A file in the system's folder for such, which no other process finds.</summary>
     private static SafeFileHandle OpenNameless()
     {
@@ -105,19 +109,50 @@ public readonly record struct ArchivedBytes
     /// <exception cref="IOException">The machine cannot read back what it wrote.</exception>
     public ReadOnlySpan<byte> Read()
     {
-        if (_place is not SafeFileHandle file)
+        if (_place is not SafeFileHandle)
         {
             return (byte[]?)_place;
         }
 
-        byte[] bytes = new byte[_length];
-        int read = 0;
-        while (read < bytes.Length)
+        byte[] bytes = GC.AllocateUninitializedArray<byte>(_length);
+        CopyTo(bytes);
+        return bytes;
+    }
+
+    /// <summary>Reads them into the beginning of a span.</summary>
+    internal void CopyTo(Span<byte> bytes)
+    {
+        if (_place is not SafeFileHandle file)
         {
-            int count = RandomAccess.Read(file, bytes.AsSpan(read), _offset + read);
-            read += count > 0 ? count : throw new EndOfStreamException("a part of a run's archive is gone");
+            ((byte[]?)_place).AsSpan().CopyTo(bytes);
+            return;
         }
 
-        return bytes;
+        int read = 0;
+        while (read < _length)
+        {
+            int count = RandomAccess.Read(file, bytes[read.._length], _offset + read);
+            read += count > 0 ? count : throw new EndOfStreamException("a part of a run's archive is gone");
+        }
+    }
+
+    /// <summary>Writes over them in their file; after false they may be anything.</summary>
+    internal bool TryOverwrite(ReadOnlySpan<byte> bytes)
+    {
+        if (_place is not SafeFileHandle file || bytes.Length != _length)
+        {
+            return false;
+        }
+
+        try
+        {
+            RandomAccess.Write(file, bytes, _offset);
+            return true;
+        }
+        catch (IOException)
+        {
+            // Some file systems need room even for this.
+            return false;
+        }
     }
 }

@@ -20,6 +20,7 @@ public sealed class SpillingArray<T>(T empty, int memoryMaxBytes = 16 << 20)
 
     private readonly int _loadedMax = Math.Max(LoadedMin, memoryMaxBytes / PageLength / Unsafe.SizeOf<T>());
     private readonly List<int> _loaded = [];
+    private readonly Stack<T[]> _spare = [];
     private Page[] _pages = [];
     private Archive? _archive;
     private long _accesses;
@@ -53,9 +54,9 @@ public sealed class SpillingArray<T>(T empty, int memoryMaxBytes = 16 << 20)
             SpillOlderHalf();
         }
 
-        var elements = new T[PageLength];
+        T[] elements = _spare.TryPop(out T[]? spare) ? spare : new T[PageLength];
         Array.Fill(elements, empty);
-        _pages[number].Spilled.Read().CopyTo(MemoryMarshal.AsBytes(elements.AsSpan()));
+        _pages[number].Spilled.CopyTo(MemoryMarshal.AsBytes(elements.AsSpan()));
         _pages[number].Elements = elements;
         _loaded.Add(number);
     }
@@ -68,11 +69,8 @@ public sealed class SpillingArray<T>(T empty, int memoryMaxBytes = 16 << 20)
         {
             ref Page page = ref _pages[number];
             ReadOnlySpan<byte> bytes = MemoryMarshal.AsBytes(page.Elements.AsSpan());
-            if (!bytes.SequenceEqual(page.Spilled.Read()))
-            {
-                page.Spilled = _archive.Add(bytes);
-            }
-
+            page.Spilled = _archive.Replace(page.Spilled, bytes);
+            _spare.Push(page.Elements!);
             page.Elements = null;
         }
 

@@ -2,29 +2,24 @@ using System.Runtime.InteropServices;
 
 namespace Simulation.Kernel.Archives;
 
-/// <summary>A list that changes at its ends only. Given a codec, it keeps only its newest records in memory.</summary>
+/// <summary>A list that changes at its ends only. Given a packer, it keeps only its newest records in memory.</summary>
 internal sealed class SpillingList<T>
 {
     private const int PageLength = 256;
 
-    /// <summary>With so many records in memory, the older half of them is packed.</summary>
+    /// <summary>With so many records in memory, the oldest page of them is packed.</summary>
     /// <remarks>So few that most die young: the garbage collector takes longer for a record than packing.</remarks>
     private const int RecentMax = 2 * PageLength;
-
-    /// <summary>Only a list whose pages take more gets a file.</summary>
-    private const int PackedMaxBytes = 1 << 20;
 
     private readonly List<T> _recent = [];
     private readonly List<ArchivedBytes> _pages = [];
     private (ArchivedBytes Page, T[] Records)? _unpacked;
-    private Archive? _archive;
-    private PackedWriter? _writer;
 
     /// <summary>How many records of the first page have been removed.</summary>
     private int _removed;
 
     /// <summary>How old records are packed; null keeps all in memory.</summary>
-    public IRecordCodec<T>? Codec { get; set; }
+    public RecordPacker<T>? Packer { get; set; }
 
     public int Count => PackedCount + _recent.Count;
 
@@ -38,9 +33,10 @@ internal sealed class SpillingList<T>
     public void Add(T record)
     {
         _recent.Add(record);
-        if (_recent.Count >= RecentMax && Codec is not null)
+        if (_recent.Count >= RecentMax && Packer is not null)
         {
-            PackOlderHalf(Codec);
+            _pages.Add(Packer.Pack(CollectionsMarshal.AsSpan(_recent)[..PageLength]));
+            _recent.RemoveRange(0, PageLength);
         }
     }
 
@@ -68,7 +64,7 @@ internal sealed class SpillingList<T>
         _recent.RemoveRange(0, count - packed);
     }
 
-    /// <summary>Becomes a copy of another list that has the same codec.</summary>
+    /// <summary>Becomes a copy of another list that has the same packer.</summary>
     public void CopyFrom(SpillingList<T> other)
     {
         _pages.Clear();
@@ -78,36 +74,11 @@ internal sealed class SpillingList<T>
         _recent.AddRange(other._recent);
     }
 
-    private void PackOlderHalf(IRecordCodec<T> codec)
-    {
-        _archive ??= Archive.OnDisk(PackedMaxBytes);
-        PackedWriter writer = _writer ??= new PackedWriter();
-        for (int first = 0; first < RecentMax / 2; first += PageLength)
-        {
-            writer.Clear();
-            foreach (T record in CollectionsMarshal.AsSpan(_recent).Slice(first, PageLength))
-            {
-                codec.Write(writer, record);
-            }
-
-            _pages.Add(_archive.Add(writer.Written));
-        }
-
-        _recent.RemoveRange(0, RecentMax / 2);
-    }
-
     private T[] Unpack(int page)
     {
         if (_unpacked?.Page != _pages[page])
         {
-            var reader = new PackedReader(_pages[page].Read());
-            var records = new T[PageLength];
-            for (int index = 0; index < records.Length; index++)
-            {
-                records[index] = Codec!.Read(ref reader);
-            }
-
-            _unpacked = (_pages[page], records);
+            _unpacked = (_pages[page], Packer!.Unpack(_pages[page], PageLength));
         }
 
         return _unpacked!.Value.Records;

@@ -122,9 +122,9 @@ public sealed class DiskLog<T> : DiskFile
 
     /// <summary>
     /// Lets old records of a long file leave the lab's memory, which nothing in the simulated world notices. A file
-    /// keeps the first codec that it is given.
+    /// keeps the first packer that it is given.
     /// </summary>
-    public void SpillWith(IRecordCodec<T> codec) => _durable.Records.Codec = _records.Codec ??= codec;
+    public void SpillWith(RecordPacker<T> packer) => _durable.Records.Packer = _records.Packer ??= packer;
 
     /// <summary>Writes a record at the end.</summary>
     public void Append(T record)

@@ -1,6 +1,8 @@
 using System.Globalization;
 using Simulation.Components.Logs.Cluster;
+using Simulation.Components.Logs.Records;
 using Simulation.Components.Sharding.Partitioning;
+using Simulation.Kernel.Archives;
 using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Logs;
@@ -14,6 +16,7 @@ internal sealed class LogLayout
     private const int OwnMinInSync = 2;
 
     private readonly string[] _keys;
+    private readonly RecordPacker<RecordBatch>?[] _packers;
 
     /// <summary>Names the partitions.</summary>
     /// <param name="options">How the log behaves.</param>
@@ -30,6 +33,7 @@ internal sealed class LogLayout
             "offsets",
             "transactions",
         ];
+        _packers = new RecordPacker<RecordBatch>?[_keys.Length];
     }
 
     /// <summary>What the scenario calls it.</summary>
@@ -105,4 +109,7 @@ internal sealed class LogLayout
 
     /// <summary>What a partition is called in histories.</summary>
     public string KeyOf(int partition) => _keys[partition];
+
+    /// <summary>What packs the old batches of a partition, for all its replicas.</summary>
+    public RecordPacker<RecordBatch> PackerOf(int partition) => _packers[partition] ??= new(new BatchCodec());
 }

@@ -15,8 +15,18 @@ internal readonly record struct MetricQuestion(
 )
 {
     /// <summary>Whether something with a value under a key is asked about.</summary>
-    public bool Allows(string key, string value) =>
-        Filters.All(filter => filter.Key != key || filter.Value == value);
+    public bool Allows(string key, string value)
+    {
+        for (int index = 0; index < Filters.Count; index++)
+        {
+            if (Filters[index].Key == key && Filters[index].Value != value)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 }
 
 /// <summary>What metrics are measured from: what a run left behind, and what was found in it.</summary>

@@ -27,8 +27,8 @@ public sealed class SpillingTests
     {
         var random = new RandomStream(4);
         var codec = new Numbers();
-        SpillingList<long> list = new() { Codec = codec };
-        SpillingList<long> other = new() { Codec = codec };
+        SpillingList<long> list = new() { Packer = new RecordPacker<long>(codec) };
+        SpillingList<long> other = new() { Packer = list.Packer };
         List<long> plain = [];
 
         for (int round = 0; round < 60; round++)
@@ -53,11 +53,35 @@ public sealed class SpillingTests
         Assert.True(codec.WasRead);
     }
 
+    [Fact]
+    public void Lists_that_share_a_packer_pack_once_what_is_the_same_and_keep_what_differs()
+    {
+        var codec = new Numbers();
+        SpillingList<long> leader = new() { Packer = new RecordPacker<long>(codec) };
+        SpillingList<long> follower = new() { Packer = leader.Packer };
+
+        for (int number = 0; number < 10_000; number++)
+        {
+            leader.Add(number);
+            follower.Add(number == 5_000 ? -1 : number);
+        }
+
+        Assert.InRange(codec.WrittenCount, 9_000, 10_500);
+        Assert.Equal([5_000], Enumerable.Range(0, 10_000).Where(index => follower[index] != leader[index]));
+        Assert.Equal((5_000, -1), (leader[5_000], follower[5_000]));
+    }
+
     private sealed class Numbers : IRecordCodec<long>
     {
         public bool WasRead { get; private set; }
 
-        public void Write(PackedWriter writer, long record) => writer.Number(record);
+        public int WrittenCount { get; private set; }
+
+        public void Write(PackedWriter writer, long record)
+        {
+            WrittenCount++;
+            writer.Number(record);
+        }
 
         public long Read(ref PackedReader reader)
         {

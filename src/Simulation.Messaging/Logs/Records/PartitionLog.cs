@@ -29,7 +29,6 @@ internal sealed class PartitionLog
     public PartitionLog(DiskLog<RecordBatch> file)
     {
         _file = file;
-        file.SpillWith(new BatchCodec());
         DamagedCount = file.CutDamaged();
         for (long position = file.First; position < file.End; position++)
         {

@@ -1,0 +1,49 @@
+using System.Runtime.InteropServices;
+
+namespace Simulation.Kernel.Archives;
+
+/// <summary>
+/// Packs pages of records into an archive. Lists that copy each other, such as the replicas of a log, share one: the
+/// page that was packed last is not packed again.
+/// </summary>
+/// <param name="codec">How records are written and read.</param>
+public sealed class RecordPacker<T>(IRecordCodec<T> codec)
+{
+    /// <summary>Only pages beyond this need a file.</summary>
+    private const int MemoryMaxBytes = 1 << 20;
+
+    private readonly Archive _archive = Archive.OnDisk(MemoryMaxBytes);
+    private readonly PackedWriter _writer = new();
+    private readonly List<T> _last = [];
+    private ArchivedBytes _lastPacked;
+
+    internal ArchivedBytes Pack(ReadOnlySpan<T> records)
+    {
+        if (!CollectionsMarshal.AsSpan(_last).SequenceEqual(records))
+        {
+            _writer.Clear();
+            foreach (T record in records)
+            {
+                codec.Write(_writer, record);
+            }
+
+            _lastPacked = _archive.Add(_writer.Written);
+            _last.Clear();
+            _last.AddRange(records);
+        }
+
+        return _lastPacked;
+    }
+
+    internal T[] Unpack(ArchivedBytes page, int count)
+    {
+        var reader = new PackedReader(page.Read());
+        var records = new T[count];
+        for (int index = 0; index < count; index++)
+        {
+            records[index] = codec.Read(ref reader);
+        }
+
+        return records;
+    }
+}
