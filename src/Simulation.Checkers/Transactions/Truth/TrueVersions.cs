@@ -87,6 +87,7 @@ internal sealed class TrueVersions
         _last[transaction] = new Version(key, _writers[key].Count, isFirst ? 0 : _earlier.Count);
     }
 
+    /// <summary>A version that a transaction installed.</summary>
     /// <param name="Key">The key's number.</param>
     /// <param name="Number">Its place among the versions of the key, from 1.</param>
     /// <param name="EarlierEnd">Behind the index of the writer's version before it; 0 for none.</param>
