@@ -2,7 +2,7 @@ namespace Simulation.Checkers.Transactions.Graphs;
 
 /// <summary>Whether a graph has no cycle even with the order of real time, whose edges need not be drawn.</summary>
 /// <remarks>
-/// Real time is an interval order: where a precedes b and c precedes d, a precedes d or c precedes b (Fishburn, 1970).
+/// Real time is an interval order: where a precedes b and c precedes d, a precedes d or c precedes b.
 /// A cycle with two of its edges can therefore do with one. So it is enough that no path leads to a transaction
 /// that had returned before its first one was invoked. Linear, however many transactions are concurrent.
 /// </remarks>
