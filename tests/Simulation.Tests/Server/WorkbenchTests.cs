@@ -48,6 +48,12 @@ public sealed class WorkbenchTests
             Assert.Equal(expected, (await folder.Client.SendAsync(request, Cancel)).StatusCode);
         }
 
+        if (expected == HttpStatusCode.OK)
+        {
+            // The server answers before the run begins.
+            await bench.FirstStart.Task.WaitAsync(TimeSpan.FromMinutes(1), Cancel);
+        }
+
         Assert.Equal(expected == HttpStatusCode.OK ? 1 : 0, bench.Started);
     }
 
@@ -174,6 +180,9 @@ public sealed class WorkbenchTests
 
         public int Started => _started;
 
+        public TaskCompletionSource FirstStart { get; } =
+            new(TaskCreationOptions.RunContinuationsAsynchronously);
+
         public IReadOnlyList<OfferedScenario> Scenarios() => [new("sample", "A sample", IsFile: false)];
 
         public string? Text(string name) => name == "sample" ? "scenario: v1" : null;
@@ -187,6 +196,7 @@ public sealed class WorkbenchTests
         )
         {
             Interlocked.Increment(ref _started);
+            FirstStart.TrySetResult();
             await Task.Delay(Timeout.Infinite, cancel);
             throw new InvalidOperationException("it never ends by itself");
         }
