@@ -5,6 +5,8 @@ using Simulation.Campaigns.Storage;
 namespace Simulation.Campaigns.Tests;
 
 /// <summary>What a campaign knows again when it is started from its store.</summary>
+/// <remarks>Each closes all pooled connections of the process at its end, so they run one at a time.</remarks>
+[TestClass(DisableParallelization = true)]
 public sealed class RecoveryTests : IDisposable
 {
     private const int Trials = 120_000;
