@@ -20,6 +20,9 @@ internal sealed class EventLayout(EventStoreOptions options, EventMeters meters,
 
     public GroundTruth Truth => truth;
 
+    /// <summary>The memory in which all replicas keep their events.</summary>
+    public EventTable Events { get; } = new();
+
     /// <summary>The replicas, by their places; complete once all are deployed.</summary>
     public List<ProcessRef> Replicas { get; } = [];
 

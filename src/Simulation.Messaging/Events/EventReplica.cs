@@ -23,9 +23,6 @@ internal sealed class EventReplica(int place, EventLayout layout, EventTruth tru
     private readonly PendingWrites _waiting = new();
     private EventLog _log = null!;
 
-    /// <summary>All that is committed, as far as it knows.</summary>
-    public EventLog Log => _log;
-
     /// <inheritdoc/>
     public override string Describe() =>
         string.Create(
@@ -51,7 +48,7 @@ internal sealed class EventReplica(int place, EventLayout layout, EventTruth tru
             case ChangesRequest { IsLinearizable: false } changes:
                 Send(source, _log.Tell(changes));
                 break;
-            case ReadStream { IsAnywhere: true } read when _log.Read(read) is { } events:
+            case ReadStream { IsAnywhere: true } read when _log.Read(read.Stream, read.From) is { } events:
                 Send(source, new EventReply.Loaded(read.Call, events));
                 break;
             case EventRequest or ChangesRequest when !Core.IsLeader:
@@ -78,7 +75,7 @@ internal sealed class EventReplica(int place, EventLayout layout, EventTruth tru
         EventReply reply = _log.Append(append);
         if (reply is EventReply.Appended { IsRepeated: false } appended)
         {
-            Show(append, appended.Before);
+            Show(appended.Position - append.Events.Length + 1);
         }
 
         if (_waiting.Take(LastApplied, term) is { } writer)
@@ -95,8 +92,8 @@ internal sealed class EventReplica(int place, EventLayout layout, EventTruth tru
     protected override void Restore(ISized? state)
     {
         Invariant.That(state is null);
-        _log = new EventLog();
-        truth.Clear();
+        _log = new EventLog(layout.Events);
+        truth.Begin(_log);
     }
 
     /// <inheritdoc/>
@@ -126,25 +123,27 @@ internal sealed class EventReplica(int place, EventLayout layout, EventTruth tru
             return _log.Tell((ChangesRequest)question);
         }
 
-        EventSlice? events = _log.Read(read);
+        EventSlice? events = _log.Read(read.Stream, read.From);
         Invariant.That(events is not null);
         return new EventReply.Loaded(read.Call, events.Value);
     }
 
-    private void Show(AppendEvents append, int before)
+    /// <summary>Tells the lab of the events from a position on.</summary>
+    private void Show(long first)
     {
-        EventStream stream = _log.Find(append.Stream)!;
-        for (int at = before; at < before + append.Events.Length; at++)
+        for (long position = first; position < _log.Count; position++)
         {
-            StoredEvent added = stream[at];
-            bool isFirst = layout.Meters.NoteEvent(added.Position, added.Kind);
+            (EventStream stream, int at) = _log[position];
+            ref readonly StoredEvent added = ref stream[at];
+            bool isFirst = layout.Meters.NoteEvent(position, added.Kind);
             if (stream.IsSnapshot)
             {
-                CheckSnapshot(append.Stream, append.Events[at - before].Payload);
+                CheckSnapshot(stream.Name, stream.AsAppended(at).Payload);
                 continue;
             }
 
-            int replaced = truth.Show(append.Stream, added.Id.Operation, added.Position);
+            int replaced = at == 0 ? Applied.Nothing : stream[at - 1].Id.Operation;
+            truth.Show(stream.Name, added.Id.Operation, replaced, position);
             if (isFirst)
             {
                 layout.Truth.Observe(added.Id.Operation, added.Id.Place, replaced);
@@ -155,9 +154,9 @@ internal sealed class EventReplica(int place, EventLayout layout, EventTruth tru
     /// <summary>What was written down of a stream is what its events come to.</summary>
     private void CheckSnapshot(string snapshots, Value snapshot)
     {
-        EventStream stream = _log.Find(snapshots[EventLog.SnapshotsOf("").Length..])!;
+        EventSlice events = _log.Read(snapshots[EventLog.SnapshotsOf("").Length..], seen: 0)!.Value;
         int version = (int)snapshot.Items[0].AsNumber;
-        Invariant.That(version <= stream.Count);
-        Invariant.That(stream.From(0).UpTo(version).FoldOnto(Value.Nil) == snapshot.Items[1]);
+        Invariant.That(version <= events.End);
+        Invariant.That(events.UpTo(version).FoldOnto(Value.Nil) == snapshot.Items[1]);
     }
 }

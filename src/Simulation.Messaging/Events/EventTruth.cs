@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
@@ -10,27 +9,27 @@ namespace Simulation.Components.Events;
 /// </summary>
 internal sealed class EventTruth(World world, GroundTruth truth, Node node)
 {
-    private readonly Dictionary<string, int> _shown = new(StringComparer.Ordinal);
+    private EventLog? _shown;
     private long _accepted;
 
-    /// <summary>The replica has started: it shows nothing until it has replayed its log.</summary>
-    public void Clear()
+    /// <summary>The replica has started with an empty copy: it shows nothing until it has replayed its log.</summary>
+    public void Begin(EventLog copy)
     {
-        foreach ((string stream, int write) in _shown.OrderBy(pair => pair.Key, StringComparer.Ordinal))
+        foreach ((string stream, int write) in _shown?.LastWrites ?? [])
         {
             truth.Apply(world.Loop.Now, node.Index, stream, Applied.Nothing, write, isAcceptance: false);
         }
 
-        _shown.Clear();
+        _shown = copy;
     }
 
     /// <summary>The copy has one more event.</summary>
-    /// <returns>The command of the event that was the last of its stream before.</returns>
-    public int Show(string stream, int write, long position)
+    /// <param name="stream">Its stream.</param>
+    /// <param name="write">Its command.</param>
+    /// <param name="replaced">The command of the event before it in its stream.</param>
+    /// <param name="position">Its place in the order of all events.</param>
+    public void Show(string stream, int write, int replaced, long position)
     {
-        ref int shown = ref CollectionsMarshal.GetValueRefOrAddDefault(_shown, stream, out bool isKnown);
-        int replaced = isKnown ? shown : Applied.Nothing;
-        shown = write;
         if (replaced != write)
         {
             bool isFirst = position >= _accepted;
@@ -38,6 +37,5 @@ internal sealed class EventTruth(World world, GroundTruth truth, Node node)
         }
 
         _accepted = Math.Max(_accepted, position + 1);
-        return replaced;
     }
 }

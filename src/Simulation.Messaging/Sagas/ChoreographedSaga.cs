@@ -26,7 +26,7 @@ internal static class ChoreographedSaga
     {
         World world = deployment.World;
         LogLayout topic = PartitionedLog.In(world, saga.Options.Through!)!;
-        var truth = new EventTruth(world, deployment.Truth, homes[0]);
+        var truth = new SagaTruth(new EventTruth(world, deployment.Truth, homes[0]));
         var book = new ChoreographyBook(saga.Options, saga.Meters, truth);
         var layout = new ChoreographyLayout(saga, topic, book);
         foreach (Node home in homes)

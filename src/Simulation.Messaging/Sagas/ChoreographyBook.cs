@@ -1,4 +1,3 @@
-using Simulation.Components.Events;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
@@ -11,7 +10,7 @@ namespace Simulation.Components.Sagas;
 /// <param name="options">What the sagas are.</param>
 /// <param name="meters">Where they are measured.</param>
 /// <param name="truth">Where it is told what was committed.</param>
-internal sealed class ChoreographyBook(SagaOptions options, SagaMeters meters, EventTruth truth)
+internal sealed class ChoreographyBook(SagaOptions options, SagaMeters meters, SagaTruth truth)
 {
     /// <summary>How long a look at a saga may take before somebody else takes it up.</summary>
     private static readonly SimDuration LookLimit = 10.Seconds;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Simulation.Components.Calls;
-using Simulation.Components.Events;
 using Simulation.Components.Producers;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
@@ -19,7 +18,7 @@ namespace Simulation.Components.Sagas;
 /// <param name="place">Its place among the orchestrators.</param>
 /// <param name="layout">What all of them know.</param>
 /// <param name="truth">Its copy's part of the ground truth.</param>
-internal sealed class Orchestrator(int place, SagaLayout layout, EventTruth truth)
+internal sealed class Orchestrator(int place, SagaLayout layout, SagaTruth truth)
     : ReplicatedProcess(place, layout.Orchestrators.Count, layout.Orchestrators, layout.Raft)
 {
     private readonly SagaBook _book = new(layout.Options.Steps.Count);

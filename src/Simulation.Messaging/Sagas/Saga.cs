@@ -80,7 +80,7 @@ public static class Saga
             int place = index;
             Node home = homes[place];
             options.Disk.Fit(home.Device);
-            var truth = new EventTruth(world, deployment.Truth, home);
+            var truth = new SagaTruth(new EventTruth(world, deployment.Truth, home));
             layout.Orchestrators.Add(
                 world.Deploy(
                     home,

@@ -10,7 +10,7 @@ public sealed class EventLogTests
     [Fact]
     public void An_append_counts_only_on_top_of_what_its_writer_has_seen()
     {
-        var log = new EventLog();
+        var log = new EventLog(new EventTable());
 
         Assert.Equal(0, Before(log.Append(Added(1, expected: 0))));
         Assert.IsType<EventReply.WrongVersion>(log.Append(Added(2, expected: 0)));
@@ -23,7 +23,7 @@ public sealed class EventLogTests
     [Fact]
     public void An_event_that_comes_again_is_answered_and_not_appended()
     {
-        var log = new EventLog();
+        var log = new EventLog(new EventTable());
         log.Append(Added(1, expected: 0));
         log.Append(Added(2, expected: 1));
 
@@ -40,7 +40,7 @@ public sealed class EventLogTests
             .Bool.Array[1, 12]
             .Sample(kinds =>
             {
-                var log = new EventLog();
+                var log = new EventLog(new EventTable());
                 List<Value> model = [];
                 List<string> states = [Value.Nil.ToString()];
                 for (int index = 0; index < kinds.Length; index++)
@@ -56,17 +56,14 @@ public sealed class EventLogTests
                 {
                     Value before = State(log, "a", from);
                     Assert.Equal(states[from], before.ToString());
-                    Assert.Equal(
-                        states[^1],
-                        log.Read(new ReadStream(1, "a", from, false))!.Value.FoldOnto(before).ToString()
-                    );
+                    Assert.Equal(states[^1], log.Read("a", from)!.Value.FoldOnto(before).ToString());
                 }
             });
 
     [Fact]
     public void Followers_are_told_all_changes_in_one_order_and_no_snapshots()
     {
-        var log = new EventLog();
+        var log = new EventLog(new EventTable());
         log.Append(Append("a", 1, EventKind.Added, Value.Of(1)));
         log.Append(Append("b", 2, EventKind.Set, Value.Of(2)));
         log.Append(
@@ -84,7 +81,40 @@ public sealed class EventLogTests
 
     [Fact]
     public void A_replica_that_has_less_than_was_seen_does_not_answer() =>
-        Assert.Null(new EventLog().Read(new ReadStream(1, "a", From: 1, IsAnywhere: true)));
+        Assert.Null(new EventLog(new EventTable()).Read("a", seen: 1));
+
+    [Fact]
+    public void Copies_that_share_their_memory_answer_as_if_each_had_its_own() =>
+        Gen.Select(Gen.Int[0, 2], Gen.Int[0, 9], Gen.Int[-1, 2])
+            .Array[1, 60]
+            .Sample(steps =>
+            {
+                var table = new EventTable();
+                EventLog[] sharing = [new(table), new(table), new(table)];
+                EventLog[] alone = [new(new EventTable()), new(new EventTable()), new(new EventTable())];
+                int[] applied = new int[3];
+                foreach ((int replica, int chance, int expected) in steps)
+                {
+                    // Mostly the same commands in the same order; now and then one that is new, or comes again.
+                    int operation = chance == 0 ? 3 + expected : applied[replica]++;
+                    string stream = operation % 3 == 0 ? "a" : "b";
+                    AppendEvents append = Append(stream, operation, EventKind.Added, Value.Of(operation)) with
+                    {
+                        Expected = chance == 1 ? expected : null,
+                    };
+
+                    Assert.Equal(alone[replica].Append(append), sharing[replica].Append(append));
+                    Assert.Equal(alone.Select(Say), sharing.Select(Say));
+                }
+            });
+
+    private static string Say(EventLog log)
+    {
+        EventSlice events = log.Read("b", seen: 0)!.Value;
+        IEnumerable<string> changes = log.Tell(new ChangesRequest(1, From: 0, Limit: 99)).Changes.Select(Say);
+        return $"{events.FoldOnto(Value.Nil)} {events.SizeBytes} {log.Read("a", seen: null)!.Value.LastOperation} "
+            + $"{string.Join(' ', log.LastWrites)} {string.Join(' ', changes)}";
+    }
 
     private static string Say(Change change) =>
         $"{change.Number} {change.Key} {change.Value} {change.Operation}";
@@ -92,7 +122,7 @@ public sealed class EventLogTests
     private static int Before(EventReply reply) => Assert.IsType<EventReply.Appended>(reply).Before;
 
     private static Value State(EventLog log, string stream, int version) =>
-        log.Find(stream)!.From(0).UpTo(version).FoldOnto(Value.Nil);
+        log.Read(stream, seen: 0)!.Value.UpTo(version).FoldOnto(Value.Nil);
 
     private static AppendEvents Added(int value, int? expected) =>
         Append("a", value, EventKind.Added, Value.Of(value)) with
