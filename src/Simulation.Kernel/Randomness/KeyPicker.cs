@@ -1,3 +1,4 @@
+using System.Numerics;
 using Simulation.Kernel.Quantities;
 
 namespace Simulation.Kernel.Randomness;
@@ -5,8 +6,15 @@ namespace Simulation.Kernel.Randomness;
 /// <summary>Picks one of so many keys, again and again, some more often than others.</summary>
 public sealed class KeyPicker
 {
+    private const int GuideBitsMax = 16;
+
     /// <summary>The sum of the weights up to and with each key, scaled to whole numbers.</summary>
     private readonly ulong[] _cumulative;
+
+    /// <summary>The key at the beginning of each of some equal parts of all weight, and at its end.</summary>
+    /// <remarks>Source: Chen and Asau, "On Generating Random Variates from an Empirical Distribution", 1974.</remarks>
+    private readonly int[] _guide;
+    private readonly int _partBits;
 
     private KeyPicker(double[] weights)
     {
@@ -20,6 +28,17 @@ public sealed class KeyPicker
         }
 
         _cumulative[^1] = 1UL << 53;
+        _partBits = 53 - Math.Min(BitOperations.Log2((uint)weights.Length) + 1, GuideBitsMax);
+        _guide = new int[(1L << (53 - _partBits)) + 1];
+        for (int part = 0, key = 0; part < _guide.Length; part++)
+        {
+            while (key < weights.Length - 1 && _cumulative[key] <= (ulong)part << _partBits)
+            {
+                key++;
+            }
+
+            _guide[part] = key;
+        }
     }
 
     /// <summary>All keys alike.</summary>
@@ -51,8 +70,8 @@ public sealed class KeyPicker
     public int Pick(RandomStream random)
     {
         ulong place = random.NextBits() >> 11;
-        int low = 0;
-        int high = _cumulative.Length - 1;
+        int low = _guide[place >> _partBits];
+        int high = _guide[(place >> _partBits) + 1];
         while (low < high)
         {
             int middle = (low + high) / 2;

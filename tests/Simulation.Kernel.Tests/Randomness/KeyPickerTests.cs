@@ -31,6 +31,21 @@ public sealed class KeyPickerTests
     public void Uniform_keys_come_alike() =>
         Assert.All(Shares(KeyPicker.Uniform(10), 10), share => Assert.Equal(0.1, share, 0.003));
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(1_024)]
+    [InlineData(1 << 18)]
+    public void Of_keys_alike_the_first_bits_of_a_draw_name_one(int count)
+    {
+        var picker = KeyPicker.Uniform(count);
+        var random = new RandomStream(42);
+        var same = new RandomStream(42);
+        for (int index = 0; index < Draws; index++)
+        {
+            Assert.True((int)Math.BigMul(same.NextBits(), (ulong)count, out _) == picker.Pick(random));
+        }
+    }
+
     private static double[] Shares(KeyPicker picker, int keyCount)
     {
         var random = new RandomStream(42);
