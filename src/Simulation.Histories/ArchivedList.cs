@@ -72,14 +72,13 @@ internal abstract class ArchivedList<T> : IReadOnlyList<T>
     {
         _writer.Clear();
         T before = default;
-        for (int index = page * PageLength; index < (page + 1) * PageLength; index++)
+        foreach (ref readonly T element in _elements.Release(page))
         {
-            Write(_writer, before, _elements[index]);
-            before = _elements[index];
+            Write(_writer, before, element);
+            before = element;
         }
 
         _pages.Add(archive.Add(_writer.Written));
-        _elements.Release(page);
     }
 
     private T[] Unpack(int page, T[] elements)

@@ -100,21 +100,20 @@ public sealed class GroundTruth
         protected override void Write(PackedWriter writer, in Applied before, in Applied element)
         {
             writer.Number(element.Time.Nanoseconds - before.Time.Nanoseconds);
-            writer.Number(element.Replica);
+            writer.Number(2L * element.Replica + (element.IsAcceptance ? 1 : 0));
             _keys.WriteName(writer, element.Key);
             writer.Number((long)element.Write - before.Write);
             writer.Number((long)element.Replaced - element.Write);
-            writer.Count(element.IsAcceptance ? 1u : 0u);
         }
 
         protected override Applied Read(ref PackedReader reader, in Applied before)
         {
             var time = new SimTime(before.Time.Nanoseconds + reader.Number());
-            int replica = (int)reader.Number();
+            long replica = reader.Number();
             string key = _keys.ReadName(ref reader)!;
             int write = (int)(before.Write + reader.Number());
             int replaced = (int)(write + reader.Number());
-            return new Applied(time, replica, key, write, replaced, reader.Count() == 1);
+            return new Applied(time, (int)(replica >> 1), key, write, replaced, (replica & 1) == 1);
         }
     }
 

@@ -15,6 +15,7 @@ internal sealed class GrowingList<T> : IReadOnlyList<T>
     private const int SmallestLength = 16;
 
     private readonly List<T[]> _pieces = [];
+    private T[]? _spare;
 
     /// <inheritdoc/>
     public int Count { get; private set; }
@@ -41,14 +42,21 @@ internal sealed class GrowingList<T> : IReadOnlyList<T>
         }
         else if ((Count & (PieceLength - 1)) == 0)
         {
-            _pieces.Add(new T[PieceLength]);
+            _pieces.Add(_spare ?? new T[PieceLength]);
+            _spare = null;
         }
 
         this[Count++] = element;
     }
 
     /// <summary>Lets go of a full piece, whose elements cannot be asked for any more.</summary>
-    public void Release(int piece) => _pieces[piece] = [];
+    /// <returns>They, until another is added: the next piece takes their room.</returns>
+    public ReadOnlySpan<T> Release(int piece)
+    {
+        _spare = _pieces[piece];
+        _pieces[piece] = [];
+        return _spare;
+    }
 
     /// <summary>Makes an array of the elements, and lets go of them on the way; the list is empty then.</summary>
     public TOther[] Drain<TOther>(Func<T, int, TOther> convert)

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Simulation.Kernel;
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Time;
@@ -14,11 +13,15 @@ public sealed class HistoryRecorder(string name)
     /// <summary>A history of no more operations than this stays as it is.</summary>
     private const int ShortMax = 1 << 16;
 
-    private readonly GrowingList<Entry> _entries = new();
-    private readonly List<int> _openOnPage = [];
-    private readonly List<Recorded> _open = [];
-    private readonly Stack<int> _freePlaces = new();
+    /// <summary>Only the first page grows, and few histories of short runs fill it.</summary>
+    private const int SmallestLength = 16;
+
+    private const int PageLength = OperationArchive.PageLength;
+
+    private readonly List<Page> _pages = [];
+    private readonly Stack<Recorded[]> _spare = new();
     private OperationArchive? _archive;
+    private int _count;
     private int _events;
 
     /// <summary>
@@ -26,14 +29,16 @@ public sealed class HistoryRecorder(string name)
     /// </summary>
     public bool IsPacked { get; init; } = true;
 
+    /// <summary>Makes lists for arguments and results.</summary>
+    public ListSlab Lists { get; } = new();
+
     /// <summary>
     /// Records an invocation and returns the operation's index, its identity in this history.
     /// </summary>
     public int Invoke(int process, string function, string? key, Value argument, SimTime now)
     {
-        int place = TakePlace();
-        ref Recorded open = ref CollectionsMarshal.AsSpan(_open)[place];
-        open = new Recorded
+        Page page = PageWithRoom();
+        page.Recorded![_count % PageLength] = new Recorded
         {
             Process = process,
             Function = function,
@@ -42,40 +47,38 @@ public sealed class HistoryRecorder(string name)
             Invoked = now,
             InvokedOrder = _events++,
         };
-        if (_entries.Count % OperationArchive.PageLength == 0)
+        page.OpenCount++;
+        _count++;
+        if (IsPacked && _count > ShortMax && _archive is null)
         {
-            _openOnPage.Add(0);
+            _archive = new OperationArchive();
+            for (int number = 0; number < _pages.Count; number++)
+            {
+                CloseIfOver(number);
+            }
+
+            _spare.Clear();
         }
 
-        _openOnPage[^1]++;
-        _entries.Add(new Entry(null, place));
-        if (IsPacked && _entries.Count > ShortMax && _archive is null)
-        {
-            BeginArchive();
-        }
-
-        return _entries.Count - 1;
+        return _count - 1;
     }
 
     /// <summary>Records what the client was told; at most once an operation.</summary>
     public void Complete(int index, Outcome outcome, Value result, SimTime now, string? error = null)
     {
-        int page = index / OperationArchive.PageLength;
-        Invariant.That(_openOnPage[page] > 0);
-        ref Entry entry = ref _entries[index];
-        Invariant.That(entry.Ended is null);
-        ref Recorded open = ref CollectionsMarshal.AsSpan(_open)[entry.Place];
+        Page page = _pages[index / PageLength];
+        Invariant.That(page.OpenCount > 0 && index < _count);
+        ref Recorded open = ref page.Recorded![index % PageLength];
+        Invariant.That(open.Completed is null);
         open.Outcome = outcome;
         open.Result = result;
         open.Error = error;
         open.Completed = now;
         open.CompletedOrder = _events++;
-        _freePlaces.Push(entry.Place);
-        entry = new Entry(open.ToOperation(index), -1);
-        _openOnPage[page]--;
-        if (_archive is not null)
+        page.OpenCount--;
+        if (!IsPacked || _archive is not null)
         {
-            ArchiveIfOver(page);
+            CloseIfOver(index / PageLength);
         }
     }
 
@@ -85,81 +88,90 @@ public sealed class HistoryRecorder(string name)
     /// </summary>
     public History ToHistory(SimTime start, SimTime end)
     {
-        var all = new History(
-            name,
-            new PagedList<Operation>(_entries.Count, OperationArchive.PageLength, Page)
-        );
+        var all = new History(name, new PagedList<Operation>(_count, PageLength, OperationsOn));
         return new History(name, [.. all.InvokedIn(start, end)]);
     }
 
     /// <summary>The history so far; operations without a completion stay open.</summary>
     public History ToHistory()
     {
-        if (_archive is not { } archive)
+        if (_archive is { } archive)
         {
-            return new History(name, Operations(0, _entries.Count));
+            // What is not archived yet may still change here, but not in what is handed out.
+            Operation[]?[] rest =
+            [
+                .. _pages.Select((_, number) => archive.Has(number) ? null : OperationsOn(number)),
+            ];
+            return new History(name, new PackedOperations(archive, rest));
         }
 
-        // What is not archived yet may still change here, but not in what is handed out.
-        Operation[]?[] rest = [.. _openOnPage.Select((_, page) => archive.Has(page) ? null : Page(page))];
-        return new History(name, new PackedOperations(archive, rest));
+        var all = new Operation[_count];
+        for (int number = 0; number < _pages.Count; number++)
+        {
+            OperationsOn(number).CopyTo(all, number * PageLength);
+        }
+
+        return new History(name, all);
     }
 
-    private Operation[] Page(int page)
+    /// <summary>The operations of a page as they stand now.</summary>
+    private Operation[] OperationsOn(int number)
     {
-        int first = page * OperationArchive.PageLength;
-        return _archive?.Has(page) == true
-            ? _archive.Unpack(page)
-            : Operations(first, Math.Min(OperationArchive.PageLength, _entries.Count - first));
-    }
+        if (_pages[number].Recorded is not { } recorded)
+        {
+            return _pages[number].Ended ?? _archive!.Unpack(number);
+        }
 
-    /// <summary>Operations that are not archived, as they stand now.</summary>
-    private Operation[] Operations(int first, int count)
-    {
-        var operations = new Operation[count];
+        int first = number * PageLength;
+        var operations = new Operation[Math.Min(PageLength, _count - first)];
         for (int place = 0; place < operations.Length; place++)
         {
-            Entry entry = _entries[first + place];
-            operations[place] = entry.Ended ?? _open[entry.Place].ToOperation(first + place);
+            operations[place] = recorded[place].ToOperation(first + place);
         }
 
         return operations;
     }
 
-    private void BeginArchive()
+    private Page PageWithRoom()
     {
-        _archive = new OperationArchive();
-        for (int page = 0; page < _openOnPage.Count; page++)
+        if (_count % PageLength == 0)
         {
-            ArchiveIfOver(page);
+            Recorded[] room = _spare.TryPop(out Recorded[]? spare)
+                ? spare
+                : new Recorded[_count == 0 ? SmallestLength : PageLength];
+            _pages.Add(new Page { Recorded = room });
         }
-    }
-
-    /// <summary>Archives a page once it is full and all of its operations have ended.</summary>
-    private void ArchiveIfOver(int page)
-    {
-        if (_openOnPage[page] == 0 && (page + 1) * OperationArchive.PageLength <= _entries.Count)
+        else if (_count == _pages[0].Recorded?.Length)
         {
-            _archive!.Add(page, Page(page));
-            _entries.Release(page);
-        }
-    }
-
-    private int TakePlace()
-    {
-        if (_freePlaces.TryPop(out int free))
-        {
-            return free;
+            Array.Resize(ref _pages[0].Recorded, 2 * _count);
         }
 
-        _open.Add(default);
-        return _open.Count - 1;
+        return _pages[^1];
     }
 
     /// <summary>
-    /// An operation: made once it has ended, so that nothing is kept twice of the many that have.
+    /// Once a page is full and all of its operations have ended, packs them, or makes them all at once: side by side in
+    /// memory, they are faster to collect and to judge.
     /// </summary>
-    /// <param name="Ended">The operation; null while it is open.</param>
-    /// <param name="Place">Where it is written down while it is open.</param>
-    private readonly record struct Entry(Operation? Ended, int Place);
+    private void CloseIfOver(int number)
+    {
+        Page page = _pages[number];
+        if (page.OpenCount > 0 || (number + 1) * PageLength > _count)
+        {
+            return;
+        }
+
+        _archive?.Add(number, page.Recorded);
+        page.Ended = _archive is null ? OperationsOn(number) : null;
+        _spare.Push(page.Recorded!);
+        page.Recorded = null;
+    }
+
+    /// <summary>Operations that were invoked one after the other; it has neither kind once they are packed.</summary>
+    private sealed class Page
+    {
+        public Recorded[]? Recorded;
+        public Operation[]? Ended;
+        public int OpenCount;
+    }
 }

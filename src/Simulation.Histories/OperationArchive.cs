@@ -9,9 +9,8 @@ namespace Simulation.Histories;
 /// </summary>
 internal sealed class OperationArchive
 {
-    private const int HasCompleted = 1;
-    private const int IsOpenToTheEnd = 2;
-    private const int OutcomeShift = 2;
+    /// <summary>How many operations a page has.</summary>
+    public const int PageLength = 512;
 
     private readonly Archive _archive = new();
     private readonly PackedWriter _writer = new();
@@ -19,14 +18,11 @@ internal sealed class OperationArchive
     private readonly PackedValues _values = new();
     private readonly List<ArchivedBytes?> _pages = [];
 
-    /// <summary>How many operations a page has.</summary>
-    public static int PageLength => GrowingList<Operation>.PieceLength;
-
     /// <summary>Whether a page is there.</summary>
     public bool Has(int page) => page < _pages.Count && _pages[page] is not null;
 
-    /// <summary>Packs the operations of a page, which will not change any more.</summary>
-    public void Add(int page, Operation[] operations)
+    /// <summary>Packs the operations of a page, which have all ended.</summary>
+    public void Add(int page, ReadOnlySpan<Recorded> operations)
     {
         while (_pages.Count <= page)
         {
@@ -38,11 +34,11 @@ internal sealed class OperationArchive
         _page.Clear();
         _page.Number(time);
         _page.Number(order);
-        foreach (Operation operation in operations)
+        foreach (ref readonly Recorded operation in operations)
         {
             // Process and length come first, so that a reader can skip the operations of other processes.
             _writer.Clear();
-            Write(operation, time, order);
+            Write(in operation, time, order);
             _page.Number(operation.Process);
             _page.Bytes(_writer.Written);
         }
@@ -86,14 +82,9 @@ internal sealed class OperationArchive
         return count;
     }
 
-    private void Write(Operation operation, long time, int order)
+    private void Write(ref readonly Recorded operation, long time, int order)
     {
-        bool isOpen = operation.CompletedOrder == int.MaxValue;
-        _writer.Count(
-            ((ulong)operation.Outcome << OutcomeShift)
-                | (operation.Completed is null ? 0u : HasCompleted)
-                | (isOpen ? IsOpenToTheEnd : 0u)
-        );
+        _writer.Count((ulong)operation.Outcome);
         _values.WriteName(_writer, operation.Function);
         _values.WriteName(_writer, operation.Key);
         _values.WriteName(_writer, operation.Error);
@@ -101,20 +92,13 @@ internal sealed class OperationArchive
         _values.Write(_writer, operation.Result);
         _writer.Number(unchecked(operation.Invoked.Nanoseconds - time));
         _writer.Number((long)operation.InvokedOrder - order);
-        if (operation.Completed is { } completed)
-        {
-            _writer.Number(unchecked(completed.Nanoseconds - operation.Invoked.Nanoseconds));
-        }
-
-        if (!isOpen)
-        {
-            _writer.Number((long)operation.CompletedOrder - operation.InvokedOrder);
-        }
+        _writer.Number(unchecked(operation.Completed!.Value.Nanoseconds - operation.Invoked.Nanoseconds));
+        _writer.Number((long)operation.CompletedOrder - operation.InvokedOrder);
     }
 
     private Operation Read(ref PackedReader reader, int index, int process, long time, int order)
     {
-        int flags = (int)reader.Count();
+        var outcome = (Outcome)reader.Count();
         string function = _values.ReadName(ref reader)!;
         string? key = _values.ReadName(ref reader);
         string? error = _values.ReadName(ref reader);
@@ -131,15 +115,11 @@ internal sealed class OperationArchive
             Error = error,
             Argument = argument,
             Result = result,
-            Outcome = (Outcome)(flags >> OutcomeShift),
+            Outcome = outcome,
             Invoked = invoked,
             InvokedOrder = invokedOrder,
-            Completed =
-                (flags & HasCompleted) == 0
-                    ? null
-                    : new SimTime(unchecked(invoked.Nanoseconds + reader.Number())),
-            CompletedOrder =
-                (flags & IsOpenToTheEnd) != 0 ? int.MaxValue : (int)(invokedOrder + reader.Number()),
+            Completed = new SimTime(unchecked(invoked.Nanoseconds + reader.Number())),
+            CompletedOrder = outcome == Outcome.Lost ? int.MaxValue : (int)(invokedOrder + reader.Number()),
         };
     }
 }

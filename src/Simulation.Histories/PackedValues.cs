@@ -15,6 +15,9 @@ public sealed class PackedValues
     /// <summary>A list of more numbers or texts than this stays as it is.</summary>
     private const int ItemsMax = 64;
 
+    /// <summary>A value begins with a count: its shape in the lowest bits, and above all that most need.</summary>
+    private const int ShapeBits = 3;
+
     private const int NoName = 0;
     private const int SpeltOut = 1;
     private const int FirstNumber = 2;
@@ -23,9 +26,10 @@ public sealed class PackedValues
     private readonly List<string> _names = [];
 
     /// <summary>Numbers of names that were written lately: most come again as the same object.</summary>
-    private readonly (string? Name, int Number)[] _recent = new (string?, int)[64];
+    private readonly (string? Name, int Number)[] _recent = new (string?, int)[256];
     private readonly List<Value> _large = [];
     private readonly List<ValueSize> _sizes = [];
+    private string? _lastSpelt;
 
     private enum Shape
     {
@@ -40,68 +44,48 @@ public sealed class PackedValues
     /// <summary>Writes a name that may well come again.</summary>
     public void WriteName(PackedWriter writer, string? name)
     {
-        if (name is null)
+        int number = name is null ? NoName : NumberOf(name, isName: true);
+        writer.Count((uint)number);
+        if (number == SpeltOut)
         {
-            writer.Count(NoName);
-            return;
+            writer.Text(name!);
         }
-
-        WriteText(writer, name, isName: true);
     }
 
     /// <summary>False where a name was certainly never written.</summary>
     public bool MayHaveName(string name) => _names.Count == NamesMax || _numbers.ContainsKey(name);
 
     /// <summary>Reads what <see cref="WriteName"/> wrote.</summary>
-    public string? ReadName(ref PackedReader reader)
-    {
-        int number = (int)reader.Count();
-        return number switch
-        {
-            NoName => null,
-            SpeltOut => reader.Text(),
-            _ => _names[number - FirstNumber],
-        };
-    }
+    public string? ReadName(ref PackedReader reader) => NameOf((int)reader.Count(), ref reader);
 
     /// <summary>Writes a value.</summary>
     public void Write(PackedWriter writer, Value value)
     {
-        if (value.Size == ValueSize.OfNumber)
+        if (value.Size is { } size)
         {
-            writer.Count((ulong)Shape.Number);
-            writer.Number(value.AsNumber);
+            WriteNumber(writer, value.AsNumber, size);
         }
         else if (value.IsNil)
         {
-            writer.Count((ulong)Shape.Nil);
-        }
-        else if (value.Size is { } size)
-        {
-            if (!_sizes.Contains(size))
-            {
-                _sizes.Add(size);
-            }
-
-            writer.Count((ulong)Shape.SizedNumber);
-            writer.Number(value.AsNumber);
-            writer.Number(_sizes.IndexOf(size));
+            Begin(writer, Shape.Nil, 0);
         }
         else if (value.AsText is { } text)
         {
-            writer.Count((ulong)Shape.Text);
-            WriteText(writer, text, isName: false);
+            int number = NumberOf(text, isName: ReferenceEquals(text, _lastSpelt));
+            Begin(writer, Shape.Text, number);
+            if (number == SpeltOut)
+            {
+                writer.Text(_lastSpelt = text);
+            }
         }
         else if (value.Items is { Length: > ItemsMax } items && !items[0].IsList)
         {
-            writer.Count((ulong)Shape.Large);
-            writer.Count((ulong)_large.Count);
+            Begin(writer, Shape.Large, _large.Count);
             _large.Add(value);
         }
         else
         {
-            writer.Count((ulong)Shape.List);
-            writer.Count((ulong)value.Items.Length);
+            Begin(writer, Shape.List, value.Items.Length);
             foreach (Value item in value.Items)
             {
                 Write(writer, item);
@@ -112,22 +96,43 @@ public sealed class PackedValues
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
     public Value Read(ref PackedReader reader)
     {
-        var shape = (Shape)reader.Count();
-        return shape switch
+        long head = (long)reader.Count();
+        long rest = head >> ShapeBits;
+        return (Shape)(head & ((1 << ShapeBits) - 1)) switch
         {
             Shape.Nil => Value.Nil,
-            Shape.Number => Value.Of(reader.Number()),
-            Shape.SizedNumber => Value.Of(reader.Number(), _sizes[(int)reader.Number()]),
-            Shape.Text => Value.Of(ReadName(ref reader)!),
-            Shape.List => ReadList(ref reader),
-            Shape.Large => _large[(int)reader.Count()],
+            Shape.Number => Value.Of(rest),
+            Shape.SizedNumber => Value.Of(reader.Number(), _sizes[(int)rest]),
+            Shape.Text => Value.Of(NameOf((int)rest, ref reader)!),
+            Shape.List => ReadList((int)rest, ref reader),
+            Shape.Large => _large[(int)rest],
             _ => throw new InvariantViolation("every shape has a case"),
         };
     }
 
-    private Value ReadList(ref PackedReader reader)
+    private static void Begin(PackedWriter writer, Shape shape, long rest) =>
+        writer.Count((ulong)((rest << ShapeBits) | (long)shape));
+
+    private void WriteNumber(PackedWriter writer, long number, ValueSize size)
     {
-        var items = new Value[(int)reader.Count()];
+        if (size == ValueSize.OfNumber && number is >= 0 and <= long.MaxValue >> ShapeBits)
+        {
+            Begin(writer, Shape.Number, number);
+            return;
+        }
+
+        if (!_sizes.Contains(size))
+        {
+            _sizes.Add(size);
+        }
+
+        Begin(writer, Shape.SizedNumber, _sizes.IndexOf(size));
+        writer.Number(number);
+    }
+
+    private Value ReadList(int count, ref PackedReader reader)
+    {
+        var items = new Value[count];
         for (int place = 0; place < items.Length; place++)
         {
             items[place] = Read(ref reader);
@@ -136,10 +141,18 @@ public sealed class PackedValues
         return Value.Of(items);
     }
 
-    /// <summary>By its number where it is also a name; new texts get none, since most of them come once.</summary>
-    private void WriteText(PackedWriter writer, string text, bool isName)
+    private string? NameOf(int number, ref PackedReader reader) =>
+        number switch
+        {
+            NoName => null,
+            SpeltOut => reader.Text(),
+            _ => _names[number - FirstNumber],
+        };
+
+    /// <summary>Only names get a number, and texts that come twice in a row: most others come once.</summary>
+    private int NumberOf(string text, bool isName)
     {
-        int mix = text.Length == 0 ? 0 : text[^1] + (text.Length * 10);
+        int mix = text.Length < 2 ? 0 : text[^1] + (10 * text[^2]) + (100 * text.Length);
         ref (string? Name, int Number) recent = ref _recent[mix & (_recent.Length - 1)];
         if (!ReferenceEquals(recent.Name, text))
         {
@@ -147,9 +160,7 @@ public sealed class PackedValues
             {
                 if (!isName || _names.Count == NamesMax)
                 {
-                    writer.Count(SpeltOut);
-                    writer.Text(text);
-                    return;
+                    return SpeltOut;
                 }
 
                 _numbers.Add(text, number = _names.Count);
@@ -159,6 +170,6 @@ public sealed class PackedValues
             recent = (text, number);
         }
 
-        writer.Count((ulong)(recent.Number + FirstNumber));
+        return recent.Number + FirstNumber;
     }
 }

@@ -10,7 +10,9 @@ public readonly record struct Value
 {
     private readonly object? _reference;
 
-    /// <summary>The whole number, or how many items of the array belong to the list.</summary>
+    /// <summary>
+    /// The whole number; for a list where in the array it begins, and in the lower half how many items it has.
+    /// </summary>
     private readonly long _number;
 
     private Value(object? reference, long number)
@@ -43,11 +45,18 @@ public readonly record struct Value
     /// <summary>The list, or null when it is no list.</summary>
     public IReadOnlyList<Value>? AsList =>
         _reference is Value[] items && items.Length != _number
-            ? (IReadOnlyList<Value>)new ArraySegment<Value>(items, 0, (int)_number)
+            ? (IReadOnlyList<Value>)new ArraySegment<Value>(items, Start, Count)
             : _reference as Value[];
 
     /// <summary>The items of the list; none when it is no list.</summary>
-    public ReadOnlySpan<Value> Items => _reference is Value[] items ? items.AsSpan(0, (int)_number) : default;
+    public ReadOnlySpan<Value> Items => _reference is Value[] items ? items.AsSpan(Start, Count) : default;
+
+    /// <summary>Where it lies, for whoever has the processor fetch it.</summary>
+    internal object? Reference => _reference;
+
+    private int Start => unchecked((int)(_number >> 32));
+
+    private int Count => unchecked((int)_number);
 
     /// <summary>A whole number.</summary>
     public static Value Of(long number) => new(ValueSize.OfNumber, number);
@@ -64,10 +73,14 @@ public readonly record struct Value
     /// <summary>The list of the first items of an array that other lists begin with, too.</summary>
     public static Value OfFirst(Value[] items, int count) => new(items, count);
 
+    /// <summary>The list of some items of an array, which are never changed from now on.</summary>
+    internal static Value OfPart(Value[] items, int start, int count) =>
+        new(items, ((long)start << 32) | (uint)count);
+
     /// <inheritdoc/>
     public bool Equals(Value other) =>
         ReferenceEquals(_reference, other._reference)
-            ? _number == other._number
+            ? _number == other._number || (IsList && Items.SequenceEqual(other.Items))
             : (_reference, other._reference) switch
             {
                 (string left, string right) => string.Equals(left, right, StringComparison.Ordinal),

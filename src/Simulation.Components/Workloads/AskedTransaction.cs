@@ -8,13 +8,15 @@ namespace Simulation.Components.Workloads;
 
 /// <summary>The steps of a transaction and what they have given so far, whoever is asked to take them.</summary>
 /// <param name="written">Gives what is written its size; null where it has none beyond a number's.</param>
-internal sealed class AskedTransaction(WrittenSize? written)
+/// <param name="lists">Makes what a history keeps.</param>
+internal sealed class AskedTransaction(WrittenSize? written, ListSlab lists)
 {
     private readonly List<TransactionStep> _steps = [];
     private readonly List<Value> _results = [];
 
     /// <summary>The steps as a history has them before anything is known of their results.</summary>
     private readonly List<Value> _untold = [];
+    private readonly List<Value> _told = [];
     private TransactionProgram _program = null!;
 
     /// <summary>The steps as far as they are known.</summary>
@@ -70,14 +72,14 @@ internal sealed class AskedTransaction(WrittenSize? written)
     /// <summary>The steps as a history has them, with what the reads gave as far as it is known.</summary>
     public Value ToSteps()
     {
-        var steps = new Value[_steps.Count];
-        for (int i = 0; i < steps.Length; i++)
+        _told.Clear();
+        for (int i = 0; i < _steps.Count; i++)
         {
             bool isTold = i < _results.Count && IsRead(_steps[i]) && !_results[i].IsNil;
-            steps[i] = isTold ? ToStep(_steps[i], _results[i]) : _untold[i];
+            _told.Add(isTold ? ToStep(_steps[i], _results[i]) : _untold[i]);
         }
 
-        return Value.Of(steps);
+        return lists.Of(CollectionsMarshal.AsSpan(_told));
     }
 
     private void Add(IReadOnlyList<TransactionStep> steps)
@@ -93,8 +95,8 @@ internal sealed class AskedTransaction(WrittenSize? written)
     private static bool IsRead(in TransactionStep step) =>
         step.Function is TransactionFunction.Read or TransactionFunction.ReadRange;
 
-    private static Value ToStep(in TransactionStep step, Value value) =>
-        Value.Of(Value.Of(NameOf(step.Function)), Value.Of(step.Key), value);
+    private Value ToStep(in TransactionStep step, Value value) =>
+        lists.Of(Value.Of(NameOf(step.Function)), Value.Of(step.Key), value);
 
     private static string NameOf(TransactionFunction function) =>
         function switch

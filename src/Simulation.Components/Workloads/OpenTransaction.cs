@@ -11,10 +11,11 @@ namespace Simulation.Components.Workloads;
 /// <param name="timer">Runs out when its next step is due.</param>
 /// <param name="route">What the client knows of where to go.</param>
 /// <param name="written">Gives what is written its size; null where it has none beyond a number's.</param>
-internal sealed class OpenTransaction(ProcessTimer timer, Route route, WrittenSize? written)
+/// <param name="lists">Makes what a history keeps.</param>
+internal sealed class OpenTransaction(ProcessTimer timer, Route route, WrittenSize? written, ListSlab lists)
     : OpenOperation(timer, route)
 {
-    private readonly AskedTransaction _asked = new(written);
+    private readonly AskedTransaction _asked = new(written, lists);
     private int _sent;
 
     /// <summary>Whether some step has been answered.</summary>

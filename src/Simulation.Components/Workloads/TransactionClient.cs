@@ -44,7 +44,8 @@ internal sealed class TransactionClient(Workload workload, int number)
     }
 
     /// <inheritdoc/>
-    protected override OpenTransaction Create(ProcessTimer timer) => new(timer, Route, Workload.Written);
+    protected override OpenTransaction Create(ProcessTimer timer) =>
+        new(timer, Route, Workload.Written, Workload.Recorder.Lists);
 
     /// <inheritdoc/>
     protected override void Invoke(OpenTransaction open, in PlannedOperation planned)

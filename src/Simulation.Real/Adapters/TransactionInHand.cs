@@ -12,7 +12,7 @@ namespace Simulation.Real.Adapters;
 internal sealed class TransactionInHand
 {
     private readonly Lock _gate = new();
-    private readonly AskedTransaction _asked = new(written: null);
+    private readonly AskedTransaction _asked = new(written: null, new ListSlab());
     private int _taken;
     private bool _isGivenUp;
     private bool _isCommitAsked;

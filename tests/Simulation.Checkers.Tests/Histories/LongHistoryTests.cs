@@ -16,6 +16,8 @@ public sealed class LongHistoryTests
         Value.Of(0),
         Value.Of(long.MinValue),
         Value.Of(long.MaxValue),
+        Value.Of((1L << 60) - 1),
+        Value.Of(1L << 60),
         Value.Of(""),
         Value.Of("k3"),
         Value.Of("h\u00e9 \ud800 \n"),
@@ -38,6 +40,14 @@ public sealed class LongHistoryTests
         Assert.Equal(expected[^1], history.Operations[^1]);
         Assert.True(history.InMemory().Operations.SequenceEqual(expected));
         Assert.Throws<ArgumentOutOfRangeException>(() => history.Operations[Length]);
+    }
+
+    [Fact]
+    public void So_are_those_of_a_history_that_is_not_packed()
+    {
+        (HistoryRecorder recorder, Operation[] expected) = Record(isPacked: false);
+
+        Assert.True(Assert.IsType<Operation[]>(recorder.ToHistory().Operations).SequenceEqual(expected));
     }
 
     [Fact]
@@ -117,10 +127,10 @@ public sealed class LongHistoryTests
     }
 
     /// <summary>A history with every kind of value and end, and what it should be.</summary>
-    private static (HistoryRecorder Recorder, Operation[] Expected) Record()
+    private static (HistoryRecorder Recorder, Operation[] Expected) Record(bool isPacked = true)
     {
         var random = new RandomStream(3);
-        var recorder = new HistoryRecorder("long");
+        var recorder = new HistoryRecorder("long") { IsPacked = isPacked };
         var expected = new Operation[Length];
         var open = new Queue<int>();
         SimTime now = SimTime.Zero;
