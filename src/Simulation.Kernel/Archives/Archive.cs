@@ -88,6 +88,9 @@ public sealed class Archive
 /// <summary>Bytes in an <see cref="Archive"/>.</summary>
 public readonly record struct ArchivedBytes
 {
+    [ThreadStatic]
+    private static byte[]? _room;
+
     private readonly object? _place;
     private readonly long _offset;
     private readonly int _length;
@@ -105,7 +108,7 @@ public readonly record struct ArchivedBytes
         _length = length;
     }
 
-    /// <summary>The bytes as they were written.</summary>
+    /// <summary>The bytes as they were written; good until this thread reads others.</summary>
     /// <exception cref="IOException">The machine cannot read back what it wrote.</exception>
     public ReadOnlySpan<byte> Read()
     {
@@ -114,9 +117,13 @@ public readonly record struct ArchivedBytes
             return (byte[]?)_place;
         }
 
-        byte[] bytes = GC.AllocateUninitializedArray<byte>(_length);
-        CopyTo(bytes);
-        return bytes;
+        if (_room is null || _room.Length < _length)
+        {
+            _room = new byte[2 * _length];
+        }
+
+        CopyTo(_room);
+        return _room.AsSpan(0, _length);
     }
 
     /// <summary>Reads them into the beginning of a span.</summary>

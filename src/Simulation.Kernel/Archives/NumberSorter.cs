@@ -56,7 +56,7 @@ public sealed class NumberSorter
     {
         if (_parts.Count == 0)
         {
-            _few.Sort();
+            RadixSort.Sort(CollectionsMarshal.AsSpan(_few));
             return _few;
         }
 
@@ -71,7 +71,7 @@ public sealed class NumberSorter
 
     private void PutAway()
     {
-        _few.Sort();
+        RadixSort.Sort(CollectionsMarshal.AsSpan(_few));
         _parts.Add(Archived(_few));
         _few.Clear();
     }

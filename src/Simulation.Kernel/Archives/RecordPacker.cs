@@ -22,6 +22,7 @@ public sealed class RecordPacker<T>(IRecordCodec<T> codec)
         if (!CollectionsMarshal.AsSpan(_last).SequenceEqual(records))
         {
             _writer.Clear();
+            codec.Expect(records);
             foreach (T record in records)
             {
                 codec.Write(_writer, record);

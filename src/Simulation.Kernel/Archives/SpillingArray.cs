@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using Simulation.Kernel.Events;
 
 namespace Simulation.Kernel.Archives;
 
@@ -39,6 +40,16 @@ public sealed class SpillingArray<T>(T empty, int memoryMaxBytes = 16 << 20)
             ref Page page = ref _pages[number];
             page.LastAccess = ++_accesses;
             return ref page.Elements![index & (PageLength - 1)];
+        }
+    }
+
+    /// <summary>Says that an element will be asked for soon, so that the processor fetches many at once.</summary>
+    public void Expect(int index)
+    {
+        int number = index >> PageBits;
+        if (Prefetch.IsSupported && number < _pages.Length && _pages[number].Elements is { } elements)
+        {
+            Prefetch.Element(ref elements[index & (PageLength - 1)]);
         }
     }
 

@@ -247,8 +247,11 @@ internal sealed class LogBroker(int number, LogLayout layout, IReadOnlyList<Repl
     /// <inheritdoc/>
     protected override void OnMessage(Connection connection, object message)
     {
-        // The many are told apart from the few first.
-        if (message is ProduceRequest or FetchRequest or ReplicaFetch || !TryTakeAnswer(connection, message))
+        if (message is ReplicaFetched)
+        {
+            TakeFetched(connection, message);
+        }
+        else if (message is ProduceRequest or FetchRequest or ReplicaFetch || !TryTake(connection, message))
         {
             ClientChannel channel = _channels.Of(connection);
             if (channel.TryBegin(message))
@@ -319,14 +322,9 @@ internal sealed class LogBroker(int number, LogLayout layout, IReadOnlyList<Repl
         Finish();
     }
 
-    /// <summary>Takes an answer to what this broker asked of another one; false when it is none.</summary>
-    private bool TryTakeAnswer(Connection connection, object message)
+    /// <summary>Takes what this broker asked of one that it follows.</summary>
+    private void TakeFetched(Connection connection, object message)
     {
-        if (message is not ReplicaFetched)
-        {
-            return _services.Any(service => service.TryTake(connection, message));
-        }
-
         foreach (ReplicaFetcher fetcher in _fetchers)
         {
             if (fetcher.TryTake(connection, message))
@@ -334,8 +332,6 @@ internal sealed class LogBroker(int number, LogLayout layout, IReadOnlyList<Repl
                 break;
             }
         }
-
-        return true;
     }
 
     private void Serve(ClientChannel channel, object request)
@@ -359,6 +355,9 @@ internal sealed class LogBroker(int number, LogLayout layout, IReadOnlyList<Repl
                 break;
         }
     }
+
+    private bool TryTake(Connection connection, object message) =>
+        _services.Any(service => service.TryTake(connection, message));
 
     private void ServeByService(ClientChannel channel, object request) =>
         Invariant.That(_services.Any(service => service.TryServe(channel, request)));

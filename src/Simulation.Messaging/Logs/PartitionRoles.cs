@@ -72,28 +72,29 @@ internal sealed class PartitionRoles(LogBroker broker, ControllerLink link)
                 is { } inSync
         )
         {
-            PartitionState state = leadership.State;
-            if (_layout.Options.Planted == PlantedLogBug.UnfencedLeader)
-            {
-                leadership.Take(state with { InSync = inSync, Version = state.Version + 1 });
-                broker.Advance(replica);
-            }
-
-            link.Propose(
-                new ClusterCommand.AlterInSync(
-                    replica.Partition,
-                    broker.Number,
-                    state.LeaderEpoch,
-                    state.Version,
-                    inSync,
-                    [
-                        .. inSync.Select(other =>
-                            other == broker.Number ? broker.Life : leadership.LifeOf(other)
-                        ),
-                    ]
-                )
-            );
+            Propose(replica, leadership, inSync);
         }
+    }
+
+    private void Propose(PartitionReplica replica, Leadership leadership, IReadOnlyList<int> inSync)
+    {
+        PartitionState state = leadership.State;
+        if (_layout.Options.Planted == PlantedLogBug.UnfencedLeader)
+        {
+            leadership.Take(state with { InSync = inSync, Version = state.Version + 1 });
+            broker.Advance(replica);
+        }
+
+        link.Propose(
+            new ClusterCommand.AlterInSync(
+                replica.Partition,
+                broker.Number,
+                state.LeaderEpoch,
+                state.Version,
+                inSync,
+                [.. inSync.Select(other => other == broker.Number ? broker.Life : leadership.LifeOf(other))]
+            )
+        );
     }
 
     private void TellInSync(PartitionReplica replica, int before, int after)

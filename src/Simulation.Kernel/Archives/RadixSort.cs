@@ -1,0 +1,65 @@
+using System.Numerics;
+
+namespace Simulation.Kernel.Archives;
+
+/// <summary>Sorts many numbers digit by digit, from the lowest to the highest in which they differ.</summary>
+/// <remarks>Source: Knuth, The Art of Computer Programming 3, section 5.2.5, sorting by distribution.</remarks>
+internal static class RadixSort
+{
+    private const int DigitBits = 11;
+    private const int DigitCount = 1 << DigitBits;
+
+    /// <summary>Puts numbers in ascending order.</summary>
+    public static void Sort(Span<long> numbers)
+    {
+        if (numbers.Length < DigitCount)
+        {
+            numbers.Sort();
+            return;
+        }
+
+        long least = long.MaxValue;
+        long most = long.MinValue;
+        foreach (long number in numbers)
+        {
+            least = Math.Min(least, number);
+            most = Math.Max(most, number);
+        }
+
+        int bits = 64 - BitOperations.LeadingZeroCount(unchecked((ulong)(most - least)));
+        Span<long> from = numbers;
+        Span<long> to = GC.AllocateUninitializedArray<long>(numbers.Length);
+        for (int shift = 0; shift < bits; shift += DigitBits)
+        {
+            Distribute(from, to, least, shift);
+            Span<long> free = from;
+            from = to;
+            to = free;
+        }
+
+        from.CopyTo(numbers);
+    }
+
+    private static void Distribute(ReadOnlySpan<long> from, Span<long> to, long least, int shift)
+    {
+        Span<int> next = stackalloc int[DigitCount];
+        foreach (long number in from)
+        {
+            next[DigitOf(number, least, shift)]++;
+        }
+
+        int start = 0;
+        foreach (ref int place in next)
+        {
+            (place, start) = (start, start + place);
+        }
+
+        foreach (long number in from)
+        {
+            to[next[DigitOf(number, least, shift)]++] = number;
+        }
+    }
+
+    private static int DigitOf(long number, long least, int shift) =>
+        (int)((unchecked(number - least) >>> shift) & (DigitCount - 1));
+}
