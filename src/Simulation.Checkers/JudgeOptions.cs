@@ -38,4 +38,7 @@ public sealed record JudgeOptions
 
     /// <summary>Bounded staleness: reads are no more than this behind; null for no bound.</summary>
     public SimDuration? StalenessMax { get; init; }
+
+    /// <summary>What the judges of one history share; null for nothing.</summary>
+    public JudgeNotes? Notes { get; init; }
 }

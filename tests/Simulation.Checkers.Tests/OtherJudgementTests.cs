@@ -1,3 +1,4 @@
+using CsCheck;
 using Simulation.Checkers.Convergence;
 using Simulation.Checkers.Durability;
 using Simulation.Checkers.Staleness;
@@ -58,6 +59,31 @@ public sealed class OtherJudgementTests
 
         Assert.Equal([2], result.Lost.Select(operation => operation.Index));
     }
+
+    [Fact]
+    public void A_write_is_kept_by_a_chain_of_any_order_that_leads_to_the_last() =>
+        Gen.Select(Gen.Int[0, 7], Gen.Int[0, 7])
+            .Array[1, 10]
+            .Sample(changes =>
+            {
+                History history = HistoryLanguage.Parse(
+                    string.Join('\n', Enumerable.Range(0, 8).Select(one => $"c{one} write x={one} ok 0..1"))
+                );
+                GroundTruth truth = new();
+                HashSet<int> kept = [changes[^1].Item1];
+                foreach ((int write, int replaced) in changes)
+                {
+                    truth.Apply(At(1), 0, "x", write, replaced, isAcceptance: true);
+                    kept.UnionWith([
+                        .. changes.Where(one => kept.Contains(one.Item1)).Select(one => one.Item2),
+                    ]);
+                }
+
+                Assert.Equal(
+                    Enumerable.Range(0, 8).Except(kept),
+                    LostWrites.Find(history, truth).Lost.Select(operation => operation.Index)
+                );
+            });
 
     [Fact]
     public void What_only_a_dead_replica_shows_is_lost()

@@ -12,7 +12,8 @@ internal static class TransactionChecker
     /// </summary>
     public static IReadOnlyList<Verdict> Check(Inquiry inquiry)
     {
-        if (TransactionLog.Of(inquiry.History) is not { } log)
+        JudgeNotes notes = inquiry.Options.Notes ?? new JudgeNotes();
+        if (notes.LogOf(inquiry.History) is not { } log)
         {
             return All(inquiry, "not every operation is a transaction of reads, writes and appends");
         }

@@ -1,3 +1,4 @@
+using Simulation.Checkers.Durability;
 using Simulation.Histories;
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Time;
@@ -21,10 +22,12 @@ internal sealed record ClientCounts(
     /// <param name="run">What the run left behind.</param>
     /// <param name="faults">The faults of the run.</param>
     /// <param name="staleReads">The indices of reads that were stale.</param>
+    /// <param name="writes">Is told of every operation on the way; null where nothing is kept.</param>
     public static ClientCounts Of(
         WorkloadRecord run,
         IReadOnlyList<FaultOutcome> faults,
-        IReadOnlySet<int> staleReads
+        IReadOnlySet<int> staleReads,
+        WriteFates? writes
     )
     {
         List<WindowTally> windows =
@@ -45,6 +48,7 @@ internal sealed record ClientCounts(
             }
 
             seconds.Add(operation);
+            writes?.Add(operation);
             aborted += operation.IsAborted && operation.Invoked >= run.Start ? 1 : 0;
         }
 

@@ -27,7 +27,7 @@ internal static class ModelJudge
     private static readonly SimDuration UsualBudget = 30.Seconds;
 
     /// <summary>All verdicts asked for under <c>check:</c> or by an expectation, each once.</summary>
-    public static IReadOnlyList<ModelOutcome> Judge(ScenarioCell cell, RunFacts facts)
+    public static IReadOnlyList<ModelOutcome> Judge(ScenarioCell cell, RunFacts facts, JudgeNotes notes)
     {
         List<Question> asked = Asked(cell);
         return
@@ -42,7 +42,7 @@ internal static class ModelJudge
                     .DistinctBy(pair => pair.model)
                     .GroupBy(pair => (pair.Options, pair.IsWarning), pair => pair.model)
                     .SelectMany(group =>
-                        Judge(record, [.. group], group.Key.Options)
+                        Judge(record, [.. group], group.Key.Options with { Notes = notes })
                             .Select(outcome => outcome with { IsWarning = group.Key.IsWarning })
                     )
             ),
@@ -55,9 +55,11 @@ internal static class ModelJudge
     /// </summary>
     /// <param name="record">The workload.</param>
     /// <param name="asked">The verdicts on its history.</param>
+    /// <param name="notes">What the judges share.</param>
     public static IReadOnlyList<ModelOutcome> Complete(
         WorkloadRecord record,
-        IReadOnlyList<ModelOutcome> asked
+        IReadOnlyList<ModelOutcome> asked,
+        JudgeNotes notes
     )
     {
         if (asked.Count == 0)
@@ -65,7 +67,12 @@ internal static class ModelJudge
             return [];
         }
 
-        JudgeOptions options = new() { ConfigurationsMax = StepsForNames, HasEvidence = false };
+        JudgeOptions options = new()
+        {
+            ConfigurationsMax = StepsForNames,
+            HasEvidence = false,
+            Notes = notes,
+        };
         IReadOnlyList<ConsistencyModel> open =
         [
             .. ConsistencyModels

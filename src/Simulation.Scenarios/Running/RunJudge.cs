@@ -1,3 +1,4 @@
+using Simulation.Checkers;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
@@ -22,11 +23,12 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
     /// <summary>Judges what a run left behind.</summary>
     public RunResult Judge(RunFacts facts)
     {
-        IReadOnlyList<ModelOutcome> models = IsCut ? [] : ModelJudge.Judge(cell, facts);
+        var notes = new JudgeNotes();
+        IReadOnlyList<ModelOutcome> models = IsCut ? [] : ModelJudge.Judge(cell, facts, notes);
         IReadOnlyList<WorkloadOutcome> workloads =
         [
             .. facts.Records.Select(record =>
-                Measure(record, models, facts.Faults) with
+                Measure(record, models, facts.Faults, notes) with
                 {
                     Target = TargetOf(record),
                     Called = PromiseOf(record),
@@ -111,12 +113,13 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
     private WorkloadOutcome Measure(
         WorkloadRecord record,
         IReadOnlyList<ModelOutcome> models,
-        IReadOnlyList<FaultOutcome> faults
+        IReadOnlyList<FaultOutcome> faults,
+        JudgeNotes notes
     )
     {
         List<ModelOutcome> own = [.. models.Where(model => model.Workload == record.History.Name)];
-        IReadOnlyList<ModelOutcome> calling = namesObserved ? ModelJudge.Complete(record, own) : own;
-        return WorkloadMeasurer.Measure(record, own, calling, faults);
+        IReadOnlyList<ModelOutcome> calling = namesObserved ? ModelJudge.Complete(record, own, notes) : own;
+        return WorkloadMeasurer.Measure(record, own, calling, faults, notes);
     }
 
     private bool IsAboutRecovery() =>

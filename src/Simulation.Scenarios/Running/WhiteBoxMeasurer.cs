@@ -18,12 +18,14 @@ internal static class WhiteBoxMeasurer
     /// </summary>
     /// <param name="run">What the run left behind.</param>
     /// <param name="models">The verdicts on what clients of this workload saw.</param>
+    /// <param name="notes">What the judges share.</param>
     public static IReadOnlyList<WhiteBoxOutcome> Measure(
         WorkloadRecord run,
-        IReadOnlyList<ModelOutcome> models
+        IReadOnlyList<ModelOutcome> models,
+        JudgeNotes notes
     ) =>
         run.Truth is { Changes.Count: > 0 } truth
-            ? [.. Guarantees(run, truth, models), .. Transactions(run, truth, models)]
+            ? [.. Guarantees(run, truth, models), .. Transactions(run, truth, models, notes)]
             : [];
 
     private static IEnumerable<WhiteBoxOutcome> Guarantees(
@@ -55,7 +57,8 @@ internal static class WhiteBoxMeasurer
     private static IEnumerable<WhiteBoxOutcome> Transactions(
         WorkloadRecord run,
         GroundTruth truth,
-        IReadOnlyList<ModelOutcome> models
+        IReadOnlyList<ModelOutcome> models,
+        JudgeNotes notes
     )
     {
         IReadOnlyList<ModelVerdict> verdicts =
@@ -63,7 +66,7 @@ internal static class WhiteBoxMeasurer
                 run.Whole,
                 truth,
                 [.. models.Select(outcome => ConsistencyModels.Find(outcome.Model)!)],
-                JudgeOptions.Default
+                new JudgeOptions { Notes = notes }
             ) ?? [];
         foreach ((ConsistencyModel model, Verdict verdict) in verdicts)
         {

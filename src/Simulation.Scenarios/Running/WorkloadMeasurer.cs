@@ -19,19 +19,21 @@ internal static class WorkloadMeasurer
     /// <param name="models">The verdicts on this workload's history that the scenario asks for.</param>
     /// <param name="calling">All verdicts by which the history is called.</param>
     /// <param name="faults">The faults of the run.</param>
+    /// <param name="notes">What the judges share.</param>
     public static WorkloadOutcome Measure(
         WorkloadRecord run,
         IReadOnlyList<ModelOutcome> models,
         IReadOnlyList<ModelOutcome> calling,
-        IReadOnlyList<FaultOutcome> faults
+        IReadOnlyList<FaultOutcome> faults,
+        JudgeNotes notes
     )
     {
         IReadOnlyList<StaleRead> stale = run.IsKept
             ? [.. StaleReads.Find(run.Whole).Stale.Where(read => run.Asked(read.Read))]
             : [];
-        var clients = ClientCounts.Of(run, faults, stale.Select(read => read.Read.Index).ToHashSet());
+        WriteFates? writes = FatesOf(run);
+        var clients = ClientCounts.Of(run, faults, stale.Select(read => read.Read.Index).ToHashSet(), writes);
         SimDuration? converged = Converged(run, faults);
-        LostWritesResult writes = Lost(run);
         return new WorkloadOutcome
         {
             Name = run.History.Name,
@@ -43,8 +45,9 @@ internal static class WorkloadMeasurer
             RegionOfProcess = run.RegionOfProcess,
             Windows = clients.Windows,
             Seconds = clients.Seconds,
-            AcknowledgedWrites = writes.Acknowledged,
-            LostWrites = writes.Lost,
+            AcknowledgedWrites = writes?.Acknowledged ?? 0,
+            // By what replicas held; where nobody knows, what a look at the data has shown.
+            LostWrites = (writes is not null && run.Truth is null ? run.Losses?.Lost : writes?.Lost) ?? [],
             AreAllLossesKnown = run.Truth is not null || !run.IsKept || run.Losses is { AreAll: true },
             IsKept = run.IsKept,
             AreReadsJudged =
@@ -66,7 +69,7 @@ internal static class WorkloadMeasurer
                             : "eventual"
                     ),
             Anomalies = Anomalies(calling),
-            WhiteBox = WhiteBoxMeasurer.Measure(run, models),
+            WhiteBox = WhiteBoxMeasurer.Measure(run, models, notes),
             DivergentKeys = run is { Origin: { } origin, Truth: { } truth }
                 ? DivergentKeys.Find(run.Whole, origin, truth, run.LiveReplicas)
                 : null,
@@ -86,24 +89,15 @@ internal static class WorkloadMeasurer
                 .Select(worst => (worst.Query, worst.Age)),
         ];
 
-    /// <summary>By what replicas held; where nobody knows, what a look at the data has shown.</summary>
-    private static LostWritesResult Lost(WorkloadRecord run)
-    {
-        if (!run.IsKept)
-        {
-            return new LostWritesResult(0, []);
-        }
-
-        GroundTruth truth = run.Truth ?? new GroundTruth();
-        LostWritesResult found = LostWrites.Find(
-            run.Whole,
-            truth,
-            run.LiveReplicas,
-            run.Replicas,
-            run.History
-        );
-        return run.Truth is null ? found with { Lost = run.Losses?.Lost ?? [] } : found;
-    }
+    private static WriteFates? FatesOf(WorkloadRecord run) =>
+        run.IsKept
+            ? new WriteFates(
+                run.Whole.Operations.Count,
+                run.Truth ?? new GroundTruth(),
+                run.LiveReplicas,
+                run.Replicas
+            )
+            : null;
 
     /// <summary>How long after the last heal (or the end of the load) all replicas agreed.</summary>
     private static SimDuration? Converged(WorkloadRecord run, IReadOnlyList<FaultOutcome> faults)

@@ -8,6 +8,8 @@ namespace Simulation.Checkers.Specials.Logs;
 /// </summary>
 internal sealed class LogOrder(LogReading reading, LogFindings findings)
 {
+    private const int Lookahead = 16;
+
     /// <summary>Of each producer the latest record so far, and in which partition that was.</summary>
     private readonly (int Partition, int Record)[] _latest = new (int, int)[reading.Records.ProducerCount];
 
@@ -23,7 +25,7 @@ internal sealed class LogOrder(LogReading reading, LogFindings findings)
                 ? new(default)
                 : null;
             int gotCount = 0;
-            foreach ((long offset, Slot slot) in log.InOrder())
+            foreach ((long offset, Slot slot) in Expected(log))
             {
                 bool isMistold = slot.Acknowledged != LogRecord.None && slot.Acknowledged != slot.Holder;
                 if (isMistold && !disagreeing.Contains((log.Number, offset)))
@@ -57,6 +59,27 @@ internal sealed class LogOrder(LogReading reading, LogFindings findings)
         {
             LogSpot spot = new(reading.Partitions[step.Partition].Name, step.Source, step.Target);
             findings.Add(LogFault.PolledBackwards, spot, step.First, step.Second);
+        }
+    }
+
+    /// <summary>The offsets that hold something: their records lie among those of all other partitions.</summary>
+    private IEnumerable<(long Offset, Slot Slot)> Expected(PartitionLog log)
+    {
+        Queue<(long Offset, Slot Slot)> next = new(Lookahead);
+        foreach ((long Offset, Slot Slot) one in log.InOrder())
+        {
+            if (next.Count == Lookahead)
+            {
+                yield return next.Dequeue();
+            }
+
+            reading.Records.Expect(one.Slot.Holder);
+            next.Enqueue(one);
+        }
+
+        while (next.Count > 0)
+        {
+            yield return next.Dequeue();
         }
     }
 

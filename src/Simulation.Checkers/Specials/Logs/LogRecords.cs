@@ -31,6 +31,9 @@ internal sealed class LogRecords
     /// <summary>The record of a number; to be changed in place.</summary>
     public ref LogRecord this[int number] => ref _records[number];
 
+    /// <inheritdoc cref="SpillingArray{T}.Expect"/>
+    public void Expect(int number) => _records.Expect(number);
+
     /// <summary>
     /// The number of the record that a value stands for in a partition; a new one where there is none.
     /// </summary>

@@ -19,7 +19,8 @@ internal static class ListChecker
     /// <summary>One verdict for each model asked.</summary>
     public static IReadOnlyList<Verdict> Check(Inquiry inquiry, TransactionLog log)
     {
-        VersionOrders orders = VersionOrders.Infer(log);
+        ListFacts facts = inquiry.Options.Notes?.ListsOf(log) ?? new ListFacts(log);
+        VersionOrders orders = facts.Orders;
         if (orders.Repeated is { } repeated)
         {
             return RepeatedAppends.Check(inquiry, log, repeated);
@@ -29,7 +30,7 @@ internal static class ListChecker
         AxiomSwitches switches = inquiry.Options.Axioms;
         IReadOnlyList<Anomaly> direct =
         [
-            .. ListReads.Find(log, orders, words).Where(anomaly => !switches.Allows(anomaly.Kind.Name)),
+            .. facts.Anomalies.Where(anomaly => !switches.Allows(anomaly.Kind.Name)),
         ];
         CyclicCore core = ListGraph.CoreOf(log, orders);
         UnreadOrder unread = new(log, orders);

@@ -35,7 +35,8 @@ public static class TransactionTruth
     {
         ConsistencyModel[] asked = [.. models.Where(model => model.Checker == CheckerCatalog.Transactions)];
         bool isKnown = asked.Length > 0 && truth.Changes.Count > 0;
-        if (!isKnown || TransactionLog.Of(history) is not { } log)
+        JudgeNotes notes = options.Notes ?? new JudgeNotes();
+        if (!isKnown || notes.LogOf(history) is not { } log)
         {
             return null;
         }
@@ -43,8 +44,8 @@ public static class TransactionTruth
         TrueVersions versions = TrueVersions.Of(log, truth);
         TrueReads reads = new(log, truth);
         TrueWords words = new(log, versions, reads);
-        VersionOrders? lists = log.HoldsLists.Contains(true) ? VersionOrders.Infer(log) : null;
-        lists = lists?.Repeated is null ? lists : null;
+        ListFacts? lists = log.HoldsLists.Contains(true) ? notes.ListsOf(log) : null;
+        lists = lists?.Orders.Repeated is null ? lists : null;
         IReadOnlyList<Anomaly> direct =
         [
             .. TrueAnomalies.Find(log, versions, reads, words),
@@ -64,7 +65,7 @@ public static class TransactionTruth
                 if (lists is not null)
                 {
                     // What lists show of the order agrees with it, or they show the mix of a write with others.
-                    ListGraph.DrawWrites(log, lists, edges);
+                    ListGraph.DrawWrites(log, lists.Orders, edges);
                 }
             }
         );
@@ -100,11 +101,11 @@ public static class TransactionTruth
     }
 
     /// <summary>What clients, too, see to be wrong without any order.</summary>
-    private static IEnumerable<Anomaly> Visible(TransactionLog log, VersionOrders? lists)
+    private static IEnumerable<Anomaly> Visible(TransactionLog log, ListFacts? lists)
     {
         if (log.HoldsLists.Contains(true))
         {
-            return lists is null ? [] : ListReads.Find(log, lists, new ListWords(log, lists));
+            return lists?.Anomalies ?? [];
         }
 
         RegisterFacts facts = new(log);

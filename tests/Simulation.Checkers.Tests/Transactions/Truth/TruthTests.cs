@@ -104,6 +104,7 @@ public sealed class TruthTests
     {
         int held = 0;
         int broken = 0;
+        var sharing = new JudgeOptions { Notes = new JudgeNotes() };
         histories.Sample(
             history =>
             {
@@ -114,8 +115,8 @@ public sealed class TruthTests
                     return;
                 }
 
-                IReadOnlyList<ModelVerdict> seen = Judge.CheckAll(history, Models, JudgeOptions.Default);
-                bool[] isExplained = Explain(history, orders, Models);
+                IReadOnlyList<ModelVerdict> seen = Judge.CheckAll(history, Models, sharing);
+                bool[] isExplained = Explain(history, orders, Models, sharing);
                 for (int i = 0; i < Models.Length; i++)
                 {
                     isExplained[i] |= Models[i] == Uncommitted && IsExplainedUncommitted(history);
@@ -139,14 +140,15 @@ public sealed class TruthTests
     private static bool[] Explain(
         History history,
         IReadOnlyList<GroundTruth> orders,
-        IReadOnlyList<ConsistencyModel> models
+        IReadOnlyList<ConsistencyModel> models,
+        JudgeOptions? options = null
     )
     {
         bool[] isExplained = new bool[models.Count];
         foreach (GroundTruth truth in orders)
         {
             IReadOnlyList<ModelVerdict> really =
-                TransactionTruth.Judge(history, truth, models, JudgeOptions.Default)
+                TransactionTruth.Judge(history, truth, models, options ?? JudgeOptions.Default)
                 ?? [.. models.Select(model => new ModelVerdict(model, new Verdict.Holds()))];
             for (int i = 0; i < models.Count; i++)
             {
