@@ -48,8 +48,16 @@ public sealed class NumberSorter
     }
 
     /// <summary>The number that stands at a place, counted from 0, when all are in ascending order.</summary>
-    public long At(int place) =>
-        _parts.Count == 0 ? OrderStatistic.Select(CollectionsMarshal.AsSpan(_few), place) : Sort()[place];
+    public long At(int place)
+    {
+        if (_parts.Count == 0)
+        {
+            return OrderStatistic.Select(CollectionsMarshal.AsSpan(_few), place);
+        }
+
+        PutAway();
+        return OrderStatistic.Select(_parts, place);
+    }
 
     /// <summary>All in ascending order.</summary>
     public IReadOnlyList<long> Sort()
@@ -71,6 +79,11 @@ public sealed class NumberSorter
 
     private void PutAway()
     {
+        if (_few.Count == 0)
+        {
+            return;
+        }
+
         RadixSort.Sort(CollectionsMarshal.AsSpan(_few));
         _parts.Add(Archived(_few));
         _few.Clear();

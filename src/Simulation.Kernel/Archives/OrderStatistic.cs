@@ -53,6 +53,44 @@ internal static class OrderStatistic
         return values[place];
     }
 
+    /// <summary>The same of values in parts that are sorted, by halving the range in which it lies.</summary>
+    /// <param name="parts">Each in ascending order, and none empty.</param>
+    /// <param name="place">Counted from 0.</param>
+    public static long Select(IReadOnlyList<IReadOnlyList<long>> parts, int place)
+    {
+        long low = parts.Min(part => part[0]);
+        long high = parts.Max(part => part[^1]);
+        int[] firsts = new int[parts.Count];
+        int[] ends = [.. parts.Select(part => part.Count)];
+        while (low < high)
+        {
+            long middle = (long)(((Int128)low + high) >> 1);
+            int[] counts = [.. parts.Select((part, at) => CountUpTo(middle, part, firsts[at], ends[at]))];
+            if (counts.Sum() > place)
+            {
+                (high, ends) = (middle, counts);
+            }
+            else
+            {
+                (low, firsts) = (middle + 1, counts);
+            }
+        }
+
+        return low;
+    }
+
+    /// <summary>How many are not above a value, where that is known to be between two counts.</summary>
+    private static int CountUpTo(long value, IReadOnlyList<long> ascending, int low, int high)
+    {
+        while (low < high)
+        {
+            int middle = low + (high - low) / 2;
+            (low, high) = ascending[middle] <= value ? (middle + 1, high) : (low, middle);
+        }
+
+        return low;
+    }
+
     private static long Middle(long first, long second, long third) =>
         Math.Max(Math.Min(first, second), Math.Min(Math.Max(first, second), third));
 }

@@ -26,6 +26,26 @@ public sealed class OrderStatisticTests
     }
 
     [Fact]
+    public void So_it_has_among_parts_that_are_sorted()
+    {
+        long[] choices = [long.MinValue, -3, -2, 0, 1, 5, long.MaxValue];
+        var random = new RandomStream(7);
+        for (int round = 1; round < 100; round++)
+        {
+            long[] values =
+            [
+                .. Enumerable.Range(0, round).Select(_ => choices[random.NextBelow(choices.Length)]),
+            ];
+            long[][] parts =
+            [
+                .. values.Chunk(1 + random.NextBelow(20)).Select(part => part.Order().ToArray()),
+            ];
+
+            Assert.Equal(values.Order(), values.Select((_, place) => OrderStatistic.Select(parts, place)));
+        }
+    }
+
+    [Fact]
     public void It_finds_its_place_among_many_sorted_values_too()
     {
         long[] values = [.. Enumerable.Range(0, 200_000).Select(value => (long)value)];
