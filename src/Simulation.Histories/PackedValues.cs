@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Simulation.Kernel;
 using Simulation.Kernel.Archives;
 
@@ -61,9 +62,13 @@ public sealed class PackedValues
     /// <summary>Writes a value.</summary>
     public void Write(PackedWriter writer, Value value)
     {
-        if (value.Size is { } size)
+        if (IsPlain(value))
         {
-            WriteNumber(writer, value.AsNumber, size);
+            Begin(writer, Shape.Number, value.AsNumber);
+        }
+        else if (value.Size is { } size)
+        {
+            WriteSized(writer, value.AsNumber, size);
         }
         else if (value.IsNil)
         {
@@ -88,7 +93,15 @@ public sealed class PackedValues
             Begin(writer, Shape.List, value.Items.Length);
             foreach (Value item in value.Items)
             {
-                Write(writer, item);
+                // Most items are small numbers, which are not worth a call.
+                if (IsPlain(item))
+                {
+                    Begin(writer, Shape.Number, item.AsNumber);
+                }
+                else
+                {
+                    Write(writer, item);
+                }
             }
         }
     }
@@ -110,17 +123,16 @@ public sealed class PackedValues
         };
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static bool IsPlain(in Value value) =>
+        value.Size == ValueSize.OfNumber && value.AsNumber is >= 0 and <= long.MaxValue >> ShapeBits;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static void Begin(PackedWriter writer, Shape shape, long rest) =>
         writer.Count((ulong)((rest << ShapeBits) | (long)shape));
 
-    private void WriteNumber(PackedWriter writer, long number, ValueSize size)
+    private void WriteSized(PackedWriter writer, long number, ValueSize size)
     {
-        if (size == ValueSize.OfNumber && number is >= 0 and <= long.MaxValue >> ShapeBits)
-        {
-            Begin(writer, Shape.Number, number);
-            return;
-        }
-
         if (!_sizes.Contains(size))
         {
             _sizes.Add(size);
@@ -141,6 +153,7 @@ public sealed class PackedValues
         return Value.Of(items);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private string? NameOf(int number, ref PackedReader reader) =>
         number switch
         {

@@ -27,6 +27,7 @@ public sealed class PackedWriter
     public void Clear() => Length = 0;
 
     /// <summary>Writes a number; one near 0 is short, whatever its sign.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Number(long number) => Count(unchecked((ulong)((number << 1) ^ (number >> 63))));
 
     /// <summary>Writes a number that is never negative.</summary>
@@ -114,6 +115,7 @@ public ref struct PackedReader(ReadOnlySpan<byte> bytes)
     private int _place;
 
     /// <summary>Reads a number.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public long Number()
     {
         ulong number = Count();

@@ -29,16 +29,17 @@ public sealed class SpillingArray<T>(T empty, int memoryMaxBytes = 16 << 20)
     /// <summary>An element, to be changed in place; the reference outlives accesses to seven other pages.</summary>
     public ref T this[int index]
     {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
         get
         {
             int number = index >> PageBits;
-            if (number >= _pages.Length || _pages[number].Elements is null)
+            if ((uint)number >= (uint)_pages.Length || _pages[number].Elements is null)
             {
                 Load(number);
             }
 
             ref Page page = ref _pages[number];
-            page.LastAccess = ++_accesses;
+            page.LastAccess = unchecked(++_accesses);
             return ref page.Elements![index & (PageLength - 1)];
         }
     }

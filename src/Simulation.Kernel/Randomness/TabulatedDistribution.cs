@@ -25,7 +25,8 @@ public abstract class TabulatedDistribution : Distribution
         long[] table = _table ??= Tabulate();
         long low = table[cell];
         long within = (long)((bits >> (64 - CellBits - 20)) & 0xFFFFF);
-        return low + (long)((Int128)(table[cell + 1] - low) * within >> 20);
+        long width = table[cell + 1] - low;
+        return low + ((width >> 20) * within) + (((width & 0xFFFFF) * within) >> 20);
     }
 
     /// <summary>
