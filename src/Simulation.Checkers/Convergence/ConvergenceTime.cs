@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
@@ -35,7 +34,7 @@ public static class ConvergenceTime
     )
     {
         ReplicaSet live = new(replicas);
-        Dictionary<string, Copies> byKey = new(StringComparer.Ordinal);
+        KeyTable<Copies> byKey = new(key => new Copies(key, Homes(truth, key, live)));
         List<Copies>? divergent = null;
         SimDuration longest = SimDuration.Zero;
         foreach (Applied change in truth.Changes)
@@ -50,8 +49,7 @@ public static class ConvergenceTime
                 divergent = Divergent(byKey);
             }
 
-            ref Copies? copies = ref CollectionsMarshal.GetValueRefOrAddDefault(byKey, change.Key, out _);
-            copies ??= new Copies(change.Key, Homes(truth, change.Key, live));
+            Copies copies = byKey[change.Key];
             copies.Show(change.Replica, change.Write);
             if (copies.IsOpen && copies.Agree())
             {
@@ -73,7 +71,7 @@ public static class ConvergenceTime
         truth.HomesOf is { } homesOf ? [.. homesOf(key).Where(live.Contains).Distinct()] : live.Numbers;
 
     /// <summary>The keys that are open from now on, in ordinal order.</summary>
-    private static List<Copies> Divergent(Dictionary<string, Copies> byKey)
+    private static List<Copies> Divergent(KeyTable<Copies> byKey)
     {
         // The order of the table does not matter: what it gives is sorted.
         List<Copies> divergent = [.. byKey.Values.Where(copies => !copies.Agree())];
