@@ -334,9 +334,9 @@ internal sealed class PollLoop(GroupSetting setting, ProcessRef self, Func<strin
             setting.Meters.NotePoison(setting.Options.OnPoison);
         }
 
-        if (_done.ContainsKey(_current.Partition))
+        if (_done.IndexOfKey(_current.Partition) is >= 0 and int place)
         {
-            _done[_current.Partition] = _current.Offset + 1;
+            _done.SetValueAtIndex(place, _current.Offset + 1);
         }
     }
 

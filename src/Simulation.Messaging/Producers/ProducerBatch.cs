@@ -6,8 +6,9 @@ namespace Simulation.Components.Producers;
 /// <summary>Records for one partition that a producer sends together, and what became of them so far.</summary>
 internal sealed class ProducerBatch(int partition, SimTime createdAt)
 {
-    private readonly List<LogRecord> _records = new(2);
-    private readonly List<SentRecord> _sent = new(2);
+    private LogRecord[] _records = new LogRecord[2];
+    private SentRecord[] _sent = new SentRecord[2];
+    private int _count;
 
     public int Partition => partition;
 
@@ -16,7 +17,7 @@ internal sealed class ProducerBatch(int partition, SimTime createdAt)
     public long SizeBytes { get; private set; }
 
     /// <summary>Whose records these are, in their order.</summary>
-    public List<SentRecord> Sent => _sent;
+    public ArraySegment<SentRecord> Sent => new(_sent, 0, _count);
 
     /// <summary>What is sent, the same each time; null before the first.</summary>
     public RecordBatch? Content { get; private set; }
@@ -33,23 +34,31 @@ internal sealed class ProducerBatch(int partition, SimTime createdAt)
     /// <summary>Whether its fate is known, or given up.</summary>
     public bool IsOver { get; set; }
 
+    private LogRecord[] Records => _count == _records.Length ? _records : _records[.._count];
+
     public void Add(in LogRecord record, in SentRecord sent)
     {
-        _records.Add(record);
-        _sent.Add(sent);
+        if (_count == _records.Length)
+        {
+            Array.Resize(ref _records, 2 * _count);
+            Array.Resize(ref _sent, 2 * _count);
+        }
+
+        _records[_count] = record;
+        _sent[_count++] = sent;
         SizeBytes += record.SizeBytes;
     }
 
     /// <summary>Seals it without an identity.</summary>
-    public void Seal() => Content ??= RecordBatch.Of([.. _records], SizeBytes);
+    public void Seal() => Content ??= RecordBatch.Of(Records, SizeBytes);
 
     /// <summary>Seals it with the producer's numbers; these change when the producer has begun anew.</summary>
     public void Seal(long producer, int epoch, int firstSequence, bool isTransactional)
     {
         Content = new RecordBatch
         {
-            Records = Content?.Records ?? [.. _records],
-            OffsetCount = _records.Count,
+            Records = Content?.Records ?? Records,
+            OffsetCount = _count,
             PayloadBytes = RecordBatch.HeaderBytes + SizeBytes,
             Producer = producer,
             ProducerEpoch = epoch,
