@@ -48,7 +48,10 @@ public sealed record EventStoreOptions : IValidatedOptions, IVersionedChanges
     public int Replicas { get; init; } = ComponentKind.CopiesUsual;
 
     /// <summary>Whom applications load from.</summary>
-    [Option("Which replica a stream is loaded from: leader, or any (the nearest, which may be behind).")]
+    [Option(
+        "Which replica a stream is loaded from: leader, or any (the nearest, which may be behind). A leader answers "
+            + "while its lease runs, so that it is behind, too, where another one is promoted by force meanwhile."
+    )]
     public EventReads Reads { get; init; }
 
     /// <summary>What appends expect.</summary>
