@@ -112,10 +112,12 @@ internal static class DurabilityMeasurement
         );
 
     private static string Told(Operation write) =>
-        write.Function == Functions.Send
-            ? $"{write.Argument} is in {write.Key}{(write.Result.IsNil ? "" : $" at offset {write.Result}")}"
-            : $"{write.Key} = {Written(write)}";
-
-    private static Value Written(Operation write) =>
-        write.Argument.AsList is { Count: 2 } cas ? cas[1] : write.Argument;
+        write switch
+        {
+            { Function: Functions.Send } =>
+                $"{write.Argument} is in {write.Key}{(write.Result.IsNil ? "" : $" at offset {write.Result}")}",
+            { Function: Functions.Transaction } => $"{write.Argument} was committed",
+            { Function: Functions.Cas, Argument.Items: [_, Value written] } => $"{write.Key} = {written}",
+            _ => $"{write.Key} = {write.Argument}",
+        };
 }

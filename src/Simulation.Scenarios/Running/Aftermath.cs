@@ -8,8 +8,8 @@ using Simulation.Scenarios.Facts;
 namespace Simulation.Scenarios.Running;
 
 /// <summary>
-/// What comes after a run: nodes that were down at its end start again from their disks, so that a write which is
-/// there is not taken for lost. Only the ground truth's aftermath tells of it.
+/// What comes after a run: nodes that were down at its end start again from their disks, and all get time to read
+/// them, so that a write which is there is not taken for lost. Only the ground truth's aftermath tells of it.
 /// </summary>
 internal static class Aftermath
 {
@@ -18,10 +18,10 @@ internal static class Aftermath
 
     private const int CalmsMax = 15;
 
-    /// <summary>Whether a write seems lost that the disk of a replica which is down may hold.</summary>
-    public static bool IsWorthwhile(WorkloadRecord record) =>
+    /// <summary>Whether a write seems lost that a replica may hold which is down, or has only just come back.</summary>
+    public static bool IsWorthwhile(World world, WorkloadRecord record) =>
         record is { IsKept: true, Truth: { } truth }
-        && record.LiveReplicas.Count < record.Replicas.Count
+        && record.Replicas.Any(replica => WasOutLately(world.Topology.Nodes[replica], world.Loop.Now))
         && LostWrites.Find(record.Whole, truth, record.LiveReplicas).Count > 0;
 
     /// <summary>Starts all nodes but the clients', and lets them settle.</summary>
@@ -51,6 +51,10 @@ internal static class Aftermath
             world.RunUntil(world.Loop.Now + Calm);
         }
     }
+
+    /// <summary>A replica that has started again shows nothing of its log until a leader says what counts.</summary>
+    private static bool WasOutLately(Node node, SimTime now) =>
+        node.State != NodeState.Up || (node.Outages is [.., (_, { } end)] && now - end < Calm);
 
     private static int Count(IReadOnlyList<GroundTruth> truths) => truths.Sum(truth => truth.Aftermath.Count);
 }

@@ -188,7 +188,7 @@ internal sealed class LiveRun : IDisposable
     /// <summary>Finds out what is on the disks of replicas that are down, once all else is written down.</summary>
     public void StartAllAgain(IReadOnlyList<WorkloadRecord> records)
     {
-        if (records.Any(Aftermath.IsWorthwhile))
+        if (records.Any(record => Aftermath.IsWorthwhile(World, record)))
         {
             Aftermath.Run(
                 World,

@@ -12,6 +12,8 @@ public sealed class DiskKeepsTests
             .. StoreProtocol.All.Select(protocol => "kind: kv-store, protocol: " + protocol.Name),
             "kind: database, shards: 2",
             "kind: database, isolation: serializable, index: {kind: global, update: transactional}",
+            "kind: kv-store, protocol: raft, raft: {election-timeout-min: 2s, election-timeout-max: 3s}",
+            "kind: event-store",
         ];
 
     [Theory]
@@ -26,12 +28,31 @@ public sealed class DiskKeepsTests
 
     [Theory]
     [MemberData(nameof(Stores))]
+    public void Nor_with_nodes_that_have_only_just_started_again(string store)
+    {
+        RunResult run = Run(store, "for: 1990ms, inject: crash");
+
+        Assert.True(run.Workloads[0].AcknowledgedWrites > 50);
+        Assert.Empty(run.Workloads[0].LostWrites);
+    }
+
+    [Theory]
+    [MemberData(nameof(Stores))]
     public void All_is_lost_with_disks_that_are_gone(string store)
     {
         RunResult run = Run(store, "inject: wipe");
 
         Assert.Equal(run.Workloads[0].AcknowledgedWrites, run.Workloads[0].LostWrites.Count);
     }
+
+    [Fact]
+    public void A_lost_transaction_is_told_by_its_steps() =>
+        Assert.Matches(
+            """that \[\["r","k\d+",null],\["append","k\d+",1]] was committed, and no replica""",
+            Run("kind: event-store", "inject: wipe").Expectations.Single().Because
+        );
+
+    private static string KindFor(string store) => store == "kind: event-store" ? "commands" : "register";
 
     private static RunResult Run(string store, string fault) =>
         TestScenario.Run(
@@ -47,9 +68,13 @@ public sealed class DiskKeepsTests
                     components:
                       store: { {{{store}}} }
                     workload:
-                      - {name: clerk, clients: {lab: 1}, target: store, think: 20ms, mix: {write: 100%}}
+                      - {name: clerk, kind: {{{KindFor(
+                        store
+                    )}}}, clients: {lab: 1}, target: store, think: 20ms, mix: {write: 100%}}
                     faults:
                       - {id: off, at: 8s, {{{fault}}} }
+                    expect:
+                      - that: lost_writes == 0
                     """
                 )
                 .Single()
