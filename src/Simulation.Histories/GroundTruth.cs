@@ -13,7 +13,6 @@ public sealed class GroundTruth
     private readonly AppliedList _aftermath = new();
     private readonly ObservedList _observed = new();
     private readonly List<(SimTime Time, int Writes)> _rolledBack = [];
-    private bool _isOver;
 
     /// <summary>
     /// Every change of a replica's visible value of a key, in the order in which it happened.
@@ -26,6 +25,9 @@ public sealed class GroundTruth
     /// </summary>
     public IReadOnlyList<Applied> Aftermath => _aftermath;
 
+    /// <summary>Whether that was tried; a replica that has kept all that it showed adds nothing to it.</summary>
+    public bool HasAftermath { get; private set; }
+
     /// <summary>
     /// Every version that a step of a transaction was given to read or to append to, in the order in which
     /// that happened; those of attempts that came to nothing, too.
@@ -35,6 +37,12 @@ public sealed class GroundTruth
     /// <summary>When replicas took writes back that they had acknowledged as primaries, and how
     /// many.</summary>
     public IReadOnlyList<(SimTime Time, int Writes)> RolledBack => _rolledBack;
+
+    /// <summary>
+    /// Tells for a replica the last writes of a log that it holds now, of which it does not know whether they count. It
+    /// keeps those that were accepted, whatever it shows.
+    /// </summary>
+    public IList<(int Replica, Func<IEnumerable<int>> Writes)> Tails { get; } = [];
 
     /// <summary>
     /// The replicas that hold a key, by node number; null where every replica holds every key.
@@ -62,10 +70,12 @@ public sealed class GroundTruth
     /// it replaced; false when it came later by replication, repair or conflict resolution.
     /// </param>
     public void Apply(SimTime time, int replica, string key, int write, int replaced, bool isAcceptance) =>
-        (_isOver ? _aftermath : _applied).Add(new Applied(time, replica, key, write, replaced, isAcceptance));
+        (HasAftermath ? _aftermath : _applied).Add(
+            new Applied(time, replica, key, write, replaced, isAcceptance)
+        );
 
     /// <summary>The run is over: what changes from now on is its <see cref="Aftermath"/>.</summary>
-    public void EndRun() => _isOver = true;
+    public void EndRun() => HasAftermath = true;
 
     /// <summary>Records which version a step of a transaction was given.</summary>
     /// <param name="operation">The transaction's index in the history.</param>
@@ -76,7 +86,7 @@ public sealed class GroundTruth
     /// </param>
     public void Observe(int operation, int step, int write)
     {
-        if (!_isOver)
+        if (!HasAftermath)
         {
             _observed.Add(new Observed(operation, step, write));
         }
@@ -87,7 +97,7 @@ public sealed class GroundTruth
     /// <param name="writes">How many, at least 0.</param>
     public void RollBack(SimTime time, int writes)
     {
-        if (!_isOver)
+        if (!HasAftermath)
         {
             _rolledBack.Add((time, writes));
         }

@@ -15,11 +15,10 @@ public sealed class WriteFates(
     IReadOnlyCollection<int>? startedAgain
 )
 {
-    private readonly SpillingArray<bool> _isKept = Kept(count, truth.Changes, replicas);
-    private readonly SpillingArray<bool>? _isOnDisk =
-        truth.Aftermath.Count == 0
-            ? null
-            : Kept(count, truth.Changes.Concat(truth.Aftermath), startedAgain ?? replicas);
+    private readonly SpillingArray<bool> _isKept = Kept(count, truth, truth.Changes, replicas);
+    private readonly SpillingArray<bool>? _isOnDisk = truth.HasAftermath
+        ? Kept(count, truth, truth.Changes.Concat(truth.Aftermath), startedAgain ?? replicas)
+        : null;
     private readonly List<Operation> _lost = [];
 
     /// <summary>How many of the operations so far are acknowledged writes.</summary>
@@ -44,6 +43,7 @@ public sealed class WriteFates(
     /// <summary>Which writes some replicas show after all changes, or what followed from them.</summary>
     private static SpillingArray<bool> Kept(
         int count,
+        GroundTruth truth,
         IEnumerable<Applied> changes,
         IReadOnlyCollection<int>? replicas
     )
@@ -51,12 +51,24 @@ public sealed class WriteFates(
         ReplicaSet? live = replicas is null ? null : new ReplicaSet(replicas);
         KeyTable<ShownWrites> shown = new(_ => new ShownWrites());
         Replacements replaced = new();
+        HashSet<int> tails =
+        [
+            .. truth
+                .Tails.Where(tail => live?.Contains(tail.Replica) != false)
+                .SelectMany(tail => tail.Writes()),
+        ];
+        List<int> held = [];
         foreach (Applied change in changes)
         {
             int write = PlaceOf(change.Write, count);
             if (live is null || live.Contains(change.Replica))
             {
                 shown[change.Key].Show(change.Replica, write);
+            }
+
+            if (change.IsAcceptance && tails.Contains(change.Write))
+            {
+                held.Add(write);
             }
 
             if (change.IsAcceptance && change.Write != Applied.Nothing && change.Replaced != Applied.Nothing)
@@ -66,7 +78,7 @@ public sealed class WriteFates(
         }
 
         // What is kept is a set that does not depend on the order in which the table gives its values.
-        return Keep(shown.Values.SelectMany(key => key.Writes), replaced);
+        return Keep(shown.Values.SelectMany(key => key.Writes).Concat(held), replaced);
     }
 
     /// <summary>Writes that components make themselves, numbered below zero, come behind those of clients: a client's

@@ -14,6 +14,9 @@ public sealed class DiskKeepsTests
             "kind: database, isolation: serializable, index: {kind: global, update: transactional}",
             "kind: kv-store, protocol: raft, raft: {election-timeout-min: 2s, election-timeout-max: 3s}",
             "kind: event-store",
+            "kind: message-broker, flush: always",
+            "kind: message-broker, mode: quorum-queue",
+            "kind: message-broker, mode: classic-queue",
         ];
 
     [Theory]
@@ -38,11 +41,54 @@ public sealed class DiskKeepsTests
 
     [Theory]
     [MemberData(nameof(Stores))]
+    public void Nor_with_nodes_that_stand_still(string store)
+    {
+        RunResult run = Run(store, "inject: pause");
+
+        Assert.True(run.Workloads[0].AcknowledgedWrites > 50);
+        Assert.Empty(run.Workloads[0].LostWrites);
+    }
+
+    [Theory]
+    [MemberData(nameof(Stores))]
     public void All_is_lost_with_disks_that_are_gone(string store)
     {
         RunResult run = Run(store, "inject: wipe");
 
         Assert.Equal(run.Workloads[0].AcknowledgedWrites, run.Workloads[0].LostWrites.Count);
+    }
+
+    [Fact]
+    public void A_record_is_kept_though_a_new_leader_has_yet_to_learn_that_it_is_committed()
+    {
+        RunResult run = TestScenario.Run(
+            TestScenario
+                .Load(
+                    """
+                    scenario: v1
+                    name: hidden
+                    seed: 46
+                    duration: 30s
+                    topology:
+                      regions: {lab: {nodes: [n1, n2, n3]}}
+                    components:
+                      orders: {kind: message-broker, replicas: 3}
+                    workload:
+                      - {name: shop, kind: messages, target: orders, rate: 10/s, starts: 19965ms, lasts: 23ms,
+                         only: [0, 1]}
+                    faults:
+                      - {id: swarm-reject, at: 20572ms, inject: reject, mode: one}
+                      - {id: swarm-one-way-slow, at: 2371ms, for: 7058ms, every: 11431ms, inject: one-way-slow,
+                         add: 167ms, mode: one}
+                      - {id: swarm-move-leaders, at: 13791ms, for: 1ms, every: 4892ms, inject: move-leaders,
+                         component: orders}
+                    """
+                )
+                .Single()
+        );
+
+        Assert.Equal(1, run.Workloads[0].AcknowledgedWrites);
+        Assert.Empty(run.Workloads[0].LostWrites);
     }
 
     [Fact]
@@ -52,9 +98,17 @@ public sealed class DiskKeepsTests
             Run("kind: event-store", "inject: wipe").Expectations.Single().Because
         );
 
-    private static string KindFor(string store) => store == "kind: event-store" ? "commands" : "register";
-
     private static RunResult Run(string store, string fault) =>
+        Run(
+            store,
+            fault,
+            store.Contains("message-broker", StringComparison.Ordinal) ? "kind: messages"
+                : store.Contains("event-store", StringComparison.Ordinal)
+                    ? "kind: commands, mix: {write: 100%}"
+                : "mix: {write: 100%}"
+        );
+
+    private static RunResult Run(string store, string fault, string load) =>
         TestScenario.Run(
             TestScenario
                 .Load(
@@ -68,9 +122,7 @@ public sealed class DiskKeepsTests
                     components:
                       store: { {{{store}}} }
                     workload:
-                      - {name: clerk, kind: {{{KindFor(
-                        store
-                    )}}}, clients: {lab: 1}, target: store, think: 20ms, mix: {write: 100%}}
+                      - {name: clerk, clients: {lab: 1}, target: store, think: 20ms, {{{load}}} }
                     faults:
                       - {id: off, at: 8s, {{{fault}}} }
                     expect:
