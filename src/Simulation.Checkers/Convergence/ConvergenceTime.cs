@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
@@ -34,7 +35,7 @@ public static class ConvergenceTime
     )
     {
         ReplicaSet live = new(replicas);
-        KeyTable<Copies> byKey = new(key => new Copies(key, Homes(truth, key, live)));
+        Dictionary<string, Copies> byKey = new(StringComparer.Ordinal);
         List<Copies>? divergent = null;
         SimDuration longest = SimDuration.Zero;
         foreach (Applied change in truth.Changes)
@@ -49,7 +50,8 @@ public static class ConvergenceTime
                 divergent = Divergent(byKey);
             }
 
-            Copies copies = byKey[change.Key];
+            ref Copies? copies = ref CollectionsMarshal.GetValueRefOrAddDefault(byKey, change.Key, out _);
+            copies ??= new Copies(change.Key, Homes(truth, change.Key, live));
             copies.Show(change.Replica, change.Write);
             if (copies.IsOpen && copies.Agree())
             {
@@ -71,7 +73,7 @@ public static class ConvergenceTime
         truth.HomesOf is { } homesOf ? [.. homesOf(key).Where(live.Contains).Distinct()] : live.Numbers;
 
     /// <summary>The keys that are open from now on, in ordinal order.</summary>
-    private static List<Copies> Divergent(KeyTable<Copies> byKey)
+    private static List<Copies> Divergent(Dictionary<string, Copies> byKey)
     {
         // The order of the table does not matter: what it gives is sorted.
         List<Copies> divergent = [.. byKey.Values.Where(copies => !copies.Agree())];

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Simulation.Histories;
 using Simulation.Kernel.Archives;
 
@@ -49,7 +50,8 @@ public sealed class WriteFates(
     )
     {
         ReplicaSet? live = replicas is null ? null : new ReplicaSet(replicas);
-        KeyTable<ShownWrites> shown = new(_ => new ShownWrites());
+        Dictionary<string, int> numbers = new(StringComparer.Ordinal);
+        Dictionary<long, int> shown = [];
         Replacements replaced = new();
         HashSet<int> tails =
         [
@@ -63,7 +65,13 @@ public sealed class WriteFates(
             int write = PlaceOf(change.Write, count);
             if (live is null || live.Contains(change.Replica))
             {
-                shown[change.Key].Show(change.Replica, write);
+                ref int number = ref CollectionsMarshal.GetValueRefOrAddDefault(
+                    numbers,
+                    change.Key,
+                    out bool isKnown
+                );
+                number = isKnown ? number : numbers.Count - 1;
+                shown[((long)number << 32) | (uint)change.Replica] = write;
             }
 
             if (change.IsAcceptance && tails.Contains(change.Write))
@@ -78,7 +86,7 @@ public sealed class WriteFates(
         }
 
         // What is kept is a set that does not depend on the order in which the table gives its values.
-        return Keep(shown.Values.SelectMany(key => key.Writes).Concat(held), replaced);
+        return Keep(shown.Values.Concat(held), replaced);
     }
 
     /// <summary>Writes that components make themselves, numbered below zero, come behind those of clients: a client's
@@ -117,28 +125,6 @@ public sealed class WriteFates(
         }
 
         return isKept;
-    }
-
-    /// <summary>What each replica of a key shows; they are few.</summary>
-    private sealed class ShownWrites
-    {
-        private (int Replica, int Write)[] _shown = [];
-
-        public IEnumerable<int> Writes => _shown.Select(one => one.Write);
-
-        public void Show(int replica, int write)
-        {
-            foreach (ref (int Replica, int Write) one in _shown.AsSpan())
-            {
-                if (one.Replica == replica)
-                {
-                    one.Write = write;
-                    return;
-                }
-            }
-
-            _shown = [.. _shown, (replica, write)];
-        }
     }
 
     /// <summary>For each write, those that it took the place of: mostly one.</summary>

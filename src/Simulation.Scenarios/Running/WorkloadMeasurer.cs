@@ -47,7 +47,7 @@ internal static class WorkloadMeasurer
             Seconds = clients.Seconds,
             AcknowledgedWrites = writes?.Acknowledged ?? 0,
             // By what replicas held; where nobody knows, what a look at the data has shown.
-            LostWrites = (writes is not null && run.Truth is null ? run.Losses?.Lost : writes?.Lost) ?? [],
+            LostWrites = (run is { IsKept: true, Truth: null } ? run.Losses?.Lost : writes?.Lost) ?? [],
             AreAllLossesKnown = run.Truth is not null || !run.IsKept || run.Losses is { AreAll: true },
             IsKept = run.IsKept,
             AreReadsJudged =
