@@ -3,7 +3,6 @@ using System.Numerics;
 namespace Simulation.Kernel.Archives;
 
 /// <summary>Sorts many numbers digit by digit, from the lowest to the highest in which they differ.</summary>
-/// <remarks>Source: Knuth, The Art of Computer Programming 3, section 5.2.5, sorting by distribution.</remarks>
 internal static class RadixSort
 {
     private const int DigitBits = 11;

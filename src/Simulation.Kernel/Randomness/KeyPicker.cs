@@ -12,7 +12,6 @@ public sealed class KeyPicker
     private readonly ulong[] _cumulative;
 
     /// <summary>The key at the beginning of each of some equal parts of all weight, and at its end.</summary>
-    /// <remarks>Source: Chen and Asau, "On Generating Random Variates from an Empirical Distribution", 1974.</remarks>
     private readonly int[] _guide;
     private readonly int _partBits;
 
