@@ -1,3 +1,5 @@
+using System.Buffers.Binary;
+using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text;
@@ -8,12 +10,13 @@ namespace Simulation.Kernel.Archives;
 /// Writes numbers and texts one behind the other; the smaller a number, the fewer bytes, of seven bits each.
 /// <see cref="PackedReader"/> reads them in the same order.
 /// </summary>
+/// <remarks>
+/// A number begins with a zero bit for each byte after its first, and a one: so its length takes no branch to find,
+/// which the processor would often guess wrong. One of more than 56 bits is a zero byte and eight others.
+/// </remarks>
 public sealed class PackedWriter
 {
     private const int SmallestLength = 64;
-
-    /// <summary>What a number of 64 bits needs at most.</summary>
-    private const int LongestNumber = 10;
 
     private byte[] _bytes = [];
 
@@ -34,16 +37,19 @@ public sealed class PackedWriter
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Count(ulong number)
     {
-        byte[] bytes = _bytes;
-        int place = Length;
-        if (number < 0x80 && (uint)place < (uint)bytes.Length)
+        unchecked
         {
-            bytes[place] = (byte)number;
-            Length = place + 1;
-            return;
-        }
+            Span<byte> free = _bytes.AsSpan(Length);
+            if (number >> 56 != 0 || free.Length < sizeof(ulong))
+            {
+                WriteSlowly(number);
+                return;
+            }
 
-        WriteLong(number);
+            int more = (BitOperations.Log2(number) * 37) >> 8; // A seventh.
+            BinaryPrimitives.WriteUInt64LittleEndian(free, ((number << 1) | 1) << more);
+            Length += more + 1;
+        }
     }
 
     /// <summary>Writes a text, whatever its characters.</summary>
@@ -67,7 +73,8 @@ public sealed class PackedWriter
         }
 
         // Not as UTF-8, which cannot tell of half a surrogate pair that somebody wrote.
-        _bytes[start] |= 1;
+        Length = start;
+        Count(((ulong)text.Length << 1) | 1);
         MemoryMarshal.AsBytes(text.AsSpan()).CopyTo(_bytes.AsSpan(Length));
         Length += text.Length * sizeof(char);
     }
@@ -81,22 +88,18 @@ public sealed class PackedWriter
         Length += bytes.Length;
     }
 
-    private void WriteLong(ulong number)
+    private void WriteSlowly(ulong number)
     {
-        unchecked
+        Reserve(1 + sizeof(ulong));
+        if (number >> 56 == 0)
         {
-            Reserve(LongestNumber);
-            byte[] bytes = _bytes;
-            int place = Length;
-            while (number >= 0x80)
-            {
-                bytes[place++] = (byte)(number | 0x80);
-                number >>= 7;
-            }
-
-            bytes[place++] = (byte)number;
-            Length = place;
+            Count(number);
+            return;
         }
+
+        _bytes[Length] = 0;
+        BinaryPrimitives.WriteUInt64LittleEndian(_bytes.AsSpan(Length + 1), number);
+        Length += 1 + sizeof(ulong);
     }
 
     private void Reserve(int length)
@@ -128,17 +131,18 @@ public ref struct PackedReader(ReadOnlySpan<byte> bytes)
     {
         unchecked
         {
-            int place = _place;
-            ulong part = _bytes[place++];
-            ulong number = part & 0x7F;
-            for (int shift = 7; part >= 0x80; shift += 7)
+            ReadOnlySpan<byte> rest = _bytes[_place..];
+            ulong word =
+                rest.Length < sizeof(ulong) ? Padded(rest) : BinaryPrimitives.ReadUInt64LittleEndian(rest);
+            if ((byte)word == 0)
             {
-                part = _bytes[place++];
-                number |= (part & 0x7F) << shift;
+                _place += 1 + sizeof(ulong);
+                return BinaryPrimitives.ReadUInt64LittleEndian(rest[1..]);
             }
 
-            _place = place;
-            return number;
+            int length = BitOperations.TrailingZeroCount(word) + 1;
+            _place += length;
+            return (word >> length) & ((1UL << (7 * length)) - 1);
         }
     }
 
@@ -159,5 +163,16 @@ public ref struct PackedReader(ReadOnlySpan<byte> bytes)
         ReadOnlySpan<byte> text = _bytes.Slice(_place, isAscii ? length : length * sizeof(char));
         _place += text.Length;
         return isAscii ? Encoding.ASCII.GetString(text) : new string(MemoryMarshal.Cast<byte, char>(text));
+    }
+
+    private static ulong Padded(ReadOnlySpan<byte> last)
+    {
+        ulong word = 0;
+        for (int place = 0; place < last.Length; place++)
+        {
+            word |= (ulong)last[place] << (8 * place);
+        }
+
+        return word;
     }
 }
