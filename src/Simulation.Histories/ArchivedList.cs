@@ -41,55 +41,54 @@ internal abstract class ArchivedList<T> : IReadOnlyList<T>
         }
     }
 
+    /// <summary>The elements from one place to before another, in pieces; each is good until the next.</summary>
+    public IEnumerable<ArraySegment<T>> Pages(int start, int end)
+    {
+        T[]? room = null;
+        for (int page = start / PageLength; start < end && page * PageLength < end; page++)
+        {
+            T[] elements =
+                page < _pages.Count ? Unpack(page, room ??= new T[PageLength]) : _elements.Piece(page);
+            int first = Math.Max(0, start - page * PageLength);
+            yield return new ArraySegment<T>(
+                elements,
+                first,
+                Math.Min(PageLength, end - page * PageLength) - first
+            );
+        }
+    }
+
     /// <inheritdoc/>
     public IEnumerator<T> GetEnumerator()
     {
-        var elements = new T[_pages.Count > 0 ? PageLength : 0];
-        for (int page = 0; page < _pages.Count; page++)
+        foreach (ArraySegment<T> page in Pages(0, Count))
         {
-            foreach (T element in Unpack(page, elements))
+            foreach (T element in page)
             {
                 yield return element;
             }
-        }
-
-        for (int index = _pages.Count * PageLength; index < _elements.Count; index++)
-        {
-            yield return _elements[index];
         }
     }
 
     /// <inheritdoc/>
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    /// <summary>Writes an element, as what it has that the one before had not.</summary>
-    protected abstract void Write(PackedWriter writer, in T before, in T element);
+    /// <summary>Writes the elements of a page.</summary>
+    protected abstract void Write(PackedWriter writer, ReadOnlySpan<T> elements);
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    protected abstract T Read(ref PackedReader reader, in T before);
+    protected abstract void Read(PackedReader reader, Span<T> elements);
 
     private void Pack(Archive archive, int page)
     {
         _writer.Clear();
-        T before = default;
-        foreach (ref readonly T element in _elements.Release(page))
-        {
-            Write(_writer, before, element);
-            before = element;
-        }
-
+        Write(_writer, _elements.Release(page));
         _pages.Add(archive.Add(_writer.Written));
     }
 
     private T[] Unpack(int page, T[] elements)
     {
-        var reader = new PackedReader(_pages[page].Read());
-        T before = default;
-        for (int place = 0; place < elements.Length; place++)
-        {
-            before = elements[place] = Read(ref reader, before);
-        }
-
+        Read(new PackedReader(_pages[page].Read()), elements);
         return elements;
     }
 }

@@ -9,21 +9,25 @@ namespace Simulation.Histories;
 /// </summary>
 public sealed class GroundTruth
 {
-    private readonly AppliedList _applied = new();
-    private readonly AppliedList _aftermath = new();
     private readonly ObservedList _observed = new();
     private readonly List<(SimTime Time, int Writes)> _rolledBack = [];
+
+    /// <summary>Begins with replicas that show nothing.</summary>
+    public GroundTruth() => Changes = Log.From(0);
+
+    /// <summary><see cref="Changes"/> and <see cref="Aftermath"/>, for whoever needs only a part of them.</summary>
+    public AppliedLog Log { get; } = new();
 
     /// <summary>
     /// Every change of a replica's visible value of a key, in the order in which it happened.
     /// </summary>
-    public IReadOnlyList<Applied> Changes => _applied;
+    public IReadOnlyList<Applied> Changes { get; private set; }
 
     /// <summary>
-    /// What changed after the run, when nodes that were down at its end were started again from their disks; empty
+    /// What changed after the run, when all faults were healed and all nodes were started from their disks; empty
     /// where that was not tried.
     /// </summary>
-    public IReadOnlyList<Applied> Aftermath => _aftermath;
+    public IReadOnlyList<Applied> Aftermath { get; private set; } = [];
 
     /// <summary>Whether that was tried; a replica that has kept all that it showed adds nothing to it.</summary>
     public bool HasAftermath { get; private set; }
@@ -37,12 +41,6 @@ public sealed class GroundTruth
     /// <summary>When replicas took writes back that they had acknowledged as primaries, and how
     /// many.</summary>
     public IReadOnlyList<(SimTime Time, int Writes)> RolledBack => _rolledBack;
-
-    /// <summary>
-    /// Tells for a replica the last writes of a log that it holds now, of which it does not know whether they count. It
-    /// keeps those that were accepted, whatever it shows.
-    /// </summary>
-    public IList<(int Replica, Func<IEnumerable<int>> Writes)> Tails { get; } = [];
 
     /// <summary>
     /// The replicas that hold a key, by node number; null where every replica holds every key.
@@ -70,12 +68,15 @@ public sealed class GroundTruth
     /// it replaced; false when it came later by replication, repair or conflict resolution.
     /// </param>
     public void Apply(SimTime time, int replica, string key, int write, int replaced, bool isAcceptance) =>
-        (HasAftermath ? _aftermath : _applied).Add(
-            new Applied(time, replica, key, write, replaced, isAcceptance)
-        );
+        Log.Add(new Applied(time, replica, key, write, replaced, isAcceptance));
 
     /// <summary>The run is over: what changes from now on is its <see cref="Aftermath"/>.</summary>
-    public void EndRun() => HasAftermath = true;
+    public void EndRun()
+    {
+        Changes = Log.From(0, Changes.Count);
+        Aftermath = Log.From(Changes.Count);
+        HasAftermath = true;
+    }
 
     /// <summary>Records which version a step of a transaction was given.</summary>
     /// <param name="operation">The transaction's index in the history.</param>
@@ -103,44 +104,28 @@ public sealed class GroundTruth
         }
     }
 
-    private sealed class AppliedList : ArchivedList<Applied>
-    {
-        private readonly PackedValues _keys = new();
-
-        protected override void Write(PackedWriter writer, in Applied before, in Applied element)
-        {
-            writer.Number(element.Time.Nanoseconds - before.Time.Nanoseconds);
-            writer.Number(2L * element.Replica + (element.IsAcceptance ? 1 : 0));
-            _keys.WriteName(writer, element.Key);
-            writer.Number((long)element.Write - before.Write);
-            writer.Number((long)element.Replaced - element.Write);
-        }
-
-        protected override Applied Read(ref PackedReader reader, in Applied before)
-        {
-            var time = new SimTime(before.Time.Nanoseconds + reader.Number());
-            long replica = reader.Number();
-            string key = _keys.ReadName(ref reader)!;
-            int write = (int)(before.Write + reader.Number());
-            int replaced = (int)(write + reader.Number());
-            return new Applied(time, (int)(replica >> 1), key, write, replaced, (replica & 1) == 1);
-        }
-    }
-
     private sealed class ObservedList : ArchivedList<Observed>
     {
-        protected override void Write(PackedWriter writer, in Observed before, in Observed element)
+        protected override void Write(PackedWriter writer, ReadOnlySpan<Observed> elements)
         {
-            writer.Number((long)element.Operation - before.Operation);
-            writer.Number(element.Step);
-            writer.Number((long)element.Write - element.Operation);
+            int last = 0;
+            foreach (Observed observed in elements)
+            {
+                writer.Number((long)observed.Operation - last);
+                writer.Number(observed.Step);
+                writer.Number((long)observed.Write - observed.Operation);
+                last = observed.Operation;
+            }
         }
 
-        protected override Observed Read(ref PackedReader reader, in Observed before)
+        protected override void Read(PackedReader reader, Span<Observed> elements)
         {
-            int operation = (int)(before.Operation + reader.Number());
-            int step = (int)reader.Number();
-            return new Observed(operation, step, (int)(operation + reader.Number()));
+            int operation = 0;
+            foreach (ref Observed observed in elements)
+            {
+                operation = (int)(operation + reader.Number());
+                observed = new Observed(operation, (int)reader.Number(), (int)(operation + reader.Number()));
+            }
         }
     }
 }

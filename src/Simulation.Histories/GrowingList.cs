@@ -49,6 +49,9 @@ internal sealed class GrowingList<T> : IReadOnlyList<T>
         this[Count++] = element;
     }
 
+    /// <summary>The array of a piece; that of the last one may have room left.</summary>
+    public T[] Piece(int piece) => _pieces[piece];
+
     /// <summary>Lets go of a full piece, whose elements cannot be asked for any more.</summary>
     /// <returns>They, until another is added: the next piece takes their room.</returns>
     public ReadOnlySpan<T> Release(int piece)

@@ -9,8 +9,8 @@ internal sealed class PackedOperations : IReadOnlyList<Operation>
     private readonly Operation[]?[] _unpacked;
     private readonly bool[]? _processes;
 
-    /// <summary>How many operations come before each page, and behind them how many there are.</summary>
-    private readonly int[] _starts;
+    /// <summary>How many operations come before each page, and behind them how many there are; once known.</summary>
+    private int[]? _starts;
     private Page? _last;
 
     /// <summary>Makes a view of what was recorded.</summary>
@@ -22,16 +22,12 @@ internal sealed class PackedOperations : IReadOnlyList<Operation>
         _archive = archive;
         _unpacked = unpacked;
         _processes = processes;
-        _starts = new int[unpacked.Length + 1];
-        for (int page = 0; page < unpacked.Length; page++)
-        {
-            int count = unpacked[page] is null ? archive.Count(page, processes) : Unpack(page).Length;
-            _starts[page + 1] = _starts[page] + count;
-        }
     }
 
     /// <inheritdoc/>
-    public int Count => _starts[^1];
+    public int Count => Starts[^1];
+
+    private int[] Starts => _starts ??= CountAll();
 
     /// <inheritdoc/>
     public Operation this[int index]
@@ -43,14 +39,14 @@ internal sealed class PackedOperations : IReadOnlyList<Operation>
             Page? page = _last;
             if (page is null || index < page.Start || index - page.Start >= page.Operations.Length)
             {
-                int found = Array.BinarySearch(_starts, index);
+                int found = Array.BinarySearch(Starts, index);
                 int number = found < 0 ? ~found - 1 : found;
-                while (_starts[number + 1] == index)
+                while (Starts[number + 1] == index)
                 {
                     number++;
                 }
 
-                _last = page = new Page(_starts[number], Unpack(number));
+                _last = page = new Page(Starts[number], Unpack(number));
             }
 
             return page.Operations[index - page.Start];
@@ -73,17 +69,34 @@ internal sealed class PackedOperations : IReadOnlyList<Operation>
     /// <inheritdoc/>
     public IEnumerator<Operation> GetEnumerator()
     {
+        int[] starts = new int[_unpacked.Length + 1];
         for (int page = 0; page < _unpacked.Length; page++)
         {
-            foreach (Operation operation in Unpack(page))
+            Operation[] operations = Unpack(page);
+            starts[page + 1] = starts[page] + operations.Length;
+            foreach (Operation operation in operations)
             {
                 yield return operation;
             }
         }
+
+        _starts = starts;
     }
 
     /// <inheritdoc/>
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    private int[] CountAll()
+    {
+        int[] starts = new int[_unpacked.Length + 1];
+        for (int page = 0; page < _unpacked.Length; page++)
+        {
+            int count = _unpacked[page] is null ? _archive.Count(page, _processes) : Unpack(page).Length;
+            starts[page + 1] = starts[page] + count;
+        }
+
+        return starts;
+    }
 
     private Operation[] Unpack(int page) =>
         _unpacked[page] is { } operations

@@ -36,31 +36,33 @@ public static class ConvergenceTime
     {
         ReplicaSet live = new(replicas);
         Dictionary<string, Copies> byKey = new(StringComparer.Ordinal);
-        List<Copies>? divergent = null;
-        SimDuration longest = SimDuration.Zero;
-        foreach (Applied change in truth.Changes)
+        int before = Math.Min(truth.Log.CountUntil(from), truth.Changes.Count);
+        foreach (Shown shown in truth.Log.ShownAfter(before).Where(shown => live.Contains(shown.Replica)))
         {
-            if (!live.Contains(change.Replica))
-            {
-                continue;
-            }
+            ref Copies? copies = ref CollectionsMarshal.GetValueRefOrAddDefault(byKey, shown.Key, out _);
+            copies ??= new Copies(shown.Key, Homes(truth, shown.Key, live));
+            copies.Show(shown.Replica, shown.Write);
+        }
 
-            if (divergent is null && change.Time > from)
+        List<Copies> divergent = Divergent(byKey);
+        int openCount = divergent.Count;
+        SimDuration longest = SimDuration.Zero;
+        foreach (
+            Applied change in truth.Log.Between(before, truth.Changes.Count).TakeWhile(_ => openCount > 0)
+        )
+        {
+            if (live.Contains(change.Replica) && byKey[change.Key] is { IsOpen: true } copies)
             {
-                divergent = Divergent(byKey);
-            }
-
-            ref Copies? copies = ref CollectionsMarshal.GetValueRefOrAddDefault(byKey, change.Key, out _);
-            copies ??= new Copies(change.Key, Homes(truth, change.Key, live));
-            copies.Show(change.Replica, change.Write);
-            if (copies.IsOpen && copies.Agree())
-            {
-                copies.IsOpen = false;
-                longest = change.Time - from;
+                copies.Show(change.Replica, change.Write);
+                if (copies.Agree())
+                {
+                    copies.IsOpen = false;
+                    openCount--;
+                    longest = change.Time - from;
+                }
             }
         }
 
-        divergent ??= Divergent(byKey);
         string[] unresolved = [.. divergent.Where(copies => copies.IsOpen).Select(copies => copies.Key)];
         return new ConvergenceResult(
             [.. divergent.Select(copies => copies.Key)],

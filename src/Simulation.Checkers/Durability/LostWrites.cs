@@ -16,8 +16,8 @@ public sealed record LostWritesResult(int Acknowledged, IReadOnlyList<Operation>
 /// <summary>
 /// Finds acknowledged writes that a store forgot (white box). A write is kept if a live replica shows it at
 /// the end, or if it was replaced, by way of acceptances, by one that is so shown; an acknowledged write that
-/// conflict resolution threw away is lost like any other. One that is on the disk of a node that is down is not lost,
-/// unless the others have gone on without it when that node comes back.
+/// conflict resolution threw away is lost like any other. One that a replica holds without showing it, as
+/// while it is down or finds no leader, is kept if it is shown once all faults are healed and all nodes are up.
 /// </summary>
 public static class LostWrites
 {

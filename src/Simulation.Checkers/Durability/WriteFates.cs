@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Simulation.Histories;
 using Simulation.Kernel.Archives;
 
@@ -16,9 +15,9 @@ public sealed class WriteFates(
     IReadOnlyCollection<int>? startedAgain
 )
 {
-    private readonly SpillingArray<bool> _isKept = Kept(count, truth, truth.Changes, replicas);
+    private readonly SpillingArray<bool> _isKept = Kept(count, truth, truth.Changes.Count, replicas);
     private readonly SpillingArray<bool>? _isOnDisk = truth.HasAftermath
-        ? Kept(count, truth, truth.Changes.Concat(truth.Aftermath), startedAgain ?? replicas)
+        ? Kept(count, truth, truth.Log.Count, startedAgain ?? replicas)
         : null;
     private readonly List<Operation> _lost = [];
 
@@ -41,52 +40,26 @@ public sealed class WriteFates(
         }
     }
 
-    /// <summary>Which writes some replicas show after all changes, or what followed from them.</summary>
+    /// <summary>Which writes some replicas show after so many changes, or what followed from them.</summary>
     private static SpillingArray<bool> Kept(
         int count,
         GroundTruth truth,
-        IEnumerable<Applied> changes,
+        int changeCount,
         IReadOnlyCollection<int>? replicas
     )
     {
         ReplicaSet? live = replicas is null ? null : new ReplicaSet(replicas);
-        Dictionary<string, int> numbers = new(StringComparer.Ordinal);
-        Dictionary<long, int> shown = [];
-        Replacements replaced = new();
-        HashSet<int> tails =
-        [
-            .. truth
-                .Tails.Where(tail => live?.Contains(tail.Replica) != false)
-                .SelectMany(tail => tail.Writes()),
-        ];
-        List<int> held = [];
-        foreach (Applied change in changes)
+        Replacements replacements = new();
+        foreach ((int write, int replaced) in truth.Log.Replacements(changeCount))
         {
-            int write = PlaceOf(change.Write, count);
-            if (live is null || live.Contains(change.Replica))
-            {
-                ref int number = ref CollectionsMarshal.GetValueRefOrAddDefault(
-                    numbers,
-                    change.Key,
-                    out bool isKnown
-                );
-                number = isKnown ? number : numbers.Count - 1;
-                shown[((long)number << 32) | (uint)change.Replica] = write;
-            }
-
-            if (change.IsAcceptance && tails.Contains(change.Write))
-            {
-                held.Add(write);
-            }
-
-            if (change.IsAcceptance && change.Write != Applied.Nothing && change.Replaced != Applied.Nothing)
-            {
-                replaced.Add(write, PlaceOf(change.Replaced, count));
-            }
+            replacements.Add(PlaceOf(write, count), PlaceOf(replaced, count));
         }
 
-        // What is kept is a set that does not depend on the order in which the table gives its values.
-        return Keep(shown.Values.Concat(held), replaced);
+        IEnumerable<int> final = truth
+            .Log.ShownAfter(changeCount)
+            .Where(shown => live?.Contains(shown.Replica) != false)
+            .Select(shown => PlaceOf(shown.Write, count));
+        return Keep(final, replacements);
     }
 
     /// <summary>Writes that components make themselves, numbered below zero, come behind those of clients: a client's
@@ -130,26 +103,37 @@ public sealed class WriteFates(
     /// <summary>For each write, those that it took the place of: mostly one.</summary>
     private sealed class Replacements
     {
-        private const int None = -1;
+        private static readonly Link None = new(Applied.Nothing, -1);
 
-        private readonly SpillingArray<int> _last = new(None);
-        private readonly SpillingArray<(int Replaced, int Before)> _links = new(default);
-        private int _linkCount;
+        private readonly SpillingArray<Link> _last = new(None);
+        private readonly SpillingArray<Link> _earlier = new(None);
+        private int _earlierCount;
 
         public void Add(int write, int replaced)
         {
-            _links[_linkCount] = (replaced, _last[write]);
-            _last[write] = _linkCount++;
+            ref Link last = ref _last[write];
+            if (last == None)
+            {
+                last = None with { Replaced = replaced };
+                return;
+            }
+
+            _earlier[_earlierCount] = last;
+            last = new Link(replaced, _earlierCount++);
         }
 
         public void PushInto(Stack<int> open, int write)
         {
-            int link = _last[write];
-            while (link != None)
+            for (
+                Link link = _last[write];
+                link != None;
+                link = link.Earlier < 0 ? None : _earlier[link.Earlier]
+            )
             {
-                (int replaced, link) = _links[link];
-                open.Push(replaced);
+                open.Push(link.Replaced);
             }
         }
+
+        private readonly record struct Link(int Replaced, int Earlier);
     }
 }

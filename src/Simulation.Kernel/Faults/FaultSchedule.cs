@@ -122,6 +122,13 @@ public sealed class ScheduledFault
         return fault;
     }
 
+    /// <summary>Heals it if it is in force; it never begins again.</summary>
+    public void HealForGood()
+    {
+        _isOver = true;
+        End();
+    }
+
     private void Listen() => _world.Happenings.Signalled += Hear;
 
     private void Hear(string signal)
@@ -130,15 +137,6 @@ public sealed class ScheduledFault
         {
             _world.Happenings.Signalled -= Hear;
             _world.Loop.After(Plan.Upon.Delay, _begin);
-        }
-    }
-
-    private void HealForGood()
-    {
-        _isOver = true;
-        if (_context is not null)
-        {
-            End();
         }
     }
 

@@ -40,7 +40,6 @@ internal sealed class PartitionReplica
         _truth = truth;
         Watermark = Math.Min(checkpoint.Value, Log.End);
         DurableEnd = Log.End;
-        truth.Open(() => Log.Read(Math.Max(Log.Start, Watermark - 1), Log.End, long.MaxValue));
         truth.Begin(Log);
     }
 

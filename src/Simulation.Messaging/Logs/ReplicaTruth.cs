@@ -15,21 +15,6 @@ internal sealed class ReplicaTruth(World world, GroundTruth truth, Node node, st
     /// <summary>What a leader has that is not committed.</summary>
     private readonly Queue<RecordBatch> _hidden = new();
     private int _last = Applied.Nothing;
-    private Func<RecordBatch[]>? _tail;
-
-    /// <summary>The broker has opened its copy.</summary>
-    /// <param name="tail">Tells the last batch that it knows to be committed, and all behind it.</param>
-    public void Open(Func<RecordBatch[]> tail)
-    {
-        if (_tail is null)
-        {
-            truth.Tails.Add(
-                (node.Index, () => _tail!().SelectMany(one => one.Records).Select(one => one.Write))
-            );
-        }
-
-        _tail = tail;
-    }
 
     /// <summary>The copy was cut, or read from the disk again.</summary>
     public void Begin(PartitionLog log)

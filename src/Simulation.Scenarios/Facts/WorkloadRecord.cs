@@ -1,3 +1,4 @@
+using Simulation.Checkers.Durability;
 using Simulation.Histories;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
@@ -95,6 +96,9 @@ public sealed class WorkloadRecord
 
     /// <summary>The end of the load.</summary>
     public required SimTime End { get; init; }
+
+    /// <summary>What became of its writes, as far as known before any aftermath; null where nobody has asked.</summary>
+    internal LostWritesResult? Fates { get; set; }
 
     /// <summary>Those of what was told that clients asked for, as they stand in <see cref="Whole"/>.</summary>
     public IReadOnlyList<Operation> OfClients(IReadOnlyList<Operation> told)

@@ -185,13 +185,14 @@ internal sealed class LiveRun : IDisposable
     /// <summary>What the workloads left behind.</summary>
     public IReadOnlyList<WorkloadRecord> Records() => _load.Records(End);
 
-    /// <summary>Finds out what is on the disks of replicas that are down, once all else is written down.</summary>
+    /// <summary>Finds out what replicas hold without showing it, once all else is written down.</summary>
     public void StartAllAgain(IReadOnlyList<WorkloadRecord> records)
     {
-        if (records.Any(record => Aftermath.IsWorthwhile(World, record)))
+        if (records.Any(record => Aftermath.IsWorthwhile(World, Faults, record)))
         {
             Aftermath.Run(
                 World,
+                Faults,
                 [.. _components.SelectMany(component => TruthsOf(component)).Distinct()],
                 [.. _load.Workloads.SelectMany(one => one.Clients).Select(client => client.Node)]
             );

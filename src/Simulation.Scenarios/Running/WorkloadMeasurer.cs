@@ -31,7 +31,8 @@ internal static class WorkloadMeasurer
         IReadOnlyList<StaleRead> stale = run.IsKept
             ? [.. StaleReads.Find(run.Whole).Stale.Where(read => run.Asked(read.Read))]
             : [];
-        WriteFates? writes = FatesOf(run);
+        LostWritesResult? known = run.Fates is { Count: 0 } ? run.Fates : null;
+        WriteFates? writes = known is null ? FatesOf(run) : null;
         var clients = ClientCounts.Of(run, faults, stale.Select(read => read.Read.Index).ToHashSet(), writes);
         SimDuration? converged = Converged(run, faults);
         return new WorkloadOutcome
@@ -45,7 +46,7 @@ internal static class WorkloadMeasurer
             RegionOfProcess = run.RegionOfProcess,
             Windows = clients.Windows,
             Seconds = clients.Seconds,
-            AcknowledgedWrites = writes?.Acknowledged ?? 0,
+            AcknowledgedWrites = known?.Acknowledged ?? writes?.Acknowledged ?? 0,
             // By what replicas held; where nobody knows, what a look at the data has shown.
             LostWrites = (run is { IsKept: true, Truth: null } ? run.Losses?.Lost : writes?.Lost) ?? [],
             AreAllLossesKnown = run.Truth is not null || !run.IsKept || run.Losses is { AreAll: true },

@@ -4,9 +4,12 @@ using Simulation.Testing;
 
 namespace Simulation.Tests.Contracts;
 
-/// <summary>A write that is on a disk is not lost because the machine around it is off when the run ends.</summary>
+/// <summary>A write that is on a disk is not lost because the machine around it is off or alone when the run ends.</summary>
 public sealed class DiskKeepsTests
 {
+    /// <summary>Cuts all off from each other for good, and begins another fault a second later.</summary>
+    private const string Apart = "inject: blackhole, nodes: [n1, n2, n3]}\n  - {id: then, at: 9s, ";
+
     public static TheoryData<string> Stores =>
         [
             .. StoreProtocol.All.Select(protocol => "kind: kv-store, protocol: " + protocol.Name),
@@ -44,6 +47,16 @@ public sealed class DiskKeepsTests
     public void Nor_with_nodes_that_stand_still(string store)
     {
         RunResult run = Run(store, "inject: pause");
+
+        Assert.True(run.Workloads[0].AcknowledgedWrites > 50);
+        Assert.Empty(run.Workloads[0].LostWrites);
+    }
+
+    [Theory]
+    [MemberData(nameof(Stores))]
+    public void Nor_with_nodes_that_start_again_and_find_nobody_for_long(string store)
+    {
+        RunResult run = Run(store, Apart + "for: 1s, inject: crash", duration: "40s");
 
         Assert.True(run.Workloads[0].AcknowledgedWrites > 50);
         Assert.Empty(run.Workloads[0].LostWrites);
@@ -98,17 +111,18 @@ public sealed class DiskKeepsTests
             Run("kind: event-store", "inject: wipe").Expectations.Single().Because
         );
 
-    private static RunResult Run(string store, string fault) =>
+    private static RunResult Run(string store, string fault, string duration = "10s") =>
         Run(
             store,
             fault,
+            duration,
             store.Contains("message-broker", StringComparison.Ordinal) ? "kind: messages"
                 : store.Contains("event-store", StringComparison.Ordinal)
                     ? "kind: commands, mix: {write: 100%}"
                 : "mix: {write: 100%}"
         );
 
-    private static RunResult Run(string store, string fault, string load) =>
+    private static RunResult Run(string store, string fault, string duration, string load) =>
         TestScenario.Run(
             TestScenario
                 .Load(
@@ -116,7 +130,7 @@ public sealed class DiskKeepsTests
                     scenario: v1
                     name: off
                     seed: 3
-                    duration: 10s
+                    duration: {{{duration}}}
                     topology:
                       regions: {lab: {nodes: [n1, n2, n3]}}
                     components:
