@@ -8,7 +8,7 @@ namespace Simulation.Kernel.Archives;
 /// </summary>
 /// <remarks>
 /// Where there is no room for that file, or no folder for it, all stays in memory: nothing is ever lost. Written by one
-/// thread; what was written may be read by any number of them.
+/// thread; once that has ended, any number of them may read.
 /// </remarks>
 public sealed class Archive
 {
@@ -16,8 +16,7 @@ public sealed class Archive
 
     private readonly int _memoryMax;
     private readonly Func<SafeFileHandle> _open;
-    private SafeFileHandle? _file;
-    private long _length;
+    private ArchiveFile? _file;
     private long _kept;
     private bool _hasNoFile;
 
@@ -44,10 +43,8 @@ public sealed class Archive
         {
             try
             {
-                _file ??= _open();
-                RandomAccess.Write(_file, bytes, _length);
-                _length += bytes.Length;
-                return new ArchivedBytes(_file, _length - bytes.Length, bytes.Length);
+                _file ??= new ArchiveFile(_open());
+                return new ArchivedBytes(_file, _file.Append(bytes), bytes.Length);
             }
             catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
             {
@@ -101,7 +98,7 @@ public readonly record struct ArchivedBytes
         _length = bytes.Length;
     }
 
-    internal ArchivedBytes(SafeFileHandle file, long offset, int length)
+    internal ArchivedBytes(ArchiveFile file, long offset, int length)
     {
         _place = file;
         _offset = offset;
@@ -112,7 +109,7 @@ public readonly record struct ArchivedBytes
     /// <exception cref="IOException">The machine cannot read back what it wrote.</exception>
     public ReadOnlySpan<byte> Read()
     {
-        if (_place is not SafeFileHandle)
+        if (_place is not ArchiveFile)
         {
             return (byte[]?)_place;
         }
@@ -129,36 +126,31 @@ public readonly record struct ArchivedBytes
     /// <summary>Reads them into the beginning of a span.</summary>
     internal void CopyTo(Span<byte> bytes)
     {
-        if (_place is not SafeFileHandle file)
+        if (_place is ArchiveFile file)
+        {
+            file.Read(_offset, bytes[.._length]);
+        }
+        else
         {
             ((byte[]?)_place).AsSpan().CopyTo(bytes);
-            return;
-        }
-
-        int read = 0;
-        while (read < _length)
-        {
-            int count = RandomAccess.Read(file, bytes[read.._length], _offset + read);
-            read += count > 0 ? count : throw new EndOfStreamException("a part of a run's archive is gone");
         }
     }
 
     /// <summary>Writes over them in their file; after false they may be anything.</summary>
     internal bool TryOverwrite(ReadOnlySpan<byte> bytes)
     {
-        if (_place is not SafeFileHandle file || bytes.Length != _length)
+        if (_place is not ArchiveFile file || bytes.Length != _length)
         {
             return false;
         }
 
         try
         {
-            RandomAccess.Write(file, bytes, _offset);
+            file.Overwrite(_offset, bytes);
             return true;
         }
         catch (IOException)
         {
-            // Some file systems need room even for this.
             return false;
         }
     }

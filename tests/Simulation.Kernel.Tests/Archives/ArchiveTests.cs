@@ -59,6 +59,35 @@ public sealed class ArchiveTests
     }
 
     [Fact]
+    public void Bytes_are_replaced_in_the_file_in_memory_and_across_both()
+    {
+        var archive = Archive.OnDisk();
+        ArchivedBytes[] kept = [.. Pieces.Select(piece => archive.Add(piece)), archive.Add([1, 2])];
+        byte[][] others = [.. Pieces.Select(piece => piece.AsEnumerable().Reverse().ToArray()), [3, 4]];
+
+        ArchivedBytes[] replaced = [.. kept.Zip(others, (old, bytes) => archive.Replace(old, bytes))];
+
+        Assert.Equal(others, replaced.Select(piece => piece.Read().ToArray()));
+        Assert.Equal(kept[1..], replaced[1..]);
+    }
+
+    [Fact]
+    public void A_number_takes_a_byte_for_every_seven_bits_and_nine_at_most()
+    {
+        for (int bits = 1; bits <= 64; bits++)
+        {
+            foreach (ulong number in (ulong[])[1UL << (bits - 1), ulong.MaxValue >> (64 - bits)])
+            {
+                var writer = new PackedWriter();
+                writer.Count(number);
+
+                Assert.Equal(Math.Min(9, (bits + 6) / 7), writer.Length);
+                Assert.Equal(number, new PackedReader(writer.Written).Count());
+            }
+        }
+    }
+
+    [Fact]
     public void Numbers_and_texts_come_back_in_their_order() =>
         Gen.Select(Gen.Long, Gen.ULong, AnyText)
             .Array[0, 40]
@@ -87,7 +116,14 @@ public sealed class ArchiveTests
 
     private static readonly byte[][] Pieces =
     [
-        .. Enumerable.Range(0, 50).Select(piece => Enumerable.Repeat((byte)piece, piece).ToArray()),
+        .. Enumerable
+            .Range(0, 50)
+            .Select(piece =>
+                Enumerable
+                    .Range(piece, piece * piece * piece)
+                    .Select(number => (byte)(number % 251))
+                    .ToArray()
+            ),
     ];
 
     private static byte[][] Kept(Archive archive)
