@@ -38,15 +38,7 @@ public sealed class HistoryRecorder(string name)
     public int Invoke(int process, string function, string? key, Value argument, SimTime now)
     {
         Page page = PageWithRoom();
-        page.Recorded![_count % PageLength] = new Recorded
-        {
-            Process = process,
-            Function = function,
-            Key = key,
-            Argument = argument,
-            Invoked = now,
-            InvokedOrder = _events++,
-        };
+        page.Recorded![_count % PageLength].Begin(process, function, key, argument, now, _events++);
         page.OpenCount++;
         _count++;
         if (IsPacked && _count > ShortMax && _archive is null)

@@ -71,12 +71,18 @@ internal sealed class OperationArchive
         for (int index = page * PageLength; index < (page + 1) * PageLength; index++)
         {
             int process = (int)reader.Number();
-            var body = new PackedReader(reader.Bytes());
-            if (processes?[process] != false)
+            if (into is null || processes?[process] == false)
             {
-                into?[count] = Read(ref body, index, process, time, order);
-                count++;
+                _ = reader.Bytes();
             }
+            else
+            {
+                // Read where they stand: the last bytes of a span take longer.
+                _ = reader.Count();
+                into[count] = Read(ref reader, index, process, time, order);
+            }
+
+            count += processes?[process] == false ? 0 : 1;
         }
 
         return count;
@@ -106,6 +112,8 @@ internal sealed class OperationArchive
         Value result = _values.Read(ref reader);
         var invoked = new SimTime(unchecked(time + reader.Number()));
         int invokedOrder = (int)(order + reader.Number());
+        var completed = new SimTime(unchecked(invoked.Nanoseconds + reader.Number()));
+        int completedOrder = (int)(invokedOrder + reader.Number());
         return new Operation
         {
             Index = index,
@@ -118,8 +126,8 @@ internal sealed class OperationArchive
             Outcome = outcome,
             Invoked = invoked,
             InvokedOrder = invokedOrder,
-            Completed = new SimTime(unchecked(invoked.Nanoseconds + reader.Number())),
-            CompletedOrder = outcome == Outcome.Lost ? int.MaxValue : (int)(invokedOrder + reader.Number()),
+            Completed = completed,
+            CompletedOrder = outcome == Outcome.Lost ? int.MaxValue : completedOrder,
         };
     }
 }

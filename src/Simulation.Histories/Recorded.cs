@@ -17,6 +17,21 @@ internal struct Recorded
     public int InvokedOrder;
     public int CompletedOrder;
 
+    /// <summary>Becomes an open operation, field by field: to copy all at once takes a call of the runtime.</summary>
+    public void Begin(int process, string function, string? key, Value argument, SimTime now, int order)
+    {
+        Process = process;
+        Function = function;
+        Key = key;
+        Argument = argument;
+        Result = default;
+        Outcome = Outcome.Lost;
+        Error = null;
+        Invoked = now;
+        Completed = null;
+        InvokedOrder = order;
+    }
+
     /// <summary>The operation as it is now; one that was lost stays open to the end.</summary>
     public readonly Operation ToOperation(int index) =>
         new()

@@ -36,10 +36,7 @@ internal sealed class RecordFetcher(
     private static readonly SimDuration Pause = 100.Milliseconds;
 
     private readonly SortedList<int, Supply> _supplies = [];
-    private readonly SortedList<int, (long Number, SimTime Due)> _asked = [];
-
-    /// <summary>What is about to be asked, by leader; empty in between.</summary>
-    private readonly SortedList<int, List<FetchPosition>> _wanted = [];
+    private readonly List<Leader> _leaders = [];
     private readonly List<TakenRecord> _taken = [];
     private long _number;
 
@@ -96,35 +93,18 @@ internal sealed class RecordFetcher(
             {
                 isLeaderless = true;
             }
-            else if (!_asked.ContainsKey(leader))
+            else if (LeaderAt(leader) is { IsAsked: false } idle)
             {
-                if (!_wanted.TryGetValue(leader, out List<FetchPosition>? positions))
-                {
-                    positions = [];
-                    _wanted.Add(leader, positions);
-                }
-
-                positions.Add(new FetchPosition(partition, supply.Next, supply.LastEpoch));
+                idle.Wanted.Add((partition, supply));
             }
         }
 
-        for (int place = 0; place < _wanted.Count; place++)
+        for (int broker = 0; broker < _leaders.Count; broker++)
         {
-            int leader = _wanted.GetKeyAtIndex(place);
-            List<FetchPosition> positions = _wanted.GetValueAtIndex(place);
-            if (positions.Count == 0)
+            if (_leaders[broker].Wanted.Count > 0)
             {
-                continue;
+                Ask(broker, now);
             }
-
-            _asked.Add(leader, (++_number, now + AnswerMax));
-            foreach (FetchPosition position in positions)
-            {
-                _supplies[position.Partition].AskedBy = _number;
-            }
-
-            lines.Send(leader, new FetchRequest(_number, [.. positions], onlyCommitted));
-            positions.Clear();
         }
 
         if (isLeaderless)
@@ -138,12 +118,12 @@ internal sealed class RecordFetcher(
     /// <summary>A leader answers.</summary>
     public void Take(int broker, FetchReply reply)
     {
-        if (!_asked.TryGetValue(broker, out (long Number, SimTime Due) asked) || asked.Number != reply.Number)
+        if (LeaderAt(broker) is not { IsAsked: true } leader || leader.Number != reply.Number)
         {
             return;
         }
 
-        _asked.Remove(broker);
+        leader.Due = SimTime.MaxValue;
         foreach (FetchedBatches one in reply.Partitions)
         {
             // It may read the partition from elsewhere by now.
@@ -157,7 +137,7 @@ internal sealed class RecordFetcher(
     /// <summary>Nothing comes any more from a broker.</summary>
     public void Lose(int broker)
     {
-        _asked.Remove(broker);
+        LeaderAt(broker).Due = SimTime.MaxValue;
         lines.Refresh();
     }
 
@@ -170,9 +150,7 @@ internal sealed class RecordFetcher(
         }
 
         SimTime now = clock.Now;
-        foreach (
-            int broker in _asked.Where(entry => entry.Value.Due <= now).Select(entry => entry.Key).ToArray()
-        )
+        foreach (int broker in Enumerable.Range(0, _leaders.Count).Where(one => _leaders[one].Due <= now))
         {
             lines.Drop(broker);
             Lose(broker);
@@ -182,11 +160,39 @@ internal sealed class RecordFetcher(
         return true;
     }
 
+    private Leader LeaderAt(int broker)
+    {
+        while (_leaders.Count <= broker)
+        {
+            _leaders.Add(new Leader());
+        }
+
+        return _leaders[broker];
+    }
+
+    private void Ask(int broker, SimTime now)
+    {
+        Leader leader = _leaders[broker];
+        leader.Number = ++_number;
+        leader.Due = now + AnswerMax;
+        var positions = new FetchPosition[leader.Wanted.Count];
+        for (int place = 0; place < positions.Length; place++)
+        {
+            (int partition, Supply supply) = leader.Wanted[place];
+            supply.AskedBy = _number;
+            positions[place] = new FetchPosition(partition, supply.Next, supply.LastEpoch);
+        }
+
+        leader.Wanted.Clear();
+        lines.Send(broker, new FetchRequest(_number, positions, onlyCommitted));
+    }
+
     private void Take(int partition, Supply supply, List<TakenRecord> taken, int most)
     {
-        while (taken.Count < most && supply.TryTake(out TakenRecord record))
+        while (taken.Count < most && supply.HasMore)
         {
-            taken.Add(record with { Partition = partition });
+            TakenRecord record = supply.Take(partition);
+            taken.Add(record);
             ledger.Take(partition, record.Offset);
         }
     }
@@ -217,10 +223,9 @@ internal sealed class RecordFetcher(
     private void SetTimer(SimTime now)
     {
         SimTime due = SimTime.MaxValue;
-        for (int place = 0; place < _asked.Count; place++)
+        foreach (Leader leader in _leaders)
         {
-            SimTime answerDue = _asked.GetValueAtIndex(place).Due;
-            due = answerDue < due ? answerDue : due;
+            due = leader.Due < due ? leader.Due : due;
         }
 
         for (int place = 0; place < _supplies.Count; place++)
@@ -233,6 +238,21 @@ internal sealed class RecordFetcher(
         {
             timer.Set(due - now);
         }
+    }
+
+    /// <summary>What a broker is asked.</summary>
+    private sealed class Leader
+    {
+        /// <summary>What is about to be asked; empty in between.</summary>
+        public List<(int Partition, Supply Supply)> Wanted { get; } = [];
+
+        /// <summary>That of the last request.</summary>
+        public long Number { get; set; }
+
+        /// <summary>When its answer is late; never where none is awaited.</summary>
+        public SimTime Due { get; set; } = SimTime.MaxValue;
+
+        public bool IsAsked => Due != SimTime.MaxValue;
     }
 
     /// <summary>What has come of a partition, and what is next.</summary>
@@ -287,17 +307,12 @@ internal sealed class RecordFetcher(
             Next = from.Next;
         }
 
-        public bool TryTake(out TakenRecord record)
+        public TakenRecord Take(int partition)
         {
-            record = default;
-            if (!_batches.TryPeek(out RecordBatch? batch))
-            {
-                return false;
-            }
-
-            record = new TakenRecord(0, batch.OffsetOf(_place), batch.Records[_place], batch.AppendedAt);
+            RecordBatch batch = _batches.Peek();
+            int place = _place;
             Advance(batch);
-            return true;
+            return new TakenRecord(partition, batch.OffsetOf(place), batch.Records[place], batch.AppendedAt);
         }
 
         private void Advance(RecordBatch first)

@@ -235,7 +235,7 @@ internal sealed class BatchSender
         SimTime next = SimTime.MaxValue;
         foreach (PartitionQueue queue in link.Led)
         {
-            next = Earlier(next, queue.Due ?? SimTime.MaxValue);
+            next = Earlier(next, queue.Due);
         }
 
         return next == SimTime.MaxValue || next > link.NotBefore ? next : link.NotBefore;

@@ -22,7 +22,18 @@ internal sealed class PartitionQueue(int partition, long identity, ProducerOptio
     private (int Epoch, int Sequence) _there = (-1, -1);
 
     /// <summary>Whether nothing may go yet, since the transaction's coordinator does not know the partition.</summary>
-    public bool IsHeld { get; set; }
+    public bool IsHeld
+    {
+        get;
+        set
+        {
+            field = value;
+            FindDue();
+        }
+    }
+
+    /// <summary>When the first batch may go; never where there is none, or it waits for those before it.</summary>
+    public SimTime Due { get; private set; } = SimTime.MaxValue;
 
     /// <summary>What has never been on its way.</summary>
     public IReadOnlyList<ProducerBatch> Unsent => [.. _waiting.Where(batch => batch.Content is null)];
@@ -36,6 +47,7 @@ internal sealed class PartitionQueue(int partition, long identity, ProducerOptio
         _epoch = epoch;
         _nextSequence = 0;
         _beginsAnew = false;
+        FindDue();
     }
 
     /// <summary>Puts a record into the batch that fills.</summary>
@@ -61,24 +73,8 @@ internal sealed class PartitionQueue(int partition, long identity, ProducerOptio
 
         filling.Add(record, sent);
         isFull = filling.SizeBytes >= options.Batch.Bytes || (begun is not null && _waiting.Count > 1);
+        FindDue();
         return begun;
-    }
-
-    /// <summary>When the first batch may go; null where there is none, or it has to wait for those before it.</summary>
-    public SimTime? Due
-    {
-        get
-        {
-            if (IsHeld || _waiting.Count == 0 || IsHeldBack(_waiting[0]))
-            {
-                return null;
-            }
-
-            ProducerBatch first = _waiting[0];
-            bool isReady =
-                first.Content is not null || _waiting.Count > 1 || first.SizeBytes >= options.Batch.Bytes;
-            return isReady ? first.NotBefore : first.CreatedAt + options.Linger;
-        }
     }
 
     /// <summary>
@@ -107,6 +103,7 @@ internal sealed class PartitionQueue(int partition, long identity, ProducerOptio
         }
 
         _underWay.Add(batch);
+        FindDue();
         return batch;
     }
 
@@ -115,6 +112,7 @@ internal sealed class PartitionQueue(int partition, long identity, ProducerOptio
     {
         _underWay.Remove(batch);
         _waiting.Remove(batch);
+        FindDue();
     }
 
     /// <summary>A batch has to be sent again: before those that came after it, as far as it has a number.</summary>
@@ -135,6 +133,7 @@ internal sealed class PartitionQueue(int partition, long identity, ProducerOptio
         }
 
         _waiting.Insert(place, batch);
+        FindDue();
     }
 
     /// <summary>
@@ -142,7 +141,11 @@ internal sealed class PartitionQueue(int partition, long identity, ProducerOptio
     /// under the next epoch.
     /// </summary>
     /// <remarks>Source: KIP-360.</remarks>
-    public void BeginAnew() => _beginsAnew = options is { IsIdempotent: true, Transaction: null };
+    public void BeginAnew()
+    {
+        _beginsAnew = options is { IsIdempotent: true, Transaction: null };
+        FindDue();
+    }
 
     /// <summary>A batch that has been on its way is given up: the leader may wait for its numbers for ever.</summary>
     public void Abandon(ProducerBatch batch)
@@ -180,6 +183,21 @@ internal sealed class PartitionQueue(int partition, long identity, ProducerOptio
         one.Content is { } content
         && content.ProducerEpoch == other.Content!.ProducerEpoch
         && content.FirstSequence < other.Content.FirstSequence;
+
+    /// <summary>After every change: the sender asks all its queues whenever one of them changes.</summary>
+    private void FindDue()
+    {
+        if (IsHeld || _waiting.Count == 0 || IsHeldBack(_waiting[0]))
+        {
+            Due = SimTime.MaxValue;
+            return;
+        }
+
+        ProducerBatch first = _waiting[0];
+        bool isReady =
+            first.Content is not null || _waiting.Count > 1 || first.SizeBytes >= options.Batch.Bytes;
+        Due = isReady ? first.NotBefore : first.CreatedAt + options.Linger;
+    }
 
     private void BeginAnewWhenFree()
     {

@@ -92,7 +92,7 @@ public sealed class PartitionQueueTests
                     {
                         Add(queue, count++);
                     }
-                    else if (step <= 2 && underWay.Count < 5 && queue.Due is not null)
+                    else if (step <= 2 && underWay.Count < 5 && queue.Due != SimTime.MaxValue)
                     {
                         underWay.Enqueue(queue.Take());
                     }
@@ -109,7 +109,7 @@ public sealed class PartitionQueueTests
                             queue.PutBack(oldest);
                         }
                     }
-                    else if (step == 5 && queue.Due is not null)
+                    else if (step == 5 && queue.Due != SimTime.MaxValue)
                     {
                         underWay.Enqueue(queue.Take());
                     }

@@ -4,7 +4,7 @@ using Simulation.Testing;
 
 namespace Simulation.Tests.Contracts;
 
-/// <summary>A write that is on a disk is not lost because the machine around it is off or alone when the run ends.</summary>
+/// <summary>A write that is on a disk is not lost because its machine is off or alone when the run ends.</summary>
 public sealed class DiskKeepsTests
 {
     /// <summary>Cuts all off from each other for good, and begins another fault a second later.</summary>

@@ -23,6 +23,7 @@ internal sealed class PagedTable<T>(T empty)
     private long _first;
     private int _length;
     private long _lengthMax;
+    private long _lastScattered = long.MinValue;
 
     /// <summary>What a number has; to be changed in place, before another number is asked for.</summary>
     public ref T this[long number]
@@ -44,12 +45,13 @@ internal sealed class PagedTable<T>(T empty)
                     out bool isThere
                 );
                 entry = isThere ? entry : empty;
+                _lastScattered = Math.Max(_lastScattered, number);
                 return ref entry;
             }
 
             for (; _length <= number - _first; _length++)
             {
-                if (_scattered.Remove(_first + _length, out T moved))
+                if (_first + _length <= _lastScattered && _scattered.Remove(_first + _length, out T moved))
                 {
                     _dense[_length] = moved;
                 }

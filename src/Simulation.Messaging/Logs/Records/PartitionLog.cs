@@ -155,6 +155,12 @@ internal sealed class PartitionLog
             return [];
         }
 
+        // Who keeps up asks for the last batch.
+        if (Last is { } last && last.FirstOffset == from && sizeMax > 0)
+        {
+            return [last];
+        }
+
         _read.Clear();
         long size = 0;
         for (long position = PositionOf(from); position < _file.End && size < sizeMax; position++)
