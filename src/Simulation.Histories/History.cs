@@ -28,13 +28,20 @@ public sealed record History(string Name, IReadOnlyList<Operation> Operations)
     public History InMemory() =>
         Operations is Operation[] ? this : this with { Operations = Operations.ToArray() };
 
+    /// <summary>
+    /// The operations in order, each with its values good only until the next: a long history then needs no new memory
+    /// for them. Who wants more takes <see cref="Operation.Keep"/> or <see cref="Value.Copy"/>.
+    /// </summary>
+    public IEnumerable<Operation> Lend() =>
+        Operations is PackedOperations packed ? packed.Lend() : Operations;
+
     /// <summary>Whether any operation has a function.</summary>
     public bool Has(string function)
     {
         if (Operations is not Operation[] operations)
         {
             return (Operations is not PackedOperations packed || packed.MayHave(function))
-                && Operations.Select(operation => operation.Function).Contains(function);
+                && Lend().Select(operation => operation.Function).Contains(function);
         }
 
         foreach (Operation operation in operations)

@@ -15,19 +15,30 @@ public sealed class ListSlab
     /// <summary>A list of a copy of some values.</summary>
     public Value Of(params ReadOnlySpan<Value> items)
     {
-        if (items.Length > _items.Length - _count)
+        Value list = Add(items.Length, out Span<Value> room);
+        for (int place = 0; place < room.Length; place++)
+        {
+            room[place] = items[place];
+        }
+
+        return list;
+    }
+
+    /// <summary>A list whose items have yet to be written.</summary>
+    internal Value Add(int count, out Span<Value> items)
+    {
+        if (count > _items.Length - _count)
         {
             int length = Math.Clamp(2 * _items.Length, LengthMin, LengthMax);
-            _items = new Value[Math.Max(length, items.Length)];
+            _items = new Value[Math.Max(length, count)];
             _count = 0;
         }
 
-        int start = _count;
-        foreach (Value item in items)
-        {
-            _items[_count++] = item;
-        }
-
-        return Value.OfPart(_items, start, items.Length);
+        items = _items.AsSpan(_count, count);
+        _count += count;
+        return Value.OfPart(_items, _count - count, count);
     }
+
+    /// <summary>Nobody needs the lists so far any more: the next ones take their room.</summary>
+    internal void Clear() => _count = 0;
 }

@@ -20,52 +20,83 @@ public enum Outcome
 /// <summary>One request of a client: what it asked, when, and what it was told.</summary>
 public sealed record Operation
 {
-    private const long NotCompleted = long.MinValue;
-
-    /// <summary>
-    /// When it completed, in nanoseconds; <see cref="NotCompleted"/> when it did not. A run keeps millions of
-    /// operations, and a time that may be null takes twice the room.
-    /// </summary>
-    private readonly long _completed = NotCompleted;
+    /// <summary>Changes only in one that is lent, see <see cref="History.Lend"/>.</summary>
+    private Recorded _fields = new() { Completed = null };
 
     /// <summary>
     /// Place in the history's list of operations, counted from 0 in the order of invocation.
     /// </summary>
-    public required int Index { get; init; }
+    public required int Index
+    {
+        get => _fields.Index;
+        init => _fields.Index = value;
+    }
 
     /// <summary>
     /// The client's process; it has at most one open operation, unless an earlier one was lost.
     /// </summary>
-    public required int Process { get; init; }
+    public required int Process
+    {
+        get => _fields.Process;
+        init => _fields.Process = value;
+    }
 
     /// <summary>What is asked, one of <see cref="Functions"/> for registers.</summary>
-    public required string Function { get; init; }
+    public required string Function
+    {
+        get => _fields.Function;
+        init => _fields.Function = value;
+    }
 
     /// <summary>The object it concerns; null when the history has just one.</summary>
-    public string? Key { get; init; }
+    public string? Key
+    {
+        get => _fields.Key;
+        init => _fields.Key = value;
+    }
 
     /// <summary>
     /// What goes in: the value written or appended, <c>[expected, new]</c> for a cas, nil for a read.
     /// </summary>
-    public Value Argument { get; init; }
+    public Value Argument
+    {
+        get => _fields.Argument;
+        init => _fields.Argument = value;
+    }
 
     /// <summary>What came back: the value read; nil when nothing did.</summary>
-    public Value Result { get; init; }
+    public Value Result
+    {
+        get => _fields.Result;
+        init => _fields.Result = value;
+    }
 
     /// <summary>How it ended.</summary>
-    public Outcome Outcome { get; init; }
+    public Outcome Outcome
+    {
+        get => _fields.Outcome;
+        init => _fields.Outcome = value;
+    }
 
     /// <summary>Why it was refused or lost, in the component's words; null when it succeeded.</summary>
-    public string? Error { get; init; }
+    public string? Error
+    {
+        get => _fields.Error;
+        init => _fields.Error = value;
+    }
 
     /// <summary>When the client asked; real time, not the client's clock.</summary>
-    public SimTime Invoked { get; init; }
+    public SimTime Invoked
+    {
+        get => _fields.Invoked;
+        init => _fields.Invoked = value;
+    }
 
     /// <summary>When the client was told, or gave up; null when the run ended first.</summary>
     public SimTime? Completed
     {
-        get => _completed == NotCompleted ? null : new SimTime(_completed);
-        init => _completed = value?.Nanoseconds ?? NotCompleted;
+        get => _fields.Completed;
+        init => _fields.Completed = value;
     }
 
     /// <summary>
@@ -100,13 +131,37 @@ public sealed record Operation
     /// <summary>
     /// Place of the invocation among all events; this, not the times, is the real-time order.
     /// </summary>
-    public required int InvokedOrder { get; init; }
+    public required int InvokedOrder
+    {
+        get => _fields.InvokedOrder;
+        init => _fields.InvokedOrder = value;
+    }
 
     /// <summary>
     /// Place of the completion among all events; <see cref="int.MaxValue"/> for an operation that was lost or
     /// never completed, since it stays open to the end.
     /// </summary>
-    public required int CompletedOrder { get; init; }
+    public required int CompletedOrder
+    {
+        get => _fields.CompletedOrder;
+        init => _fields.CompletedOrder = value;
+    }
+
+    /// <summary>For whoever makes or lends it.</summary>
+    internal ref Recorded Fields => ref _fields;
+
+    /// <summary>This one, or a copy where it is only lent.</summary>
+    public Operation Keep()
+    {
+        if (!_fields.IsLent)
+        {
+            return this;
+        }
+
+        Operation kept = this with { Argument = Argument.Copy(), Result = Result.Copy() };
+        kept._fields.IsLent = false;
+        return kept;
+    }
 
     private static bool AreReads(ReadOnlySpan<Value> steps)
     {

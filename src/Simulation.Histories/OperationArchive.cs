@@ -51,18 +51,25 @@ internal sealed class OperationArchive
 
     /// <summary>How many operations of a page are those of some processes; null stands for all.</summary>
     public int Count(int page, bool[]? processes) =>
-        processes is null ? PageLength : Read(page, processes, into: null);
+        processes is null ? PageLength : Read(page, processes, into: null, lists: null);
 
     /// <summary>Makes the operations of a page anew, those of some processes or of all.</summary>
     public Operation[] Unpack(int page, bool[]? processes = null)
     {
         var operations = new Operation[PageLength];
-        int count = Read(page, processes, operations);
+        int count = Read(page, processes, operations, lists: null);
         Array.Resize(ref operations, count);
         return operations;
     }
 
-    private int Read(int page, bool[]? processes, Operation[]? into)
+    /// <summary>Does the same in the room of the page that was lent before.</summary>
+    public ArraySegment<Operation> Lend(int page, bool[]? processes, Operation[] room, ListSlab lists)
+    {
+        lists.Clear();
+        return new ArraySegment<Operation>(room, 0, Read(page, processes, room, lists));
+    }
+
+    private int Read(int page, bool[]? processes, Operation[]? into, ListSlab? lists)
     {
         var reader = new PackedReader(_pages[page]!.Value.Read());
         long time = reader.Number();
@@ -79,7 +86,10 @@ internal sealed class OperationArchive
             {
                 // Read where they stand: the last bytes of a span take longer.
                 _ = reader.Count();
-                into[count] = Read(ref reader, index, process, time, order);
+                ref Recorded fields = ref (into[count] ??= Blank()).Fields;
+                fields.Index = index;
+                fields.Process = process;
+                Read(ref reader, ref fields, time, order, lists);
             }
 
             count += processes?[process] == false ? 0 : 1;
@@ -102,32 +112,29 @@ internal sealed class OperationArchive
         _writer.Number((long)operation.CompletedOrder - operation.InvokedOrder);
     }
 
-    private Operation Read(ref PackedReader reader, int index, int process, long time, int order)
+    private void Read(ref PackedReader reader, ref Recorded operation, long time, int order, ListSlab? lists)
     {
-        var outcome = (Outcome)reader.Count();
-        string function = _values.ReadName(ref reader)!;
-        string? key = _values.ReadName(ref reader);
-        string? error = _values.ReadName(ref reader);
-        Value argument = _values.Read(ref reader);
-        Value result = _values.Read(ref reader);
-        var invoked = new SimTime(unchecked(time + reader.Number()));
-        int invokedOrder = (int)(order + reader.Number());
-        var completed = new SimTime(unchecked(invoked.Nanoseconds + reader.Number()));
-        int completedOrder = (int)(invokedOrder + reader.Number());
-        return new Operation
-        {
-            Index = index,
-            Process = process,
-            Function = function,
-            Key = key,
-            Error = error,
-            Argument = argument,
-            Result = result,
-            Outcome = outcome,
-            Invoked = invoked,
-            InvokedOrder = invokedOrder,
-            Completed = completed,
-            CompletedOrder = outcome == Outcome.Lost ? int.MaxValue : completedOrder,
-        };
+        operation.IsLent = lists is not null;
+        operation.Outcome = (Outcome)reader.Count();
+        operation.Function = _values.ReadName(ref reader)!;
+        operation.Key = _values.ReadName(ref reader);
+        operation.Error = _values.ReadName(ref reader);
+        operation.Argument = _values.Read(ref reader, lists);
+        operation.Result = _values.Read(ref reader, lists);
+        operation.Invoked = new SimTime(unchecked(time + reader.Number()));
+        operation.InvokedOrder = (int)(order + reader.Number());
+        operation.Completed = new SimTime(unchecked(operation.Invoked.Nanoseconds + reader.Number()));
+        int completedOrder = (int)(operation.InvokedOrder + reader.Number());
+        operation.CompletedOrder = operation.Outcome == Outcome.Lost ? int.MaxValue : completedOrder;
     }
+
+    private static Operation Blank() =>
+        new()
+        {
+            Index = 0,
+            Process = 0,
+            Function = "",
+            InvokedOrder = 0,
+            CompletedOrder = 0,
+        };
 }

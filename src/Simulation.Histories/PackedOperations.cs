@@ -66,14 +66,18 @@ internal sealed class PackedOperations : IReadOnlyList<Operation>
             _processes is null ? processes : [.. processes.Zip(_processes, (one, other) => one && other)]
         );
 
-    /// <inheritdoc/>
-    public IEnumerator<Operation> GetEnumerator()
+    /// <inheritdoc cref="History.Lend"/>
+    public IEnumerable<Operation> Lend()
     {
+        var room = new Operation[OperationArchive.PageLength];
+        var lists = new ListSlab();
         int[] starts = new int[_unpacked.Length + 1];
         for (int page = 0; page < _unpacked.Length; page++)
         {
-            Operation[] operations = Unpack(page);
-            starts[page + 1] = starts[page] + operations.Length;
+            ArraySegment<Operation> operations = _unpacked[page] is null
+                ? _archive.Lend(page, _processes, room, lists)
+                : Unpack(page);
+            starts[page + 1] = starts[page] + operations.Count;
             foreach (Operation operation in operations)
             {
                 yield return operation;
@@ -81,6 +85,18 @@ internal sealed class PackedOperations : IReadOnlyList<Operation>
         }
 
         _starts = starts;
+    }
+
+    /// <inheritdoc/>
+    public IEnumerator<Operation> GetEnumerator()
+    {
+        for (int page = 0; page < _unpacked.Length; page++)
+        {
+            foreach (Operation operation in Unpack(page))
+            {
+                yield return operation;
+            }
+        }
     }
 
     /// <inheritdoc/>

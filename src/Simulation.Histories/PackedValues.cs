@@ -107,7 +107,9 @@ public sealed class PackedValues
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public Value Read(ref PackedReader reader)
+    /// <param name="reader">Where it stands.</param>
+    /// <param name="lists">Makes its lists; null for an array each.</param>
+    public Value Read(ref PackedReader reader, ListSlab? lists = null)
     {
         long head = (long)reader.Count();
         long rest = head >> ShapeBits;
@@ -117,7 +119,7 @@ public sealed class PackedValues
             Shape.Number => Value.Of(rest),
             Shape.SizedNumber => Value.Of(reader.Number(), _sizes[(int)rest]),
             Shape.Text => Value.Of(NameOf((int)rest, ref reader)!),
-            Shape.List => ReadList((int)rest, ref reader),
+            Shape.List => ReadList((int)rest, ref reader, lists),
             Shape.Large => _large[(int)rest],
             _ => throw new InvariantViolation("every shape has a case"),
         };
@@ -142,15 +144,27 @@ public sealed class PackedValues
         writer.Number(number);
     }
 
-    private Value ReadList(int count, ref PackedReader reader)
+    private Value ReadList(int count, ref PackedReader reader, ListSlab? lists)
     {
-        var items = new Value[count];
-        for (int place = 0; place < items.Length; place++)
+        Span<Value> items;
+        Value list;
+        if (lists is null)
         {
-            items[place] = Read(ref reader);
+            var own = new Value[count];
+            items = own;
+            list = Value.Of(own);
+        }
+        else
+        {
+            list = lists.Add(count, out items);
         }
 
-        return Value.Of(items);
+        foreach (ref Value item in items)
+        {
+            item = Read(ref reader, lists);
+        }
+
+        return list;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -2,9 +2,12 @@ using Simulation.Kernel.Time;
 
 namespace Simulation.Histories;
 
-/// <summary>An operation while it may still change.</summary>
-internal struct Recorded
+/// <summary>What an operation consists of, while it may still change.</summary>
+internal record struct Recorded
 {
+    private const long NotCompleted = long.MinValue;
+
+    public int Index;
     public int Process;
     public string Function;
     public string? Key;
@@ -13,9 +16,18 @@ internal struct Recorded
     public Outcome Outcome;
     public string? Error;
     public SimTime Invoked;
-    public SimTime? Completed;
     public int InvokedOrder;
     public int CompletedOrder;
+    public bool IsLent;
+
+    /// <summary>A run keeps millions of operations, and a time that may be null takes twice the room.</summary>
+    private long _completed;
+
+    public SimTime? Completed
+    {
+        readonly get => _completed == NotCompleted ? null : new SimTime(_completed);
+        set => _completed = value?.Nanoseconds ?? NotCompleted;
+    }
 
     /// <summary>Becomes an open operation, field by field: to copy all at once takes a call of the runtime.</summary>
     public void Begin(int process, string function, string? key, Value argument, SimTime now, int order)

@@ -77,6 +77,9 @@ public readonly record struct Value
     internal static Value OfPart(Value[] items, int start, int count) =>
         new(items, ((long)start << 32) | (uint)count);
 
+    /// <summary>An equal value whose lists are its own, as of an operation that is only lent.</summary>
+    public Value Copy() => IsList ? Of([.. AsList!.Select(item => item.Copy())]) : this;
+
     /// <inheritdoc/>
     public bool Equals(Value other) =>
         ReferenceEquals(_reference, other._reference)

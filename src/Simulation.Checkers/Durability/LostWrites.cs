@@ -41,7 +41,7 @@ public static class LostWrites
     )
     {
         var fates = new WriteFates(history.Operations.Count, truth, replicas, startedAgain);
-        foreach (Operation operation in (asked ?? history).Operations)
+        foreach (Operation operation in (asked ?? history).Lend())
         {
             fates.Add(operation);
         }

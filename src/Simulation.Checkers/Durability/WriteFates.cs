@@ -27,7 +27,7 @@ public sealed class WriteFates(
     /// <summary>Those of them that did not survive.</summary>
     public IReadOnlyList<Operation> Lost => _lost;
 
-    /// <summary>Looks at one more operation.</summary>
+    /// <summary>Looks at one more operation, which may be lent.</summary>
     public void Add(Operation operation)
     {
         if (operation is { Outcome: Outcome.Succeeded, OnlyReads: false })
@@ -35,7 +35,7 @@ public sealed class WriteFates(
             Acknowledged++;
             if (!_isKept[operation.Index] && _isOnDisk?[operation.Index] != true)
             {
-                _lost.Add(operation);
+                _lost.Add(operation.Keep());
             }
         }
     }

@@ -37,7 +37,7 @@ internal sealed record ClientCounts(
         ];
         var seconds = new SecondTally(run);
         int aborted = 0;
-        foreach (Operation operation in run.History.Operations)
+        foreach (Operation operation in run.History.Lend())
         {
             foreach (WindowTally window in windows)
             {

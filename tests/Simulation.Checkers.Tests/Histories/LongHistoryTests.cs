@@ -43,6 +43,20 @@ public sealed class LongHistoryTests
     }
 
     [Fact]
+    public void So_are_those_that_were_lent_and_kept()
+    {
+        (HistoryRecorder recorder, Operation[] expected) = Record();
+        bool[] odd = [.. Enumerable.Range(0, expected.Max(one => one.Process) + 1).Select(int.IsOddInteger)];
+        History part = recorder.ToHistory().Of(odd);
+
+        Operation[] kept = [.. part.Lend().Select(operation => operation.Keep())];
+
+        Assert.True(kept.SequenceEqual(expected.Where(operation => odd[operation.Process])));
+        Assert.Equal(kept.Length, part.Operations.Count);
+        Assert.Equal(kept[40_000], part.Operations[40_000]);
+    }
+
+    [Fact]
     public void So_are_those_of_a_history_that_is_not_packed()
     {
         (HistoryRecorder recorder, Operation[] expected) = Record(isPacked: false);
@@ -124,6 +138,19 @@ public sealed class LongHistoryTests
         Assert.True(truth.Observations.SequenceEqual(observed));
         Assert.Equal(applied[1_000], truth.Changes[1_000]);
         Assert.Equal(applied[^1], truth.Changes[^1]);
+        foreach (int count in (int[])[0, 700, 70_001, Length])
+        {
+            IEnumerable<Shown> last = applied
+                .Take(count)
+                .GroupBy(change => (change.Replica, change.Key), change => change.Write)
+                .Select(copy => new Shown(copy.Key.Replica, copy.Key.Key, copy.Last()));
+
+            Assert.Equal(last.Where(IsWrite), truth.Log.ShownAfter(count).Where(IsWrite));
+        }
+
+        Assert.Equal(70_002, truth.Log.CountUntil(applied[70_000].Time));
+
+        static bool IsWrite(Shown shown) => shown.Write != Applied.Nothing;
     }
 
     /// <summary>A history with every kind of value and end, and what it should be.</summary>

@@ -63,7 +63,7 @@ internal sealed class LogReading
     public static LogReading Of(History history, Value group)
     {
         LogReading reading = new(group);
-        foreach (Operation operation in history.Operations)
+        foreach (Operation operation in history.Lend())
         {
             reading.Take(operation);
             if (reading.Problem is not null)
@@ -129,7 +129,7 @@ internal sealed class LogReading
         List<Value> named = operation.Function == Functions.Effect ? Groups : _settling;
         if (!group.IsNil && !named.Contains(group))
         {
-            named.Add(group);
+            named.Add(group.Copy());
         }
 
         return group.IsNil || _group.IsNil || group == _group;

@@ -58,14 +58,10 @@ internal sealed class LogRecords
             }
         }
 
-        ref int other = ref CollectionsMarshal.GetValueRefOrAddDefault(
-            _others,
-            (partition, value),
-            out bool isThere
-        );
-        if (!isThere)
+        if (!_others.TryGetValue((partition, value), out int other))
         {
             other = Add(partition);
+            _others.Add((partition, value.Copy()), other);
         }
 
         return other;
@@ -103,7 +99,7 @@ internal sealed class LogRecords
         if (!_producers.TryGetValue(name, out int producer))
         {
             producer = AddProducer();
-            _producers.Add(name, producer);
+            _producers.Add(name.Copy(), producer);
         }
 
         return producer;
