@@ -64,7 +64,7 @@ public sealed class AppliedLog
         }
     }
 
-    /// <summary>What replicas showed after the first changes, of each key that they ever show.</summary>
+    /// <summary>What replicas showed after the first changes, of each of their copies.</summary>
     public IEnumerable<Shown> ShownAfter(int count)
     {
         Dictionary<int, int> earlier = [];
@@ -78,26 +78,31 @@ public sealed class AppliedLog
         );
     }
 
-    internal void Add(in Applied applied)
+    /// <summary>The number of a replica's copy of a key, which shows nothing at first.</summary>
+    public int CopyOf(int replica, string key)
     {
-        while (_places.Count <= applied.Replica)
+        while (_places.Count <= replica)
         {
             _places.Add(null);
         }
 
-        Dictionary<string, int> places = _places[applied.Replica] ??= new(StringComparer.Ordinal);
-        ref int place = ref CollectionsMarshal.GetValueRefOrAddDefault(places, applied.Key, out bool isKnown);
+        Dictionary<string, int> places = _places[replica] ??= new(StringComparer.Ordinal);
+        ref int place = ref CollectionsMarshal.GetValueRefOrAddDefault(places, key, out bool isKnown);
         if (!isKnown)
         {
             place = _copies.Count;
-            _copies.Add(new Shown(applied.Replica, applied.Key, Applied.Nothing));
+            _copies.Add(new Shown(replica, key, Applied.Nothing));
         }
 
-        ref Shown copy = ref _copies[place];
-        _changes.Add(
-            new Change(applied.Time, place, applied.Write, applied.Replaced, copy.Write, applied.IsAcceptance)
-        );
-        copy.Write = applied.Write;
+        return place;
+    }
+
+    /// <summary>Does what <see cref="GroundTruth.Apply"/> does, for whoever has the number of the copy.</summary>
+    public void Apply(SimTime time, int copy, int write, int replaced, bool isAcceptance)
+    {
+        ref Shown shown = ref _copies[copy];
+        _changes.Add(new Change(time, copy, write, replaced, shown.Write, isAcceptance));
+        shown.Write = write;
     }
 
     /// <summary>The changes from a place on, as a list: so many, or all that there will be.</summary>

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using Simulation.Kernel;
 
@@ -6,8 +7,12 @@ namespace Simulation.Histories;
 /// <summary>
 /// What a client wrote or read: nothing, a whole number, a text, or a list of values (as for cas).
 /// </summary>
-public readonly record struct Value
+public readonly record struct Value : ISpanFormattable
 {
+    private static readonly SearchValues<char> NeverEscaped = SearchValues.Create(
+        " -./0123456789:ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz"
+    );
+
     private readonly object? _reference;
 
     /// <summary>
@@ -104,13 +109,73 @@ public readonly record struct Value
 
     /// <summary>The value as JSON writes it, so that logs, reports and histories agree.</summary>
     public override string ToString() =>
-        _reference switch
+        IsNumber
+            ? _number.ToString(CultureInfo.InvariantCulture)
+            : string.Create(CultureInfo.InvariantCulture, $"{this}");
+
+    /// <inheritdoc/>
+    string IFormattable.ToString(string? format, IFormatProvider? formatProvider) => ToString();
+
+    /// <inheritdoc/>
+    bool ISpanFormattable.TryFormat(
+        Span<char> destination,
+        out int charsWritten,
+        ReadOnlySpan<char> format,
+        IFormatProvider? provider
+    )
+    {
+        charsWritten = 0;
+        return TryAppend(destination, ref charsWritten);
+    }
+
+    private bool TryAppend(Span<char> line, ref int length)
+    {
+        if (IsNumber)
         {
-            null => "null",
-            string text => System.Text.Json.JsonSerializer.Serialize(text),
-            Value[] => "[" + string.Join(",", AsList!) + "]",
-            _ => _number.ToString(CultureInfo.InvariantCulture),
-        };
+            bool fits = _number.TryFormat(
+                line[length..],
+                out int count,
+                default,
+                CultureInfo.InvariantCulture
+            );
+            length += count;
+            return fits;
+        }
+
+        if (AsText is { } text)
+        {
+            return text.AsSpan().ContainsAnyExcept(NeverEscaped)
+                ? TryAppend(line, ref length, System.Text.Json.JsonSerializer.Serialize(text))
+                : TryAppend(line, ref length, "\"")
+                    && TryAppend(line, ref length, text)
+                    && TryAppend(line, ref length, "\"");
+        }
+
+        if (IsNil || Items.IsEmpty)
+        {
+            return TryAppend(line, ref length, IsNil ? "null" : "[]");
+        }
+
+        string before = "[";
+        foreach (Value item in Items)
+        {
+            if (!TryAppend(line, ref length, before) || !item.TryAppend(line, ref length))
+            {
+                return false;
+            }
+
+            before = ",";
+        }
+
+        return TryAppend(line, ref length, "]");
+    }
+
+    private static bool TryAppend(Span<char> line, ref int length, string text)
+    {
+        bool fits = text.TryCopyTo(line[length..]);
+        length += fits ? text.Length : 0;
+        return fits;
+    }
 
     private static int HashOf(ReadOnlySpan<Value> list)
     {

@@ -65,7 +65,7 @@ public static class HistoryJsonl
 
         private readonly PriorityQueue<Operation, (long Time, int Index)> _lost = new();
         private readonly Dictionary<string, string> _quoted = new(StringComparer.Ordinal);
-        private readonly char[] _digits = new char[24];
+        private char[] _line = new char[256];
         private int _number;
 
         public void Invoke(Operation operation)
@@ -109,44 +109,42 @@ public static class HistoryJsonl
 
         private void Write(Operation operation, string type, Value value, long time, string? error)
         {
-            writer.Write("{\"index\":");
-            Number(_number++);
-            writer.Write(",\"type\":\"");
-            writer.Write(type);
-            writer.Write("\",\"process\":");
-            Number(operation.Process);
-            writer.Write(",\"f\":");
-            writer.Write(Quoted(operation.Function));
-            if (operation.Key is not null)
+            int length;
+            while (!TryWrite(operation, type, value, time, out length))
             {
-                writer.Write(",\"key\":");
-                writer.Write(Quoted(operation.Key));
+                _line = new char[2 * _line.Length];
             }
 
-            writer.Write(",\"value\":");
-            writer.Write(value.ToString());
-            if (history.HasTimes)
-            {
-                writer.Write(",\"time\":");
-                Number(time);
-            }
-
-            if (error is not null)
-            {
-                writer.Write(",\"error\":");
-                writer.Write(Quoted(error));
-            }
-
-            writer.Write("}\n");
+            _number++;
+            writer.Write(_line, 0, length);
+            writer.Write(error is null ? "}\n" : $",\"error\":{Quoted(error)}}}\n");
         }
 
-        private void Number(long number)
+        private bool TryWrite(Operation operation, string type, Value value, long time, out int length)
         {
-            number.TryFormat(_digits, out int length, default, CultureInfo.InvariantCulture);
-            writer.Write(_digits, 0, length);
+            (string keyName, string key) = operation.Key is null
+                ? ("", "")
+                : (",\"key\":", Quoted(operation.Key));
+            int rest = 0;
+            bool fits =
+                _line
+                    .AsSpan()
+                    .TryWrite(
+                        CultureInfo.InvariantCulture,
+                        $"{{\"index\":{_number},\"type\":\"{type}\",\"process\":{operation.Process},"
+                            + $"\"f\":{Quoted(operation.Function)}{keyName}{key},\"value\":{value}",
+                        out length
+                    )
+                && (
+                    !history.HasTimes
+                    || _line
+                        .AsSpan(length)
+                        .TryWrite(CultureInfo.InvariantCulture, $",\"time\":{time}", out rest)
+                );
+            length += rest;
+            return fits;
         }
 
-        /// <summary>Functions and keys are few and come again and again.</summary>
         private string Quoted(string text)
         {
             if (!_quoted.TryGetValue(text, out string? quoted))

@@ -14,6 +14,7 @@ internal sealed class ReplicaTruth(World world, GroundTruth truth, Node node, st
 {
     /// <summary>What a leader has that is not committed.</summary>
     private readonly Queue<RecordBatch> _hidden = new();
+    private int? _copy;
     private int _last = Applied.Nothing;
 
     /// <summary>The copy was cut, or read from the disk again.</summary>
@@ -75,7 +76,8 @@ internal sealed class ReplicaTruth(World world, GroundTruth truth, Node node, st
     {
         if (write != _last)
         {
-            truth.Apply(world.Loop.Now, node.Index, partition, write, _last, isAcceptance);
+            _copy ??= truth.Log.CopyOf(node.Index, partition);
+            truth.Log.Apply(world.Loop.Now, _copy.Value, write, _last, isAcceptance);
             _last = write;
         }
     }

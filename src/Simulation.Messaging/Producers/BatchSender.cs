@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Simulation.Components.Logs;
 using Simulation.Components.Logs.Cluster;
 using Simulation.Components.Workloads;
@@ -233,7 +234,7 @@ internal sealed class BatchSender
     private static SimTime DueOf(BrokerLink link)
     {
         SimTime next = SimTime.MaxValue;
-        foreach (PartitionQueue queue in link.Led)
+        foreach (PartitionQueue queue in CollectionsMarshal.AsSpan(link.Led))
         {
             next = Earlier(next, queue.Due);
         }

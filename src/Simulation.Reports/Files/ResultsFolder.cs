@@ -26,6 +26,7 @@ public sealed record KeptRun(RunResult Run, int Index, IReadOnlyList<SpaceTimeDi
 public sealed class ResultsFolder
 {
     private const string Unfinished = "unfinished";
+    private const int HistoryBufferLength = 64 * 1024;
 
     private readonly string _home;
     private readonly StagingFolder _begun;
@@ -164,7 +165,10 @@ public sealed class ResultsFolder
         {
             string suffix = run.Workloads.Count == 1 ? "" : "-" + FileName.Of(workload.Name);
             using StreamWriter history = new(
-                Path.Combine(folder, FileName.Within("history" + suffix, ".jsonl"))
+                Path.Combine(folder, FileName.Within("history" + suffix, ".jsonl")),
+                append: false,
+                new UTF8Encoding(false, throwOnInvalidBytes: true),
+                HistoryBufferLength
             );
             HistoryJsonl.Write(workload.Told, history);
         }
