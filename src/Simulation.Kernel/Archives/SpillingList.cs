@@ -9,7 +9,7 @@ internal sealed class SpillingList<T>
 
     /// <summary>With so many records in memory, the oldest page of them is packed.</summary>
     /// <remarks>So few that most die young: the garbage collector takes longer for a record than packing.</remarks>
-    private const int RecentMax = 2 * PageLength;
+    private const int RecentMax = PageLength + 64;
 
     private readonly List<T> _recent = [];
     private readonly List<ArchivedBytes> _pages = [];
