@@ -91,7 +91,7 @@ if (args is ["messages", ..] && args.Contains("--memory"))
 
 if (args is ["messages", ..])
 {
-    JudgedMessages.Run(Option("--rounds", 3), Option("--seconds", 30));
+    JudgedMessages.Run(Option("--rounds", 5), Option("--seconds", 100));
     return;
 }
 

@@ -52,7 +52,6 @@ internal static class JudgedMessages
                 target: orders
                 rate: 10000/s
                 keys: {count: 1000, pick: uniform}
-                drain: 5s
             expect:
               - that: history(shop) is at-least-once
               - that: history(shop) is in-order

@@ -52,7 +52,7 @@ public sealed class PartitionQueueTests
         queue.Drop(sent[1]);
 
         Assert.Same(sent[0], queue.Take());
-        Assert.Null(queue.Due);
+        Assert.Equal(SimTime.MaxValue, queue.Due);
     }
 
     /// <summary>Its answer may be late by more batches than a leader remembers.</summary>
