@@ -21,7 +21,7 @@ public enum Outcome
 public sealed record Operation
 {
     /// <summary>Changes only in one that is lent, see <see cref="History.Lend"/>.</summary>
-    private Recorded _fields = new() { Completed = null };
+    private Recorded _fields;
 
     /// <summary>
     /// Place in the history's list of operations, counted from 0 in the order of invocation.

@@ -1,5 +1,4 @@
 using Simulation.Kernel.Archives;
-using Simulation.Kernel.Events;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Histories;
@@ -30,7 +29,6 @@ internal sealed class OperationArchive
             _pages.Add(null);
         }
 
-        Expect(operations);
         long time = operations[0].Invoked.Nanoseconds;
         int order = operations[0].InvokedOrder;
         _page.Clear();
@@ -69,33 +67,6 @@ internal sealed class OperationArchive
     {
         lists.Clear();
         return new ArraySegment<Operation>(room, 0, Read(page, processes, room, lists));
-    }
-
-    /// <summary>Has the processor fetch many lists at once, for each of which packing would wait.</summary>
-    private static void Expect(ReadOnlySpan<Recorded> operations)
-    {
-        if (!Prefetch.IsSupported)
-        {
-            return;
-        }
-
-        foreach (ref readonly Recorded operation in operations)
-        {
-            Prefetch.Fields(operation.Argument.Reference, 0, 40);
-            Prefetch.Fields(operation.Result.Reference, 0, 40);
-        }
-
-        foreach (ref readonly Recorded operation in operations)
-        {
-            foreach (
-                Value item in operation.Result.Items is { Length: <= PackedValues.ItemsMax } items
-                    ? items
-                    : []
-            )
-            {
-                Prefetch.Fields(item.Reference, 0, 56);
-            }
-        }
     }
 
     private int Read(int page, bool[]? processes, Operation[]? into, ListSlab? lists)

@@ -14,7 +14,7 @@ public sealed class PackedValues
     private const int NamesMax = 1 << 16;
 
     /// <summary>A list of more numbers or texts than this stays as it is.</summary>
-    internal const int ItemsMax = 64;
+    private const int ItemsMax = 64;
 
     /// <summary>A value begins with a count: its shape in the lowest bits, and above all that most need.</summary>
     private const int ShapeBits = 3;

@@ -5,8 +5,6 @@ namespace Simulation.Histories;
 /// <summary>What an operation consists of, while it may still change.</summary>
 internal record struct Recorded
 {
-    private const long NotCompleted = long.MinValue;
-
     public int Index;
     public int Process;
     public string Function;
@@ -20,13 +18,16 @@ internal record struct Recorded
     public int CompletedOrder;
     public bool IsLent;
 
-    /// <summary>A run keeps millions of operations, and a time that may be null takes twice the room.</summary>
+    /// <summary>
+    /// The time with its highest bit turned over, so that 0 is none: a run keeps millions of operations, and a time that may
+    /// be null takes twice the room.
+    /// </summary>
     private long _completed;
 
     public SimTime? Completed
     {
-        readonly get => _completed == NotCompleted ? null : new SimTime(_completed);
-        set => _completed = value?.Nanoseconds ?? NotCompleted;
+        readonly get => _completed == 0 ? null : new SimTime(_completed ^ long.MinValue);
+        set => _completed = (value?.Nanoseconds ^ long.MinValue) ?? 0;
     }
 
     /// <summary>Becomes an open operation, field by field: to copy all at once takes a call of the runtime.</summary>

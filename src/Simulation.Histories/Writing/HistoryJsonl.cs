@@ -145,6 +145,7 @@ public static class HistoryJsonl
             return fits;
         }
 
+        /// <summary>Functions and keys are few and come again and again.</summary>
         private string Quoted(string text)
         {
             if (!_quoted.TryGetValue(text, out string? quoted))

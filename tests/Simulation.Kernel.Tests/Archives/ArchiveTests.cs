@@ -30,6 +30,7 @@ public sealed class ArchiveTests
 
         Assert.Equal(Pieces, Kept(archive));
         Assert.Equal(memoryMax < int.MaxValue, File.Exists(path));
+        GC.KeepAlive(archive);
     }
 
     [Fact]
