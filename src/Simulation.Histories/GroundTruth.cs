@@ -51,7 +51,11 @@ public sealed class GroundTruth
     /// What the store's keys have before those that clients name, once a rebuilt copy has replaced the first; else
     /// empty.
     /// </summary>
-    public string KeyPrefix { get; set; } = "";
+    public string KeyPrefix
+    {
+        get;
+        set => field = HasAftermath ? field : value;
+    } = "";
 
     /// <summary>
     /// Records that a replica now shows a write's value for a key.
@@ -70,12 +74,21 @@ public sealed class GroundTruth
     public void Apply(SimTime time, int replica, string key, int write, int replaced, bool isAcceptance) =>
         Log.Apply(time, Log.CopyOf(replica, key), write, replaced, isAcceptance);
 
-    /// <summary>The run is over: what changes from now on is its <see cref="Aftermath"/>.</summary>
+    /// <summary>The run is over: what changes from now on is its <see cref="Aftermath"/>, in which keys keep the homes
+    /// and the prefix that they have now.</summary>
     public void EndRun()
     {
         Changes = Log.From(0, Changes.Count);
         Aftermath = Log.From(Changes.Count);
         HasAftermath = true;
+        if (HomesOf is { } homesOf)
+        {
+            Dictionary<string, int[]> homes = Log.ShownAfter(Log.Count)
+                .Select(shown => shown.Key)
+                .Distinct()
+                .ToDictionary(key => key, key => homesOf(key).ToArray(), StringComparer.Ordinal);
+            HomesOf = key => homes.GetValueOrDefault(key) ?? homesOf(key);
+        }
     }
 
     /// <summary>Records which version a step of a transaction was given.</summary>

@@ -104,11 +104,55 @@ public sealed class DiskKeepsTests
         Assert.Empty(run.Workloads[0].LostWrites);
     }
 
+    [Theory]
+    [InlineData("inject: blackhole, nodes: [n2, n3]", false)]
+    [InlineData("inject: partition, groups: [[n1], [n2, n3]]", true)]
+    public void Records_that_only_a_leader_has_are_lost_if_consumers_never_get_them_after_the_heal(
+        string apart,
+        bool areLost
+    )
+    {
+        RunResult cut = RunAlone(apart, "30s", "");
+        RunResult healed = RunAlone(apart, "200s", "for: 23s, ");
+
+        Assert.Equal(areLost ? Judgement.Failed : Judgement.Held, healed.Expectations.Single().Judgement);
+        Assert.Equal(areLost, cut.Workloads[0].LostWrites.Count > 0);
+    }
+
     [Fact]
     public void A_lost_transaction_is_told_by_its_steps() =>
         Assert.Matches(
             """that \[\["r","k\d+",null],\["append","k\d+",1]] was committed, and no replica""",
             Run("kind: event-store", "inject: wipe").Expectations.Single().Because
+        );
+
+    private static RunResult RunAlone(string apart, string duration, string length) =>
+        TestScenario.Run(
+            TestScenario
+                .Load(
+                    $$$"""
+                    scenario: v1
+                    name: alone
+                    duration: {{{duration}}}
+                    topology:
+                      regions: {lab: {nodes: [n1, n2, n3, c1]}}
+                    components:
+                      orders: {kind: message-broker, runs-on: [n1, n2, n3], replicas: 3, partitions: 3}
+                      billing: {kind: consumers, of: orders, runs-on: [c1], members: 1, start: earliest}
+                    workload:
+                      - name: shop
+                        kind: messages
+                        target: orders
+                        rate: 10/s
+                        drain: 10s
+                        producer: {acks: one, idempotent: false, timeout: 2s, attempt-timeout: 1s}
+                    faults:
+                      - {id: cut, at: 10s, {{{length}}}{{{apart}}} }
+                    expect:
+                      - that: history(shop) is at-least-once
+                    """
+                )
+                .Single()
         );
 
     private static RunResult Run(string store, string fault, string duration = "10s") =>
