@@ -6,16 +6,17 @@ using Simulation.Kernel.Time;
 namespace Simulation.Histories;
 
 /// <summary>
-/// The changes of a <see cref="GroundTruth"/> in order, those of its aftermath too. It knows what each replica shows of
-/// each key after the last one, so that what was shown near the end of a long run is found without reading all of it.
+/// The changes of a <see cref="GroundTruth"/> in order, those of its aftermath too. A component with few keys that
+/// change all the time, such as the partitions of a log, has their copies numbered: what these showed near the end of a
+/// long run is found without reading all of it. Other keys take no memory once their changes are packed.
 /// </summary>
 public sealed class AppliedLog
 {
     private readonly ChangeList _changes = new();
-    private readonly GrowingList<Shown> _copies = new();
 
-    /// <summary>For each replica, where its copies of keys stand among all.</summary>
-    private readonly List<Dictionary<string, int>?> _places = [];
+    /// <summary>What the numbered copies show now.</summary>
+    private readonly List<Shown> _copies = [];
+    private bool _hasOtherKeys;
 
     /// <summary>How many changes there are.</summary>
     public int Count => _changes.Count;
@@ -64,60 +65,93 @@ public sealed class AppliedLog
         }
     }
 
-    /// <summary>What replicas showed after the first changes, of each of their copies.</summary>
-    public IEnumerable<Shown> ShownAfter(int count)
+    /// <summary>What replicas showed after the first changes; a copy that is left out showed nothing.</summary>
+    public IReadOnlyList<Shown> ShownAfter(int count)
     {
-        Dictionary<int, int> earlier = [];
-        foreach (Change change in _changes.Pages(count, Count).SelectMany(page => page))
+        List<Shown> shown = [.. _copies];
+        bool[] isEarlier = new bool[shown.Count];
+        foreach (Change change in _changes.Pages(count, shown.Count > 0 ? Count : 0).SelectMany(page => page))
         {
-            earlier.TryAdd(change.Copy, change.Before);
+            if (change.Key is null && !isEarlier[change.Owner])
+            {
+                isEarlier[change.Owner] = true;
+                shown[change.Owner] = shown[change.Owner] with { Write = change.Before };
+            }
         }
 
-        return _copies.Select(
-            (copy, place) => earlier.TryGetValue(place, out int write) ? copy with { Write = write } : copy
-        );
+        if (_hasOtherKeys)
+        {
+            AddOtherKeys(count, shown);
+        }
+
+        return shown;
     }
 
-    /// <summary>The number of a replica's copy of a key, which shows nothing at first.</summary>
-    public int CopyOf(int replica, string key)
+    /// <summary>Numbers a replica's copy of a key, which has shown nothing and changes by its number alone.</summary>
+    public int AddCopy(int replica, string key)
     {
-        while (_places.Count <= replica)
-        {
-            _places.Add(null);
-        }
-
-        Dictionary<string, int> places = _places[replica] ??= new(StringComparer.Ordinal);
-        ref int place = ref CollectionsMarshal.GetValueRefOrAddDefault(places, key, out bool isKnown);
-        if (!isKnown)
-        {
-            place = _copies.Count;
-            _copies.Add(new Shown(replica, key, Applied.Nothing));
-        }
-
-        return place;
+        _copies.Add(new Shown(replica, key, Applied.Nothing));
+        return _copies.Count - 1;
     }
 
-    /// <summary>Does what <see cref="GroundTruth.Apply"/> does, for whoever has the number of the copy.</summary>
+    /// <summary>Does what <see cref="GroundTruth.Apply"/> does, for a numbered copy.</summary>
     public void Apply(SimTime time, int copy, int write, int replaced, bool isAcceptance)
     {
-        ref Shown shown = ref _copies[copy];
-        _changes.Add(new Change(time, copy, write, replaced, shown.Write, isAcceptance));
+        ref Shown shown = ref CollectionsMarshal.AsSpan(_copies)[copy];
+        _changes.Add(new Change(time, copy, Key: null, write, replaced, shown.Write, isAcceptance));
         shown.Write = write;
+    }
+
+    internal void Apply(SimTime time, int replica, string key, int write, int replaced, bool isAcceptance)
+    {
+        _hasOtherKeys = true;
+        _changes.Add(new Change(time, replica, key, write, replaced, Before: replaced, isAcceptance));
     }
 
     /// <summary>The changes from a place on, as a list: so many, or all that there will be.</summary>
     internal IReadOnlyList<Applied> From(int start, int? count = null) => new Part(this, start, count);
 
-    private Applied ToApplied(in Change change)
+    private void AddOtherKeys(int count, List<Shown> shown)
     {
-        ref Shown copy = ref _copies[change.Copy];
-        return new(change.Time, copy.Replica, copy.Key, change.Write, change.Replaced, change.IsAcceptance);
+        Dictionary<string, int> numbers = new(StringComparer.Ordinal);
+        Dictionary<(int Key, int Replica), int> places = [];
+        foreach (ArraySegment<Change> page in _changes.Pages(0, count))
+        {
+            foreach (ref readonly Change change in page.AsSpan())
+            {
+                if (change.Key is { } key)
+                {
+                    int place = NumberOf(places, (NumberOf(numbers, key), change.Owner)) + _copies.Count;
+                    CollectionsMarshal.SetCount(shown, Math.Max(shown.Count, place + 1));
+                    shown[place] = new Shown(change.Owner, key, change.Write);
+                }
+            }
+        }
     }
 
-    /// <summary>A change of a copy; what the copy showed before need not be what it was said to replace.</summary>
+    private static int NumberOf<T>(Dictionary<T, int> numbers, T what)
+        where T : notnull
+    {
+        ref int number = ref CollectionsMarshal.GetValueRefOrAddDefault(numbers, what, out bool isKnown);
+        return number = isKnown ? number : numbers.Count - 1;
+    }
+
+    private Applied ToApplied(in Change change)
+    {
+        (int replica, string key) = change.Key is null
+            ? (_copies[change.Owner].Replica, _copies[change.Owner].Key)
+            : (change.Owner, change.Key);
+        return new Applied(change.Time, replica, key, change.Write, change.Replaced, change.IsAcceptance);
+    }
+
+    /// <summary>
+    /// With a key, its owner is a replica. Without one it is a numbered copy, of which it is also known what it showed
+    /// before: that need not be what the write was said to replace.
+    /// </summary>
     private readonly record struct Change(
         SimTime Time,
-        int Copy,
+        int Owner,
+        string? Key,
         int Write,
         int Replaced,
         int Before,
@@ -126,17 +160,35 @@ public sealed class AppliedLog
 
     private sealed class ChangeList : ArchivedList<Change>
     {
+        private const int Accepted = 1;
+        private const int HasKey = 2;
+
+        private readonly PackedValues _keys = new();
+
         protected override void Write(PackedWriter writer, ReadOnlySpan<Change> elements)
         {
-            Change last = default;
-            foreach (Change change in elements)
+            long time = 0;
+            int write = 0;
+            foreach (ref readonly Change change in elements)
             {
-                writer.Number(change.Time.Nanoseconds - last.Time.Nanoseconds);
-                writer.Number(2L * change.Copy + (change.IsAcceptance ? 1 : 0));
-                writer.Number((long)change.Write - last.Write);
+                writer.Number(change.Time.Nanoseconds - time);
+                writer.Number(
+                    4L * change.Owner
+                        + (change.Key is null ? 0 : HasKey)
+                        + (change.IsAcceptance ? Accepted : 0)
+                );
+                writer.Number((long)change.Write - write);
                 writer.Number((long)change.Replaced - change.Write);
-                writer.Number((long)change.Before - change.Replaced);
-                last = change;
+                if (change.Key is null)
+                {
+                    writer.Number((long)change.Before - change.Replaced);
+                }
+                else
+                {
+                    _keys.WriteName(writer, change.Key);
+                }
+
+                (time, write) = (change.Time.Nanoseconds, change.Write);
             }
         }
 
@@ -147,11 +199,20 @@ public sealed class AppliedLog
             foreach (ref Change change in elements)
             {
                 time += reader.Number();
-                long copy = reader.Number();
+                long owner = reader.Number();
                 write = (int)(write + reader.Number());
                 int replaced = (int)(write + reader.Number());
-                int before = (int)(replaced + reader.Number());
-                change = new(new SimTime(time), (int)(copy >> 1), write, replaced, before, (copy & 1) == 1);
+                string? key = (owner & HasKey) == 0 ? null : _keys.ReadName(ref reader);
+                int before = key is null ? (int)(replaced + reader.Number()) : replaced;
+                change = new(
+                    new SimTime(time),
+                    (int)(owner >> 2),
+                    key,
+                    write,
+                    replaced,
+                    before,
+                    (owner & Accepted) != 0
+                );
             }
         }
     }

@@ -72,7 +72,7 @@ public sealed class GroundTruth
     /// it replaced; false when it came later by replication, repair or conflict resolution.
     /// </param>
     public void Apply(SimTime time, int replica, string key, int write, int replaced, bool isAcceptance) =>
-        Log.Apply(time, Log.CopyOf(replica, key), write, replaced, isAcceptance);
+        Log.Apply(time, replica, key, write, replaced, isAcceptance);
 
     /// <summary>The run is over: what changes from now on is its <see cref="Aftermath"/>, in which keys keep the homes
     /// and the prefix that they have now.</summary>

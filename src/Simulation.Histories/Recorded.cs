@@ -19,8 +19,8 @@ internal record struct Recorded
     public bool IsLent;
 
     /// <summary>
-    /// The time with its highest bit turned over, so that 0 is none: a run keeps millions of operations, and a time that may
-    /// be null takes twice the room.
+    /// The time with its highest bit turned over, so that 0 is none: a run keeps millions of operations, and a time
+    /// that may be null takes twice the room.
     /// </summary>
     private long _completed;
 

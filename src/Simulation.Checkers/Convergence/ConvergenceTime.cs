@@ -51,7 +51,10 @@ public static class ConvergenceTime
             Applied change in truth.Log.Between(before, truth.Changes.Count).TakeWhile(_ => openCount > 0)
         )
         {
-            if (live.Contains(change.Replica) && byKey[change.Key] is { IsOpen: true } copies)
+            if (
+                live.Contains(change.Replica)
+                && byKey.GetValueOrDefault(change.Key) is { IsOpen: true } copies
+            )
             {
                 copies.Show(change.Replica, change.Write);
                 if (copies.Agree())

@@ -76,7 +76,7 @@ internal sealed class ReplicaTruth(World world, GroundTruth truth, Node node, st
     {
         if (write != _last)
         {
-            _copy ??= truth.Log.CopyOf(node.Index, partition);
+            _copy ??= truth.Log.AddCopy(node.Index, partition);
             truth.Log.Apply(world.Loop.Now, _copy.Value, write, _last, isAcceptance);
             _last = write;
         }

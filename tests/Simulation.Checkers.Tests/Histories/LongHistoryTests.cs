@@ -105,10 +105,14 @@ public sealed class LongHistoryTests
         );
     }
 
-    [Fact]
-    public void What_replicas_showed_comes_back_too()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    [InlineData(5)]
+    public void What_replicas_showed_comes_back_too(int numberedReplicas)
     {
         var truth = new GroundTruth();
+        var copies = new Dictionary<(int, string), int>();
         var applied = new List<Applied>();
         var observed = new List<Observed>();
         for (int number = 0; number < Length; number++)
@@ -122,14 +126,19 @@ public sealed class LongHistoryTests
                 number % 2 == 0
             );
             applied.Add(change);
-            truth.Apply(
-                change.Time,
-                change.Replica,
-                change.Key,
-                change.Write,
-                change.Replaced,
-                change.IsAcceptance
-            );
+            (SimTime time, int replica, string key, int write, int replaced, bool isAcceptance) = change;
+            if (replica < numberedReplicas)
+            {
+                int copy = copies[(replica, key)] = copies.TryGetValue((replica, key), out int known)
+                    ? known
+                    : truth.Log.AddCopy(replica, key);
+                truth.Log.Apply(time, copy, write, replaced, isAcceptance);
+            }
+            else
+            {
+                truth.Apply(time, replica, key, write, replaced, isAcceptance);
+            }
+
             observed.Add(new Observed(number / 4, number % 4, number % 13 - 1));
             truth.Observe(number / 4, number % 4, number % 13 - 1);
         }
@@ -145,7 +154,9 @@ public sealed class LongHistoryTests
                 .GroupBy(change => (change.Replica, change.Key), change => change.Write)
                 .Select(copy => new Shown(copy.Key.Replica, copy.Key.Key, copy.Last()));
 
-            Assert.Equal(last.Where(IsWrite), truth.Log.ShownAfter(count).Where(IsWrite));
+            Assert.True(
+                last.Where(IsWrite).ToHashSet().SetEquals(truth.Log.ShownAfter(count).Where(IsWrite))
+            );
         }
 
         Assert.Equal(70_002, truth.Log.CountUntil(applied[70_000].Time));
