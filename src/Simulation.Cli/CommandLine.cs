@@ -76,7 +76,7 @@ public static class CommandLine
             shell.Say("simlab: " + failure.Message);
             return (int)failure.Exit;
         }
-        catch (Exception failure) when (IsOutOfMemory(failure))
+        catch (Exception failure) when (Failures.IsOutOfMemory(failure))
         {
             shell.Say("simlab: not enough memory, so that the answer is unknown");
             shell.Say(
@@ -132,7 +132,4 @@ public static class CommandLine
             new CompletionCommand(shell),
             new DoctorCommand(shell),
         };
-
-    private static bool IsOutOfMemory(Exception? failure) =>
-        failure is OutOfMemoryException || (failure is not null && IsOutOfMemory(failure.InnerException));
 }

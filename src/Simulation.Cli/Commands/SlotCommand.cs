@@ -7,7 +7,6 @@ using Simulation.Campaigns;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Sweeps;
-using Simulation.Kernel.Events;
 using Simulation.Reports;
 using Simulation.Scenarios.Running;
 
@@ -45,7 +44,7 @@ internal sealed class SlotCommand : Command
             RunAll(brief, asked);
             return (int)ExitCode.Held;
         }
-        catch (Exception failure) when (IsOutOfMemory(failure))
+        catch (Exception failure) when (Failures.IsOutOfMemory(failure))
         {
             return TrialProcess.OutOfMemoryExit;
         }
@@ -77,7 +76,4 @@ internal sealed class SlotCommand : Command
 
         Process.GetCurrentProcess().Kill();
     }
-
-    private static bool IsOutOfMemory(Exception failure) =>
-        failure is OutOfMemoryException or SimulationFailure { InnerException: OutOfMemoryException };
 }
