@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using Simulation.Campaigns;
 using Simulation.Cli.Invocation;
+using Simulation.Reports;
 
 namespace Simulation.Cli.Sweeps;
 
@@ -133,8 +134,9 @@ internal sealed class TrialProcess(SweepBrief brief) : IDisposable
             return $"the trial did not end within {brief.TrialMilliseconds / 1000} s";
         }
 
+        // Where memory is refused around the trials, the command line ends the process as unknown; nothing else does.
         return
-            ExitOf(_process) == OutOfMemoryExit
+            ExitOf(_process) is OutOfMemoryExit or (int)ExitCode.Unknown
             || _lastWords?.StartsWith("Out of memory", StringComparison.Ordinal) == true
             ? $"the trial needs more than {brief.TrialMebibytes} MiB of memory"
             : "the process of the trial ended";
