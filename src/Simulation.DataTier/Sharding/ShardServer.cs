@@ -9,8 +9,8 @@ namespace Simulation.Components.Sharding;
 
 /// <summary>
 /// The front of all shards with a replica on its node: lets requests to no shard but that which has their key
-/// by the newest map that it knows, and finds the way for the others. It starts without a map, and serves
-/// nothing until the map's keeper has told it.
+/// by the newest map that it knows, and finds the way for the others. It starts with the initial map. After a
+/// restart it asks the map's keeper, unless the map cannot change.
 /// </summary>
 internal sealed class ShardServer(ShardedStore store) : ComposedProcess
 {
@@ -42,7 +42,16 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
         _view = new MapView(store, Address.Node);
         _passed = new PassedRequests(this, store, _view);
         _queries = new ScatterGather(this, store, _view, _passed);
-        AskForMap();
+        if (Address.Incarnation == 1 || !store.CanMove)
+        {
+            _view.Adopt(store.InitialMap);
+            _load.Follow(store.InitialMap);
+        }
+        else
+        {
+            AskForMap();
+        }
+
         if (store.Plan.Index is { Kind: IndexKind.Global, Update: IndexUpdate.Async })
         {
             _index = new IndexFollower(this, store, _view, _passed);

@@ -63,6 +63,7 @@ internal sealed class ShardedStore
         Moves.Begin(plan.Routing, plan.Partition.IsAutomatic);
         Queries = new QueryMetrics(deployment.World.Metrics, deployment.Name);
         Current = null!;
+        InitialMap = null!;
         Keeper = null!;
     }
 
@@ -86,6 +87,9 @@ internal sealed class ShardedStore
 
     /// <summary>What is measured of queries and indexes.</summary>
     public QueryMetrics Queries { get; }
+
+    /// <summary>The map that every server is configured with at the start of a run.</summary>
+    public ShardMap InitialMap { get; private set; }
 
     /// <summary>The map that is right now, which only the lab and the keeper can know.</summary>
     public ShardMap Current { get; set; }
@@ -115,6 +119,7 @@ internal sealed class ShardedStore
         }
 
         ShardMap first = ShardMap.First(plan.Partition, shards);
+        store.InitialMap = first;
         store.Current = first;
         store.Keeper = deployment.World.Deploy(
             nodes[0],
