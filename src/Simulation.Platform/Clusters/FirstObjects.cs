@@ -70,7 +70,7 @@ internal static class FirstObjects
         [
             .. Enumerable.Range(0, wanted.Replicas).Select(_ => Add(state, ReplicaSetReconciler.PodOf(set))),
         ];
-        foreach (Pod pod in Placement.PlaceAll(pods, wanted.Gang, workers, places))
+        foreach (Pod pod in Controllers.Placement.PlaceAll(pods, wanted.Gang, workers, places))
         {
             Update(state, pod);
         }
