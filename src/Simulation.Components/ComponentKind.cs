@@ -1,4 +1,5 @@
 using Simulation.Components.Calls;
+using Simulation.Components.Placement;
 using Simulation.Components.Scrapes;
 using Simulation.Components.Stores;
 using Simulation.Components.Transactions.Shards;
@@ -94,6 +95,9 @@ public sealed record ComponentKind(
 
     /// <summary>Which nodes it cannot do without, by its options; null where any number will do.</summary>
     public Func<object, NodeNeed?> NodesNeeded { get; init; } = _ => null;
+
+    /// <summary>What each of its <c>placement</c> keys applies to, given its options.</summary>
+    public Func<object, IReadOnlyList<PlacementNeed>> PlacementsOf { get; init; } = _ => [];
 
     /// <summary>Which of its happenings end a phase of a recovery.</summary>
     public RecoveryMarks Recovery { get; init; } = new();

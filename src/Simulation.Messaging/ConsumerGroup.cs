@@ -1,6 +1,7 @@
 using System.Globalization;
 using Simulation.Components.Consumers;
 using Simulation.Components.Logs;
+using Simulation.Components.Placement;
 using Simulation.Components.Queues.Clients;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
@@ -36,6 +37,10 @@ public static class ConsumerGroup
                     ? ((ConsumersOptions)options).MisfitOf(broker.Mode == BrokerMode.Log)
                     : null,
             Serves = (_, _, _) => false,
+            PlacementsOf = options =>
+                options is ConsumersOptions own
+                    ? [new(own.Placement, own.RunsOn, own.Members, "members")]
+                    : [],
             HoldsData = false,
             Metrics = ConsumerMeters.Metrics,
             Tables = [ConsumerReport.Of],
@@ -51,12 +56,13 @@ public static class ConsumerGroup
         Func<int, Process> create = QueueConsumers.Find(world, options.Of) is { } queue
             ? queue.For(options, into, meters)
             : OfLog(deployment, options, into, meters, nodes);
+        Node[] homes = ReplicaPlacement.ChooseInstances(nodes, options.Members, options.Placement);
         var members = new List<ProcessRef>();
         for (int member = 0; member < options.Members; member++)
         {
             int number = member;
             int round = member / nodes.Length;
-            Node node = nodes[member % nodes.Length];
+            Node node = homes[member];
             string suffix = round == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $".{round + 1}");
             members.Add(world.Deploy(node, $"{deployment.Name}@{node.Name}{suffix}", () => create(number)));
         }

@@ -1,5 +1,6 @@
 using Simulation.Components.Logs;
 using Simulation.Components.Logs.Cluster;
+using Simulation.Components.Placement;
 using Simulation.Components.Queues;
 using Simulation.Components.Queues.Clients;
 using Simulation.Components.Stores.Raft;
@@ -44,6 +45,7 @@ public static class MessageBroker
                     : null,
             CopiesOf = options =>
                 (((MessageBrokerOptions)options).RunsOn, CopiesOf((MessageBrokerOptions)options)),
+            PlacementsOf = options => [PlacementOf((MessageBrokerOptions)options)],
             UsesOf = options => ((MessageBrokerOptions)options).DeadLetter is { } other ? [other] : [],
             SpeaksTo = (_, _) => ClientLanguage.Messages,
             MisfitOf = (_, other, others) =>
@@ -69,6 +71,14 @@ public static class MessageBroker
             : MessageQueue.Deploy(deployment, options, nodes);
     }
 
+    private static PlacementNeed PlacementOf(MessageBrokerOptions options) =>
+        new(options.Placement, options.RunsOn, CopiesOf(options) ?? options.ToLog().Replicas, "replicas")
+        {
+            Excluded = options.MastersOn,
+            HasSeveralGroups = options.Mode == BrokerMode.Log,
+            Unused = options.Mode == BrokerMode.ClassicQueue ? "a classic queue has no replicas" : null,
+        };
+
     private static int? CopiesOf(MessageBrokerOptions options) =>
         options.Mode switch
         {
@@ -77,7 +87,7 @@ public static class MessageBroker
             _ => options.Replicas,
         };
 
-    /// <summary>Controllers have nodes of their own where the scenario says which, and else share those of the first
+    /// <summary>Controllers have nodes of their own where the scenario says which, and else share those of some
     /// brokers.</summary>
     private static Component DeployLog(
         ComponentDeployment deployment,
@@ -93,7 +103,12 @@ public static class MessageBroker
             ),
         ];
         return masters.Length == 0
-            ? PartitionedLog.Deploy(deployment, log, nodes, nodes[..Math.Min(log.Controllers, nodes.Length)])
+            ? PartitionedLog.Deploy(
+                deployment,
+                log,
+                nodes,
+                ReplicaPlacement.Choose(nodes, log.Controllers, log.Placement)
+            )
             : PartitionedLog.Deploy(deployment, log, [.. nodes.Except(masters)], masters);
     }
 }

@@ -1,4 +1,5 @@
 using Simulation.Components.Logs;
+using Simulation.Components.Placement;
 using Simulation.Components.Queues.State;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
@@ -42,6 +43,10 @@ public sealed record MessageBrokerOptions : IValidatedOptions
         Max = "1000"
     )]
     public int? Replicas { get; init; }
+
+    /// <summary>The rule that places the replicas of a partition or queue.</summary>
+    [Option("How to place the replicas of a partition or queue" + PlacementOptions.Choices)]
+    public PlacementOptions Placement { get; init; } = new();
 
     /// <summary>How many of them must be in sync.</summary>
     [Option(
@@ -174,8 +179,8 @@ public sealed record MessageBrokerOptions : IValidatedOptions
 
     /// <summary>Where the controllers are.</summary>
     [Option(
-        "With mode log: the nodes with a controller, which then have no broker; none: the first 'masters' of the "
-            + "brokers' nodes have one, too.",
+        "With mode log: the nodes with a controller, which then have no broker; none: 'masters' of the "
+            + "brokers' nodes have one too, chosen by 'placement'.",
         Names = NameKind.Place
     )]
     public IReadOnlyList<string> MastersOn { get; init; } = [];
@@ -254,6 +259,7 @@ public sealed record MessageBrokerOptions : IValidatedOptions
             TruncateBy = TruncateBy ?? usual.TruncateBy,
             Controllers = Masters ?? usual.Controllers,
             Planted = Planted ?? usual.Planted,
+            Placement = Placement,
         };
     }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Simulation.Components.Placement;
 using Simulation.Components.Queues;
 using Simulation.Components.Queues.Brokers;
 using Simulation.Components.Queues.Clients;
@@ -11,12 +12,18 @@ namespace Simulation.Components;
 /// <summary>Puts the brokers of a queue into a world.</summary>
 internal static class MessageQueue
 {
-    /// <summary>Deploys a queue: a broker with a replica on each of the first nodes.</summary>
-    public static Component Deploy(ComponentDeployment deployment, MessageBrokerOptions options, Node[] nodes)
+    /// <summary>Deploys a queue: one broker with a replica on each chosen node.</summary>
+    public static Component Deploy(
+        ComponentDeployment deployment,
+        MessageBrokerOptions options,
+        Node[] candidates
+    )
     {
         World world = deployment.World;
         bool isReplicated = options.Mode == BrokerMode.QuorumQueue;
-        int copies = isReplicated ? Math.Min(options.Replicas ?? ComponentKind.CopiesUsual, nodes.Length) : 1;
+        int wanted = isReplicated ? options.Replicas ?? ComponentKind.CopiesUsual : 1;
+        Node[] nodes = ReplicaPlacement.Choose(candidates, wanted, options.Placement);
+        int copies = nodes.Length;
         var layout = new QueueLayout(world, deployment.Name, options.ToQueue())
         {
             DisconnectedTimeout = options.DisconnectedTimeout ?? 60.Seconds,
@@ -40,7 +47,7 @@ internal static class MessageQueue
         }
 
         layout.Install();
-        int[] homes = [.. nodes.Take(copies).Select(node => node.Index)];
+        int[] homes = [.. nodes.Select(node => node.Index)];
         deployment.Truth.HomesOf = _ => homes;
         return new Component(
             deployment.Name,

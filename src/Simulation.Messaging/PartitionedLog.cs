@@ -26,7 +26,7 @@ internal static class PartitionedLog
     )
     {
         World world = deployment.World;
-        var first = ClusterImage.First(LogLayout.HomesOf(options, nodes.Length), nodes.Length);
+        var first = ClusterImage.First(LogLayout.HomesOf(options, nodes), nodes.Length);
         var brokers = new List<ProcessRef>();
         var controllers = new List<ProcessRef>();
         var layout = new LogLayout(options, first)

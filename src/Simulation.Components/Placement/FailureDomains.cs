@@ -4,13 +4,14 @@ using Simulation.Kernel.Topologies;
 namespace Simulation.Components.Placement;
 
 /// <summary>Finds the failure domains that a node belongs to.</summary>
-internal static class FailureDomains
+public static class FailureDomains
 {
     /// <summary>
     /// Returns the name of the node's domain at <paramref name="level"/>. Two nodes share a domain exactly if the
     /// names are equal. A zone is named <c>region/zone</c>, because regions may reuse zone names.
     /// </summary>
-    public static string DomainOf(this Node node, FailureDomain level) => NameOf(node.Name, node.Place, level);
+    public static string DomainOf(this Node node, FailureDomain level) =>
+        NameOf(node.Name, node.Place, level);
 
     /// <summary>Returns the name of the domain at <paramref name="level"/> for a node at a given place.</summary>
     public static string NameOf(string node, Place place, FailureDomain level) =>

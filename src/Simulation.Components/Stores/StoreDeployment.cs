@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
@@ -11,6 +12,9 @@ namespace Simulation.Components.Stores;
 /// <param name="Truth">Where replicas report every change of a key's visible value.</param>
 public sealed record StoreDeployment(World World, string Name, IReadOnlyList<Node> Nodes, GroundTruth Truth)
 {
+    /// <summary>The placement rule for protocols that put some replicas on only a subset of the nodes.</summary>
+    internal PlacementOptions Placement { get; init; } = new();
+
     /// <summary>
     /// Deploys one replica on each node. The peers, in the order of <see cref="Nodes"/>, are complete when
     /// the first replica starts.

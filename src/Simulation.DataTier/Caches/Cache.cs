@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
@@ -33,6 +34,7 @@ public static class Cache
             Roles = ["cache", "application"],
             UsesOf = options => [((CacheOptions)options).Of],
             Serves = (options, function, behind) => Serves((CacheOptions)options, function, behind),
+            PlacementsOf = options => [PlacementOf((CacheOptions)options)],
             Metrics = [.. CacheMetrics.All, .. NearMetrics.All],
             Tables = [CacheReport.Of],
             Part = ComponentPart.Cache,
@@ -52,11 +54,20 @@ public static class Cache
         behind(options.Of, function)
         && (options.Pattern != CachePattern.WriteBehind || function is KvFunction.Read or KvFunction.Write);
 
+    private static PlacementNeed PlacementOf(CacheOptions options) =>
+        options.Nodes is { } nodes && (options.Replicas == 1 || nodes < options.Replicas)
+            ? new(options.Placement, options.RunsOn, nodes, "nodes")
+            : new(options.Placement, options.RunsOn, options.Replicas, "replicas");
+
     private static Component Deploy(ComponentDeployment deployment, CacheOptions options)
     {
         World world = deployment.World;
         Component store = deployment.Find(options.Of);
-        Node[] nodes = [.. world.Topology.ServersIn(options.RunsOn).Take(options.Nodes ?? int.MaxValue)];
+        Node[] nodes = ReplicaPlacement.Choose(
+            world.Topology.ServersIn(options.RunsOn),
+            options.Nodes ?? int.MaxValue,
+            options.Placement
+        );
         var layout = new CacheLayout(options, new CacheMetrics(world.Metrics, deployment.Name), store)
         {
             Near =

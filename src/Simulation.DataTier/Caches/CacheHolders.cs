@@ -1,3 +1,4 @@
+using Simulation.Components.Calls;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
@@ -5,8 +6,8 @@ namespace Simulation.Components.Caches;
 
 /// <summary>The cache nodes as one application knows them: which hold a key, and which are silent.</summary>
 /// <param name="layout">Which nodes there are.</param>
-/// <param name="clock">The application's.</param>
-internal sealed class CacheHolders(CacheLayout layout, NodeClock clock)
+/// <param name="home">The application's node.</param>
+internal sealed class CacheHolders(CacheLayout layout, Node home)
 {
     private static readonly SimDuration Avoidance = 5.Seconds;
 
@@ -16,24 +17,18 @@ internal sealed class CacheHolders(CacheLayout layout, NodeClock clock)
     private bool AreReplicated => layout.Options.Replicas > 1;
 
     /// <summary>Whether a node is left alone for now.</summary>
-    public bool IsSilent(ProcessRef holder) => clock.Now < _silentUntil.GetValueOrDefault(holder);
+    public bool IsSilent(ProcessRef holder) => home.Clock.Now < _silentUntil.GetValueOrDefault(holder);
 
-    /// <summary>The first cache node with the key that was not silent lately; its owner when all were.</summary>
-    public ProcessRef ToAsk(string key)
-    {
-        if (AreReplicated)
-        {
-            foreach (ProcessRef holder in layout.HoldersOf(key))
-            {
-                if (!IsSilent(holder))
-                {
-                    return holder;
-                }
-            }
-        }
-
-        return layout.OwnerOf(key);
-    }
+    /// <summary>
+    /// Returns the nearest cache node that holds a key and has not timed out lately, or the nearest of all if each
+    /// has. Equally near nodes are tried in ring order.
+    /// </summary>
+    public ProcessRef ToAsk(string key) =>
+        AreReplicated
+            ? layout
+                .HoldersOf(key)
+                .MinBy(holder => (IsSilent(holder), CandidateOrder.Distance(home.Place, holder.Node.Place)))!
+            : layout.OwnerOf(key);
 
     /// <summary>A node has not said what it holds of a key: whether another one can be asked.</summary>
     public bool CanReplace(ProcessRef silent, string key)
@@ -43,12 +38,12 @@ internal sealed class CacheHolders(CacheLayout layout, NodeClock clock)
             return false;
         }
 
-        _silentUntil[silent] = clock.Now + Avoidance;
+        _silentUntil[silent] = home.Clock.Now + Avoidance;
         return !IsSilent(ToAsk(key));
     }
 
     /// <summary>A node has answered a request that it took to the store.</summary>
-    public void Hear(ProcessRef holder) => _heardAt[holder] = clock.Now;
+    public void Hear(ProcessRef holder) => _heardAt[holder] = home.Clock.Now;
 
     /// <summary>
     /// A node has not answered such a request. It is gone if it has answered no other one for as long; else only the
@@ -56,9 +51,9 @@ internal sealed class CacheHolders(CacheLayout layout, NodeClock clock)
     /// </summary>
     public void Miss(ProcessRef holder, SimDuration patience)
     {
-        if (clock.Now - _heardAt.GetValueOrDefault(holder) >= patience)
+        if (home.Clock.Now - _heardAt.GetValueOrDefault(holder) >= patience)
         {
-            _silentUntil[holder] = clock.Now + Avoidance;
+            _silentUntil[holder] = home.Clock.Now + Avoidance;
         }
     }
 }

@@ -1,4 +1,5 @@
 using Simulation.Components.Calls;
+using Simulation.Components.Placement;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
@@ -19,7 +20,9 @@ internal sealed class CacheLayout(CacheOptions options, CacheMetrics metrics, Co
 
     /// <summary>Found once for each node: a cache node notes what it holds with each message.</summary>
     private readonly Dictionary<Node, (LevelSeries Entries, LevelSeries Dirty)> _levels = [];
+    private readonly Dictionary<int, ProcessRef[]> _holders = [];
     private ConsistentHashRing? _ring;
+    private ReplicaPlacement? _placement;
 
     private ConsistentHashRing Ring =>
         _ring ??= new ConsistentHashRing([.. _nodes.Select(node => node.Name)], options.VirtualNodes);
@@ -58,9 +61,21 @@ internal sealed class CacheLayout(CacheOptions options, CacheMetrics metrics, Co
 
     /// <summary>The cache nodes that hold a key, its owner first.</summary>
     public IReadOnlyList<ProcessRef> HoldersOf(string key) =>
-        options.Replicas == 1
-            ? [OwnerOf(key)]
-            : [.. Ring.PlacesOf(KeyHash.Of(key), options.Replicas).Select(place => _nodes[place])];
+        options.Replicas == 1 ? [OwnerOf(key)] : HoldersAt(Ring.PointFrom(KeyHash.Of(key)));
+
+    /// <summary>Returns the cache nodes that hold the keys at a point of the ring, their owner first.</summary>
+    public IReadOnlyList<ProcessRef> HoldersAt(int point)
+    {
+        if (!_holders.TryGetValue(point, out ProcessRef[]? holders))
+        {
+            _placement ??= new ReplicaPlacement([.. _nodes.Select(node => node.Node)], options.Placement);
+            IReadOnlyList<int> walk = Ring.PlacesFrom(point, _nodes.Count);
+            holders = [.. _placement.ChooseGroup(walk, options.Replicas).Select(place => _nodes[place])];
+            _holders.Add(point, holders);
+        }
+
+        return holders;
+    }
 
     /// <summary>Whether a process is a cache node.</summary>
     public bool IsCacheNode(ProcessRef process) => _nodes.Contains(process);

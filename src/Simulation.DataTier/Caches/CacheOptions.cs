@@ -1,4 +1,5 @@
 using Simulation.Components.Caches.Eviction;
+using Simulation.Components.Placement;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
@@ -69,7 +70,7 @@ public sealed record CacheOptions : IValidatedOptions
     public IReadOnlyList<string> RunsOn { get; init; } = [];
 
     /// <summary>How many nodes it has.</summary>
-    [Option("How many nodes it has, the first of those that it may live on; off: all of them.", Min = "1")]
+    [Option("The number of cache nodes, chosen from 'runs-on' by 'placement'; off: all of them.", Min = "1")]
     public int? Nodes { get; init; }
 
     /// <summary>How the application, the cache and the store work together.</summary>
@@ -145,8 +146,17 @@ public sealed record CacheOptions : IValidatedOptions
     public int VirtualNodes { get; init; } = 64;
 
     /// <summary>How many cache nodes hold an entry.</summary>
-    [Option("How many cache nodes hold each entry, the next ones on the ring.", Min = "1", Max = "16")]
+    [Option(
+        "The number of cache nodes that hold each entry. Reads use the nearest copy that responds. Fills and "
+            + "invalidations go to all copies.",
+        Min = "1",
+        Max = "16"
+    )]
     public int Replicas { get; init; } = 1;
+
+    /// <summary>The rule that places cache nodes and an entry's copies.</summary>
+    [Option("How to place cache nodes and an entry's copies" + PlacementOptions.Choices)]
+    public PlacementOptions Placement { get; init; } = new();
 
     /// <summary>The applications' own caches.</summary>
     [Option("A small cache in each application's memory, before the cache nodes; off: none.")]

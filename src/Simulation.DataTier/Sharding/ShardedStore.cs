@@ -3,7 +3,6 @@ using Akka.Actor;
 using Simulation.Components.Calls;
 using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
@@ -53,11 +52,13 @@ internal sealed class ShardedStore
     private readonly HashSet<string> _keys = new(StringComparer.Ordinal);
     private readonly ComponentDeployment _deployment;
     private readonly IReadOnlyList<Node> _nodes;
+    private readonly ShardPlacement _placement;
 
     private ShardedStore(ComponentDeployment deployment, ShardedStorePlan plan, IReadOnlyList<Node> nodes)
     {
         _deployment = deployment;
         _nodes = nodes;
+        _placement = new ShardPlacement(nodes, plan.Store, plan.Factor);
         Plan = plan;
         Moves = new MoveMetrics(deployment.World.Metrics, deployment.Name);
         Moves.Begin(plan.Routing, plan.Partition.IsAutomatic);
@@ -113,9 +114,9 @@ internal sealed class ShardedStore
             );
         }
 
-        for (int shard = 0; shard < shards; shard++)
+        foreach (IReadOnlyList<Node> homes in store._placement.Add(shards))
         {
-            store.DeployShard();
+            store.DeployShard(homes);
         }
 
         ShardMap first = ShardMap.First(plan.Partition, shards);
@@ -205,7 +206,7 @@ internal sealed class ShardedStore
     /// <returns>Its number.</returns>
     public int AddShard(Bandwidth rate)
     {
-        int shard = DeployShard();
+        int shard = DeployShard(_placement.Add(1)[0]);
         Want(new WantedChange(ShardChange.Add, shard, shard, rate));
         return shard;
     }
@@ -219,7 +220,7 @@ internal sealed class ShardedStore
     /// <param name="rate">How fast data moves.</param>
     public int SplitShard(int shard, Bandwidth rate)
     {
-        int half = DeployShard();
+        int half = DeployShard(_placement.Add(1)[0]);
         Want(new WantedChange(ShardChange.Split, shard, half, rate));
         return half;
     }
@@ -240,22 +241,17 @@ internal sealed class ShardedStore
     /// <summary>Lets the keeper know of something that is so, wherever its node is.</summary>
     public void TellKeeper(ShardingMessage message) => Keeper.Tell(message, ActorRefs.NoSender);
 
-    /// <summary>A shard's replicas begin one node further than those of the shard before.</summary>
-    private int DeployShard()
+    private int DeployShard(IReadOnlyList<Node> homes)
     {
         int shard = _groups.Count;
-        PrimaryBackupOptions primary = Plan.Store.PrimaryBackup;
-        Node[] witnesses = [.. _nodes.Where(primary.IsWitness)];
-        Node[] holders = [.. _nodes.Except(witnesses)];
-        IReadOnlyList<Node> homes = primary.Holders(
-            Enumerable
-                .Range(0, Math.Min(Plan.Factor, holders.Length))
-                .Select(copy => holders[(shard + copy) % holders.Length])
-        );
+        Node[] witnesses = [.. _nodes.Where(Plan.Store.PrimaryBackup.IsWitness)];
         string name = string.Create(CultureInfo.InvariantCulture, $"{_deployment.Name}.{shard}");
         Func<string, IReadOnlyList<int>>? homesOf = _deployment.Truth.HomesOf;
         IReadOnlyList<ProcessRef> replicas = Plan.Protocol.Deploy(
-            new StoreDeployment(_deployment.World, name, [.. homes, .. witnesses], _deployment.Truth),
+            new StoreDeployment(_deployment.World, name, [.. homes, .. witnesses], _deployment.Truth)
+            {
+                Placement = Plan.Store.Placement,
+            },
             Plan.Store
         );
         _deployment.Truth.HomesOf = homesOf;

@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Components.Sharding;
 using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
@@ -90,6 +91,10 @@ public sealed partial record DatabaseOptions : IValidatedOptions, IPresetOptions
     /// <summary>How many replicas a shard has.</summary>
     [Option("How each shard is replicated.")]
     public ShardReplicationOptions Replication { get; init; } = new();
+
+    /// <summary>The rule that places the replicas of a shard.</summary>
+    [Option("How to place the replicas of a shard" + PlacementOptions.Choices)]
+    public PlacementOptions Placement { get; init; } = new();
 
     /// <summary>What transactions are promised.</summary>
     [Option(

@@ -169,6 +169,7 @@ internal static class ShardedDatabase
             Protocol =
                 replication.Protocol
                 ?? ConsistencyLevel.Find(replication.Consistency ?? "linearizable")!.Protocols[0],
+            Placement = options.Placement,
             Failover = options.Failover,
             Raft = options.Raft,
             PrimaryBackup = options.PrimaryBackup,

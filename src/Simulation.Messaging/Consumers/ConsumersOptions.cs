@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Histories;
 using Simulation.Kernel.Options;
@@ -95,6 +96,10 @@ public sealed record ConsumersOptions : IValidatedOptions
     /// <summary>How many there are.</summary>
     [Option("How many members there are.", Min = "1", Max = "10000")]
     public int Members { get; init; } = 1;
+
+    /// <summary>The rule that places the members.</summary>
+    [Option("How to place the members" + PlacementOptions.Choices)]
+    public PlacementOptions Placement { get; init; } = new();
 
     /// <summary>How long a message takes.</summary>
     [Option("How long a member works on a message.")]

@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Components.Stores.Raft;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
@@ -31,6 +32,10 @@ public static class EventStore
             TakesOneKey = true,
             CopiesOf = options =>
                 (((EventStoreOptions)options).RunsOn, ((EventStoreOptions)options).Replicas),
+            PlacementsOf = options =>
+                options is EventStoreOptions own
+                    ? [new(own.Placement, own.RunsOn, own.Replicas, "replicas")]
+                    : [],
             PromiseOf = options =>
                 (EventStoreOptions)options switch
                 {
@@ -49,7 +54,7 @@ public static class EventStore
     {
         World world = deployment.World;
         Node[] nodes = world.Topology.ServersIn(options.RunsOn);
-        Node[] homes = [.. nodes.Take(options.Replicas)];
+        Node[] homes = ReplicaPlacement.Choose(nodes, options.Replicas, options.Placement);
         var layout = new EventLayout(
             options,
             new EventMeters(world.Metrics, deployment.Name),

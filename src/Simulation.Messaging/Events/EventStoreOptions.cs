@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Components.Stores;
 using Simulation.Components.Transactions.Shards;
 using Simulation.Kernel.Options;
@@ -33,8 +34,8 @@ public sealed record EventStoreOptions : IValidatedOptions, IVersionedChanges
 {
     /// <summary>Where it lives.</summary>
     [Option(
-        "The nodes (or all nodes of these regions, zones, clouds) with an application each, which clients ask; the "
-            + "first of them have the replicas. Empty: every node.",
+        "The nodes (or all nodes of these regions, zones, clouds) with an application each, which clients ask. "
+            + "'placement' chooses those with a replica. Empty: every node.",
         Names = NameKind.Place
     )]
     public IReadOnlyList<string> RunsOn { get; init; } = [];
@@ -46,6 +47,10 @@ public sealed record EventStoreOptions : IValidatedOptions, IVersionedChanges
         Max = "9"
     )]
     public int Replicas { get; init; } = ComponentKind.CopiesUsual;
+
+    /// <summary>The rule that places the replicas of the event log.</summary>
+    [Option("How to place the replicas of the event log" + PlacementOptions.Choices)]
+    public PlacementOptions Placement { get; init; } = new();
 
     /// <summary>Whom applications load from.</summary>
     [Option(

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Simulation.Components.Logs.Cluster;
 using Simulation.Components.Logs.Records;
+using Simulation.Components.Placement;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Nodes;
@@ -70,23 +71,17 @@ internal sealed class LogLayout
     public int TransactionsPartition => Options.Partitions + 1;
 
     /// <summary>Who keeps each partition, the first of them as its preferred leader.</summary>
-    /// <remarks>A partition's replicas begin one broker further than those of the partition before. The brokers' own
-    /// have three: <c>offsets.topic.replication.factor</c>.</remarks>
-    public static IReadOnlyList<IReadOnlyList<int>> HomesOf(LogOptions options, int brokers) =>
-        [
-            .. Enumerable
-                .Range(0, options.Partitions + 2)
-                .Select(partition =>
-                {
-                    int copies = partition < options.Partitions ? options.Replicas : OwnReplicas;
-                    return (IReadOnlyList<int>)
-                        [
-                            .. Enumerable
-                                .Range(0, Math.Min(copies, brokers))
-                                .Select(copy => (partition + copy) % brokers),
-                        ];
-                }),
-        ];
+    /// <remarks>The two internal partitions have 3 replicas, like <c>offsets.topic.replication.factor</c>.</remarks>
+    public static IReadOnlyList<IReadOnlyList<int>> HomesOf(LogOptions options, IReadOnlyList<Node> brokers)
+    {
+        var placement = new ReplicaPlacement(brokers, options.Placement);
+        IReadOnlyList<IReadOnlyList<int>> topic = placement.ChooseGroups(
+            options.Partitions,
+            options.Replicas,
+            []
+        );
+        return [.. topic, .. placement.ChooseGroups(2, OwnReplicas, topic)];
+    }
 
     /// <summary>How many replicas of a partition must be in sync, for those who want to be sure.</summary>
     public int MinInSyncOf(int partition) =>

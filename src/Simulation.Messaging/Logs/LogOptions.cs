@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
@@ -52,6 +53,9 @@ internal sealed record LogOptions
     public int Partitions { get; init; } = 1;
 
     public int Replicas { get; init; } = 1;
+
+    /// <summary>The rule that places partitions and controllers.</summary>
+    public PlacementOptions Placement { get; init; } = new();
 
     public int MinInSync { get; init; } = 1;
 

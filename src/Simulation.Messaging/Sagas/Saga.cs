@@ -1,4 +1,5 @@
 using Simulation.Components.Events;
+using Simulation.Components.Placement;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Components.Workloads;
@@ -40,6 +41,8 @@ public static class Saga
                         does(step.Call, KvFunction.Cas) && does(step.Call, KvFunction.Read)
                     )
                 ),
+            PlacementsOf = options =>
+                options is SagaOptions own ? [new(own.Placement, own.RunsOn, own.Replicas, "replicas")] : [],
             CopiesOf = options => (((SagaOptions)options).RunsOn, ((SagaOptions)options).Replicas),
             Roles = [RaftStore.LeaderRole, RaftStore.ReplicaRole],
             Metrics = SagaMeters.All,
@@ -62,7 +65,11 @@ public static class Saga
     private static Component Deploy(ComponentDeployment deployment, SagaOptions options)
     {
         World world = deployment.World;
-        Node[] homes = [.. world.Topology.ServersIn(options.RunsOn).Take(options.Replicas)];
+        Node[] homes = ReplicaPlacement.Choose(
+            world.Topology.ServersIn(options.RunsOn),
+            options.Replicas,
+            options.Placement
+        );
         var layout = new SagaLayout(
             world,
             deployment.Name,

@@ -1,4 +1,5 @@
 using Simulation.Components.Calls;
+using Simulation.Components.Placement;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
 using Simulation.Histories;
@@ -128,7 +129,7 @@ public sealed record SagaOptions : IValidatedOptions
 
     /// <summary>Where it lives.</summary>
     [Option(
-        "The nodes (or all nodes of these regions, zones, clouds) whose first ones have an orchestrator, or a service "
+        "The nodes (or all nodes of these regions, zones, clouds) that may have an orchestrator, or a service "
             + "for each step; empty: every node.",
         Names = NameKind.Place
     )]
@@ -142,6 +143,10 @@ public sealed record SagaOptions : IValidatedOptions
         Max = "9"
     )]
     public int Replicas { get; init; } = ComponentKind.CopiesUsual;
+
+    /// <summary>The rule that places the replicas.</summary>
+    [Option("How to place the replicas" + PlacementOptions.Choices)]
+    public PlacementOptions Placement { get; init; } = new();
 
     /// <summary>Who knows how far a saga is.</summary>
     [Option(

@@ -1,6 +1,7 @@
 using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Serving;
+using Simulation.Components.Placement;
 using Simulation.Components.Services;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
@@ -36,6 +37,7 @@ public static class Cluster
             Summary = "Pods of a cluster that run a service.",
             Deploy = (deployment, options) => DeployPods(deployment, (ServiceOptions)options),
             Part = null,
+            PlacementsOf = _ => [],
             Metrics = [.. Service.Kind.Metrics.Where(metric => metric.Name != "replicas")],
         };
 
@@ -61,6 +63,7 @@ public static class Cluster
             Part = Part,
             Roles = [ControllerHost.Role, ApiServer.LeaderRole],
             Parts = new ComponentParts("deployments", options => PartsOf((ClusterOptions)options)),
+            PlacementsOf = options => [.. ClusterPlacement.NeedsOf((ClusterOptions)options)],
             Serves = (_, _, _) => false,
             NodesWanted = _ => ComponentKind.CopiesUsual,
             Metrics = [.. ClusterMeters.Declared, .. ClusterJudge.Declared],
@@ -77,9 +80,16 @@ public static class Cluster
         Node[] nodes = world.Topology.ServersIn(options.RunsOn);
         ObjectState first = FirstObjects.Of(options, nodes);
         List<Node> spare = [];
-        for (int number = nodes.Length; number < options.NodeAutoscaler?.Max; number++)
+        int nodesMax = options.NodeAutoscaler?.Max ?? 0;
+        Node[] templates = ReplicaPlacement.ChooseInstances(
+            nodes,
+            nodesMax,
+            options.Placement,
+            isElastic: true
+        );
+        for (int number = nodes.Length; number < nodesMax; number++)
         {
-            Place place = nodes[number % nodes.Length].Place;
+            Place place = templates[number].Place;
             spare.Add(
                 world.Topology.AddNode($"{deployment.Name}-node-{number + 1}", place, isDedicated: true)
             );
@@ -88,9 +98,8 @@ public static class Cluster
 
         var control = new ClusterControl(world, deployment.Name, options, nodes, spare);
         List<Node> homes = [];
-        for (int place = 0; place < options.ControlPlane; place++)
+        foreach ((int place, Place home) in ClusterPlacement.ControlPlaneOf(options, nodes).Index())
         {
-            Place home = nodes[place * nodes.Length / options.ControlPlane].Place;
             homes.Add(
                 world.Topology.AddNode($"{deployment.Name}-control-{place + 1}", home, isDedicated: true)
             );

@@ -265,6 +265,7 @@ internal sealed class ClusterControl(
             options.Nodes,
             options.Eviction,
             options.Scheduler,
+            deployment => ClusterPlacement.RuleFor(options, deployment),
             [
                 .. options
                     .Deployments.Where(one => one.Value.Hpa is not null)

@@ -1,6 +1,7 @@
 using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Scaling;
 using Simulation.Components.Clusters.Serving;
+using Simulation.Components.Placement;
 using Simulation.Kernel.Options;
 
 namespace Simulation.Components.Clusters;
@@ -30,6 +31,13 @@ public sealed record ClusterOptions : IValidatedOptions
         Max = "7"
     )]
     public int ControlPlane { get; init; } = 1;
+
+    /// <summary>The rule that places the control plane, added nodes, and pods without a rule of their own.</summary>
+    [Option(
+        "How to place the control plane, added nodes and pods: spread (the default; across clouds, regions and "
+            + "zones) or in-order (pods are spread across nodes only). 'across' applies to the control plane only."
+    )]
+    public PlacementOptions Placement { get; init; } = new();
 
     /// <summary>How API servers answer.</summary>
     [Option("How API servers answer.")]

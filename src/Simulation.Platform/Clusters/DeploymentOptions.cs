@@ -1,6 +1,7 @@
 using Simulation.Components.Clusters.Nodes;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Scaling;
+using Simulation.Components.Placement;
 using Simulation.Components.Services;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
@@ -18,6 +19,13 @@ public sealed record DeploymentOptions : IValidatedOptions
     /// <summary>How many pods there are.</summary>
     [Option("How many pods there are.", Min = "0", Max = "10000")]
     public int Replicas { get; init; } = 1;
+
+    /// <summary>The rule that places the pods, or null for the cluster's rule.</summary>
+    [Option(
+        "How to place the pods: spread (like the default topology spread constraints), in-order (across nodes only), "
+            + "or {across: zone} (like required pod anti-affinity within one version); off: the cluster's rule."
+    )]
+    public PlacementOptions? Placement { get; init; }
 
     /// <summary>What a pod asks for.</summary>
     [Option("What a pod asks for of a node: it goes where that is free.")]

@@ -1,5 +1,6 @@
 using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
+using Simulation.Components.Placement;
 using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Clusters;
@@ -22,7 +23,7 @@ internal static class FirstObjects
         var places = new PodPlaces();
         foreach ((string name, DeploymentOptions deployment) in options.Deployments)
         {
-            Add(state, name, deployment, workers, places);
+            Add(state, name, deployment, workers, places, ClusterPlacement.RuleFor(options, name));
         }
 
         return state;
@@ -33,6 +34,7 @@ internal static class FirstObjects
         new(node.Name)
         {
             Zone = node.Place.Zone.Length > 0 ? node.Place.Zone : node.Place.Region,
+            Place = node.Place,
             Room = new PodRequests(options.Nodes.Cpu.Thousandths, options.Nodes.Memory),
             PodsMax = options.Nodes.Pods,
             IsSpot = !node.IsDedicated && options.Spot.Any(node.IsIn),
@@ -43,7 +45,8 @@ internal static class FirstObjects
         string name,
         DeploymentOptions options,
         IReadOnlyList<WorkerNode> workers,
-        PodPlaces places
+        PodPlaces places,
+        PlacementOptions rule
     )
     {
         Deployment wanted = Add(
@@ -70,7 +73,7 @@ internal static class FirstObjects
         [
             .. Enumerable.Range(0, wanted.Replicas).Select(_ => Add(state, ReplicaSetReconciler.PodOf(set))),
         ];
-        foreach (Pod pod in Controllers.Placement.PlaceAll(pods, wanted.Gang, workers, places))
+        foreach (Pod pod in PodPlacement.PlaceAll(pods, wanted.Gang, workers, places, rule))
         {
             Update(state, pod);
         }

@@ -1,5 +1,6 @@
 using Simulation.Components.Clusters;
 using Simulation.Components.Clusters.Reconciling;
+using Simulation.Components.Placement;
 using Simulation.Components.Services;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
@@ -24,6 +25,10 @@ public static class Operator
             [OperatorHost.Elected]
         )
         {
+            PlacementsOf = options =>
+                options is OperatorOptions own
+                    ? [new(own.Placement, own.RunsOn, own.Replicas, "replicas")]
+                    : [],
             HoldsData = false,
             Roles = [OperatorHost.Role],
             UsesOf = options => UsesOf((OperatorOptions)options),
@@ -74,12 +79,13 @@ public static class Operator
         var judge = new GroupJudge(world, deployment.Name, options);
         cluster.Witnesses.Add(judge.Take);
         Node[] nodes = world.Topology.ServersIn(options.RunsOn);
+        Node[] homes = ReplicaPlacement.ChooseInstances(nodes, options.Replicas, options.Placement);
         List<ProcessRef> processes = [];
         var control = new OperatorControl(world, deployment.Name);
         for (int number = 0; number < options.Replicas; number++)
         {
             int place = number;
-            Node node = nodes[place % nodes.Length];
+            Node node = homes[place];
             string suffix =
                 place < nodes.Length ? "" : FormattableString.Invariant($".{place / nodes.Length + 1}");
             processes.Add(

@@ -1,5 +1,6 @@
 using Simulation.Components.Clusters.Reconciling;
 using Simulation.Components.Extensions;
+using Simulation.Components.Placement;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
@@ -38,6 +39,10 @@ public sealed record OperatorOptions : IValidatedOptions
         Max = "10"
     )]
     public int Replicas { get; init; } = 1;
+
+    /// <summary>The rule that places the operator's own replicas.</summary>
+    [Option("How to place the operator's own replicas" + PlacementOptions.Choices)]
+    public PlacementOptions Placement { get; init; } = new();
 
     /// <summary>How many objects it works on.</summary>
     [Option("How many objects it works on at a time.", Min = "1", Max = "1000")]

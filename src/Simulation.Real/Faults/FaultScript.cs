@@ -1,4 +1,5 @@
 using Simulation.Components.Consumers;
+using Simulation.Components.Placement;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
@@ -161,9 +162,10 @@ internal sealed class FaultScript
     {
         _queues.Add(group, options.Of);
         Node[] nodes = _world.Topology.ServersIn(options.RunsOn);
+        Node[] homes = ReplicaPlacement.ChooseInstances(nodes, options.Members, options.Placement);
         for (int member = 0; member < options.Members; member++)
         {
-            Node node = nodes[member % nodes.Length];
+            Node node = homes[member];
             Consumers.Add(new ConsumerPlace(group, member, node.Name));
             if (member < nodes.Length)
             {

@@ -85,6 +85,7 @@ internal sealed class CellBinder
         if (options is not null)
         {
             new Totals(_problems).CheckReplicas(components, options.Topology, _root["components"]);
+            new PlacementCheck(options.Topology, _problems).Check(components, _root["components"]);
         }
 
         return options is null || _problems.ErrorCount > errorsBefore

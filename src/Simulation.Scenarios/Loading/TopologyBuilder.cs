@@ -40,13 +40,26 @@ internal static class TopologyBuilder
     public static Place ClientPlace(TopologyOptions options, string region) =>
         new(options.Regions.First(entry => entry.Key == region).Value.Cloud, region, "");
 
+    /// <summary>Returns the name and place of every node, in the order in which a world gets them.</summary>
+    public static IEnumerable<(string Name, Place Place)> NodesOf(TopologyOptions options) =>
+        options.Regions.SelectMany(region => NodesOf(region.Key, region.Value));
+
+    private static IEnumerable<(string Name, Place Place)> NodesOf(string name, RegionOptions region) =>
+        region
+            .NodeNames(name)
+            .Select(
+                (node, index) =>
+                {
+                    string zone = region.Zones.Count == 0 ? "" : region.Zones[index % region.Zones.Count];
+                    return (node, new Place(region.Cloud, name, zone));
+                }
+            );
+
     private static void AddNodes(World world, string name, RegionOptions region, SimDuration messageCost)
     {
-        IReadOnlyList<string> nodes = region.NodeNames(name);
-        for (int index = 0; index < nodes.Count; index++)
+        foreach ((string nodeName, Place place) in NodesOf(name, region))
         {
-            string zone = region.Zones.Count == 0 ? "" : region.Zones[index % region.Zones.Count];
-            Node node = world.Topology.AddNode(nodes[index], new Place(region.Cloud, name, zone));
+            Node node = world.Topology.AddNode(nodeName, place);
             node.LimitProcessor(messageCost);
             if (region.Cores is { } cores)
             {
@@ -83,7 +96,8 @@ internal static class TopologyBuilder
         return link.Within.Any(name => IsIn(source, name) && IsIn(target, name));
     }
 
-    private static bool IsIn(Place place, string name) =>
+    /// <summary>Returns whether a place is in the zone, region or cloud called <paramref name="name"/>.</summary>
+    public static bool IsIn(Place place, string name) =>
         place.Region == name || place.Cloud == name || place.Zone == name;
 
     private static LinkProfile Profile(LinkOptions link, Distribution latency) =>

@@ -1,4 +1,5 @@
 using Simulation.Components.Calls;
+using Simulation.Components.Placement;
 using Simulation.Components.Services.Balancing;
 using Simulation.Components.Services.Policies;
 using Simulation.Components.Services.Rpc;
@@ -49,6 +50,7 @@ public static class Service
             UsesOf = options => ((ServiceOptions)options).Calls,
             MisfitOf = (options, other, others) =>
                 others is ServiceOptions called ? MisfitOf((ServiceOptions)options, other, called) : null,
+            PlacementsOf = options => [PlacementOf((ServiceOptions)options)],
             HoldsData = false,
             Part = ComponentPart.Front,
             NodesWanted = written => written.Count("autoscale.max") ?? written.Count("replicas") ?? 1,
@@ -133,6 +135,11 @@ public static class Service
             : null;
     }
 
+    private static PlacementNeed PlacementOf(ServiceOptions options) =>
+        options.Autoscale is { } scale
+            ? new(options.Placement, options.RunsOn, scale.Max, "autoscale.max")
+            : new(options.Placement, options.RunsOn, options.Replicas, "replicas");
+
     private static Component Deploy(ComponentDeployment deployment, ServiceOptions options)
     {
         World world = deployment.World;
@@ -141,11 +148,17 @@ public static class Service
         var replicas = new List<ProcessRef>();
         int first = options.Replicas ?? options.Autoscale?.Min ?? nodes.Length;
         int count = options.Autoscale?.Max ?? first;
+        Node[] homes = ReplicaPlacement.ChooseInstances(
+            nodes,
+            count,
+            options.Placement,
+            options.Autoscale is not null
+        );
         ReplicaSet? set = null;
         for (int index = 0; index < count; index++)
         {
             int number = index;
-            Node node = nodes[index % nodes.Length];
+            Node node = homes[index];
             int round = index / nodes.Length;
             string suffix = round == 0 ? "" : $".{round + 1}";
             replicas.Add(

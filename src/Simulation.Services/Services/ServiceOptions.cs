@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Components.Services.Balancing;
 using Simulation.Components.Services.Policies;
 using Simulation.Components.Services.Rpc;
@@ -24,8 +25,12 @@ public sealed record ServiceOptions : IValidatedOptions
     public IReadOnlyList<string> RunsOn { get; init; } = [];
 
     /// <summary>How many replicas there are.</summary>
-    [Option("How many replicas there are, one node after the other; off: one on each node.", Min = "1")]
+    [Option("The number of replicas, on nodes chosen by 'placement'; off: one on each node.", Min = "1")]
     public int? Replicas { get; init; }
+
+    /// <summary>The rule that places the replicas.</summary>
+    [Option("How to place the replicas" + PlacementOptions.Choices)]
+    public PlacementOptions Placement { get; init; } = new();
 
     /// <summary>How the number of replicas follows the load.</summary>
     [Option("How the number of replicas follows the load; off: there are always as many.")]

@@ -1,4 +1,5 @@
 using Simulation.Components.Calls;
+using Simulation.Components.Placement;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel;
@@ -26,6 +27,7 @@ public static class KvStore
         {
             CopiesOf = options =>
                 (((KvStoreOptions)options).RunsOn, ((KvStoreOptions)options).Replication.Factor),
+            PlacementsOf = options => [PlacementOf(((KvStoreOptions)options).Resolved)],
             Metrics = CatchUpMeters.Declared,
             Roles = ["leader", "replica", "primary", "backup", "witness", "head", "tail"],
             Serves = (options, function, _) => Serves(((KvStoreOptions)options).Resolved, function),
@@ -46,13 +48,16 @@ public static class KvStore
     private static Component Deploy(ComponentDeployment deployment, KvStoreOptions options)
     {
         StoreProtocol protocol = Choose(options);
-        List<Node> nodes = ChooseNodes(deployment.World, options);
+        Node[] nodes = ChooseNodes(deployment.World, options);
         foreach (Node node in nodes)
         {
             options.Disk.Fit(node.Device);
         }
 
-        var store = new StoreDeployment(deployment.World, deployment.Name, nodes, deployment.Truth);
+        var store = new StoreDeployment(deployment.World, deployment.Name, nodes, deployment.Truth)
+        {
+            Placement = options.Placement,
+        };
         IReadOnlyList<ProcessRef> replicas = protocol.Deploy(store, options);
         if (RaftGroup.In(deployment.World, deployment.Name) is { } group)
         {
@@ -87,9 +92,39 @@ public static class KvStore
         return StoreProtocol.Find(name) ?? throw new InvariantViolation("a level names a protocol");
     }
 
-    private static List<Node> ChooseNodes(World world, KvStoreOptions options)
+    /// <summary>Returns what <c>placement</c> applies to in a store with resolved options.</summary>
+    internal static PlacementNeed PlacementOf(KvStoreOptions options)
+    {
+        var need = new PlacementNeed(
+            options.Placement,
+            options.RunsOn,
+            options.Replication.Factor,
+            "replication.factor"
+        );
+        return Choose(options).Name switch
+        {
+            "quorum" when !(need.Replicas <= options.Quorum.Copies) => need with
+            {
+                Replicas = options.Quorum.Copies,
+                ReplicasKey = "quorum.copies",
+                HasSeveralGroups = need.Replicas is not null,
+            },
+            "chain" or "craq" => need with { HasSeveralGroups = need.Replicas is null },
+            _ => need,
+        };
+    }
+
+    /// <summary>Returns the nodes with a replica. Spreading never displaces the primary or a witness.</summary>
+    private static Node[] ChooseNodes(World world, KvStoreOptions options)
     {
         Node[] nodes = world.Topology.ServersIn(options.RunsOn);
-        return [.. nodes.Take(options.Replication.Factor ?? int.MaxValue)];
+        int count = options.Replication.Factor ?? nodes.Length;
+        PrimaryBackupOptions settings = options.PrimaryBackup;
+        Node[] pinned =
+        [
+            .. settings.Primary is null ? [] : settings.Holders(nodes).Take(1),
+            .. nodes.Take(count).Where(settings.IsWitness),
+        ];
+        return ReplicaPlacement.Choose(nodes, count, options.Placement, pinned);
     }
 }

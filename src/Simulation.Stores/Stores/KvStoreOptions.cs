@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Components.Stores.Causal;
 using Simulation.Components.Stores.Chain;
 using Simulation.Components.Stores.Crdt;
@@ -48,6 +49,10 @@ public sealed record KvStoreOptions : IValidatedOptions, IPresetOptions
     /// <summary>How many replicas there are.</summary>
     [Option("How its data is replicated.")]
     public ReplicationOptions Replication { get; init; } = new();
+
+    /// <summary>The rule that places the replicas of a key.</summary>
+    [Option("How to place the replicas of a key" + PlacementOptions.Choices)]
+    public PlacementOptions Placement { get; init; } = new();
 
     /// <summary>What becomes of two writes at once.</summary>
     [Option(

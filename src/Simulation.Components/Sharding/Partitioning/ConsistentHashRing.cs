@@ -56,11 +56,14 @@ public sealed class ConsistentHashRing
     /// </summary>
     /// <param name="hash">Where to begin.</param>
     /// <param name="count">How many; fewer come when there are fewer.</param>
-    public IReadOnlyList<int> PlacesOf(ulong hash, int count)
+    public IReadOnlyList<int> PlacesOf(ulong hash, int count) => PlacesFrom(PointFrom(hash), count);
+
+    /// <summary>Returns the first different owners from the point with index <paramref name="first"/> on.</summary>
+    internal IReadOnlyList<int> PlacesFrom(int first, int count)
     {
         int wanted = Math.Min(count, Owners.Count);
         var places = new List<int>(wanted);
-        for (int point = PointFrom(hash); places.Count < wanted; point = (point + 1) % _points.Length)
+        for (int point = first; places.Count < wanted; point = (point + 1) % _points.Length)
         {
             if (!places.Contains(_placeOfPoint[point]))
             {
@@ -89,7 +92,7 @@ public sealed class ConsistentHashRing
     }
 
     /// <summary>The first point at or after a hash; past the last one the circle begins again.</summary>
-    private int PointFrom(ulong hash)
+    internal int PointFrom(ulong hash)
     {
         int found = Array.BinarySearch(_points, hash);
         int point = found >= 0 ? found : ~found;

@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Components.Sharding;
 using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
@@ -57,6 +58,7 @@ public static class Database
             Languages = [ClientLanguage.Transactions, ClientLanguage.Keys],
             CopiesOf = options =>
                 (((DatabaseOptions)options).RunsOn, ((DatabaseOptions)options).Replication.Factor),
+            PlacementsOf = options => [PlacementOf((DatabaseOptions)options)],
             Metrics = [.. MoveMetrics.All, .. QueryMetrics.All],
             Tables = [ShardReport.Of],
             Roles = [.. KvStore.Kind.Roles, "server"],
@@ -77,6 +79,14 @@ public static class Database
         options.Primary is not null ? KvStore.Serves(options.ToStore([]), function)
         : options.Isolation is null ? KvStore.Serves(ShardedDatabase.StoreOf(options), function)
         : KvFunctions.IsOfRegister(function);
+
+    private static PlacementNeed PlacementOf(DatabaseOptions options) =>
+        new(options.Placement, options.RunsOn, options.Replication.Factor, "replication.factor")
+        {
+            Excluded = options.PrimaryBackup.Witnesses,
+            HasSeveralGroups = true,
+            Unused = options.Primary is null ? null : "'primary' and 'replicas' already choose its nodes",
+        };
 
     private static Component Deploy(ComponentDeployment deployment, DatabaseOptions options)
     {
@@ -102,10 +112,9 @@ public static class Database
                 ? null
                 : ShardMap.First(options.Partition, options.Shards);
         var layout = new DatabaseLayout(map);
-        var homes = new List<IReadOnlyList<Node>>();
+        Node[][] homes = HomesOf(nodes, options);
         for (int shard = 0; shard < options.Shards; shard++)
         {
-            homes.Add(HomesOf(shard, nodes, options));
             DeployShard(deployment, shard, homes[shard], layout, options);
         }
 
@@ -155,18 +164,13 @@ public static class Database
         ];
     }
 
-    /// <summary>A shard's replicas begin one node further than those of the shard before.</summary>
-    private static List<Node> HomesOf(int shard, Node[] nodes, DatabaseOptions options)
-    {
-        int copies = Math.Min(options.Replication.Factor ?? nodes.Length, nodes.Length);
-        var homes = new List<Node>();
-        for (int copy = 0; copy < copies; copy++)
-        {
-            homes.Add(nodes[(shard + copy) % nodes.Length]);
-        }
-
-        return homes;
-    }
+    /// <summary>Returns the nodes of each shard's replicas.</summary>
+    private static Node[][] HomesOf(Node[] nodes, DatabaseOptions options) =>
+        [
+            .. new ReplicaPlacement(nodes, options.Placement)
+                .ChooseGroups(options.Shards, options.Replication.Factor ?? nodes.Length, [])
+                .Select(group => group.Select(node => nodes[node]).ToArray()),
+        ];
 
     private static void DeployShard(
         ComponentDeployment deployment,

@@ -2,6 +2,7 @@ using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
 using Simulation.Components.Clusters.Scaling;
 using Simulation.Components.Clusters.Serving;
+using Simulation.Components.Placement;
 using Simulation.Components.Services;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
@@ -13,6 +14,7 @@ namespace Simulation.Components.Clusters.Controllers;
 /// <param name="Nodes">When a node is lost.</param>
 /// <param name="Eviction">When its pods are replaced.</param>
 /// <param name="Scheduler">How pods that fit nowhere wait.</param>
+/// <param name="PlacementOf">Returns the placement rule of a deployment, given its name.</param>
 /// <param name="Autoscalers">Which deployments follow their load.</param>
 /// <param name="Resizers">Whose requests follow what they use.</param>
 /// <param name="NodeAutoscaler">How nodes come and go; null where they do not.</param>
@@ -21,6 +23,7 @@ internal sealed record ControllerPlan(
     NodeOptions Nodes,
     EvictionOptions Eviction,
     SchedulerOptions Scheduler,
+    Func<string, PlacementOptions> PlacementOf,
     IReadOnlyList<AutoscalerPlan> Autoscalers,
     IReadOnlyList<VerticalPlan> Resizers,
     NodeAutoscalerPlan? NodeAutoscaler
@@ -97,7 +100,7 @@ internal sealed class ControllerHost(int place, IReadOnlyList<ProcessRef> server
             node => Announce(NodeLost, node),
             evictions
         );
-        _scheduler = new Scheduler(plan.Scheduler, _places);
+        _scheduler = new Scheduler(plan.Scheduler, _places, plan.PlacementOf);
         var together = new ControllerOptions { Workers = 5, WritesTogether = true };
         _nodes = Control("node", _monitor, together);
         _pods = Control("scheduler", _scheduler, new ControllerOptions { WritesTogether = true });

@@ -1,5 +1,6 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
+using Simulation.Components.Placement;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Clusters.Controllers;
@@ -9,7 +10,12 @@ namespace Simulation.Components.Clusters.Controllers;
 /// </summary>
 /// <param name="options">What the scenario says.</param>
 /// <param name="places">Which pods are where.</param>
-internal sealed class Scheduler(SchedulerOptions options, PodPlaces places) : IReconciler
+/// <param name="ruleFor">Returns the placement rule of a deployment, given its name.</param>
+internal sealed class Scheduler(
+    SchedulerOptions options,
+    PodPlaces places,
+    Func<string, PlacementOptions> ruleFor
+) : IReconciler
 {
     private readonly SortedDictionary<string, int> _stuck = new(StringComparer.Ordinal);
 
@@ -42,7 +48,13 @@ internal sealed class Scheduler(SchedulerOptions options, PodPlaces places) : IR
             coming = [pod, .. unplaced.Where(other => other.Key != key).Take(least - 1)];
         }
 
-        IReadOnlyList<Pod> placed = Placement.PlaceAll(coming, least, nodes, places);
+        IReadOnlyList<Pod> placed = PodPlacement.PlaceAll(
+            coming,
+            least,
+            nodes,
+            places,
+            ruleFor(pod.Deployment)
+        );
         if (placed.Count == 0)
         {
             _stuck[key.Name] = _stuck.GetValueOrDefault(key.Name) + 1;

@@ -1,4 +1,5 @@
 using Simulation.Kernel.Time;
+using Simulation.Kernel.Topologies;
 
 namespace Simulation.Components.Clusters.Objects;
 
@@ -13,6 +14,9 @@ internal sealed record WorkerNode(string Name) : ClusterObject(Name)
 
     /// <summary>The zone in which it stands, or its region where that has none.</summary>
     public required string Zone { get; init; }
+
+    /// <summary>The node's cloud, region and zone, across which the scheduler spreads pods.</summary>
+    public Place Place { get; init; } = new("", "", "");
 
     /// <summary>What pods may ask for there, all together.</summary>
     public required PodRequests Room { get; init; }

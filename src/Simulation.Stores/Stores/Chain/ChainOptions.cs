@@ -7,7 +7,7 @@ namespace Simulation.Components.Stores.Chain;
 public sealed record ChainOptions : IValidatedOptions
 {
     /// <summary>How many replicas of the configuration there are.</summary>
-    [Option("On how many of the nodes, from the first, the configuration master runs.", Min = "1")]
+    [Option("The number of nodes that run the configuration master, chosen by 'placement'.", Min = "1")]
     public int Masters { get; init; } = 3;
 
     /// <summary>How often neighbours show that they live.</summary>

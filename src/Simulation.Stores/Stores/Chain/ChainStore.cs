@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Components.Stores.Configuration;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Nodes;
@@ -37,7 +38,7 @@ public static class ChainStore
     [Reconfigured, StateInstalled, .. RaftStore.Announcements];
 
     /// <summary>
-    /// Puts one replica on each node of a deployment, and the configuration master on the first of them.
+    /// Puts one replica on each node of a deployment, and the configuration master on some of them.
     /// </summary>
     /// <param name="deployment">Where; at least one node.</param>
     /// <param name="options">How the chain behaves; valid.</param>
@@ -54,7 +55,7 @@ public static class ChainStore
         var master = NamedRegisters.Deploy(
             deployment.World,
             deployment.Name + "-master",
-            [.. deployment.Nodes.Take(options.Masters)],
+            ReplicaPlacement.Choose(deployment.Nodes, options.Masters, deployment.Placement),
             raft,
             clients: deployment.Nodes.Count
         );

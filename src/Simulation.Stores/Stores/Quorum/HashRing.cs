@@ -8,7 +8,7 @@ namespace Simulation.Components.Stores.Quorum;
 /// 4.2 and 4.3.</remarks>
 public sealed class HashRing
 {
-    private const int TokensPerNode = 32;
+    internal const int TokensPerNode = 32;
 
     private readonly List<(ulong Token, int Node)> _tokens = [];
     private readonly Dictionary<string, int[]> _lists = new(StringComparer.Ordinal);
@@ -36,17 +36,23 @@ public sealed class HashRing
     {
         if (!_lists.TryGetValue(key, out int[]? list))
         {
-            list = Walk(Place(key));
+            list = Walk(TokenOf(key));
             _lists.Add(key, list);
         }
 
         return list;
     }
 
-    private int[] Walk(ulong point)
+    /// <summary>Returns the index of the first token at or after a key's position on the ring.</summary>
+    internal int TokenOf(string key)
     {
-        int start = _tokens.FindIndex(entry => entry.Token >= point);
-        start = Math.Max(start, 0);
+        ulong point = Place(key);
+        return Math.Max(_tokens.FindIndex(entry => entry.Token >= point), 0);
+    }
+
+    /// <summary>Returns all nodes in ring order, starting at the token with index <paramref name="start"/>.</summary>
+    internal int[] Walk(int start)
+    {
         var nodes = new List<int>(_nodeCount);
         for (int step = 0; nodes.Count < _nodeCount; step++)
         {

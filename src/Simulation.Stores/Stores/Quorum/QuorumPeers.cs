@@ -10,18 +10,19 @@ namespace Simulation.Components.Stores.Quorum;
 /// </summary>
 /// <param name="self">The replica's place among all.</param>
 /// <param name="peers">All replicas, itself included.</param>
+/// <param name="lists">The preference list of each key.</param>
 /// <param name="options">How many homes a key has, and who counts for a quorum.</param>
 /// <param name="clock">The replica's.</param>
 /// <param name="tell">How the replica sends.</param>
 internal sealed class QuorumPeers(
     int self,
     IReadOnlyList<ProcessRef> peers,
+    PreferenceLists lists,
     QuorumOptions options,
     NodeClock clock,
     Action<ProcessRef, object> tell
 )
 {
-    private readonly HashRing _ring = new([.. peers.Select(peer => peer.Node.Name)]);
     private readonly SuspectList _suspects = new(peers.Count, options.SuspectFor);
     private readonly int _copies = Math.Min(options.Copies, peers.Count);
 
@@ -38,7 +39,7 @@ internal sealed class QuorumPeers(
     public void Tell(int replica, object message) => tell(peers[replica], message);
 
     /// <summary>The replicas that are home to a key, the first one first.</summary>
-    public IEnumerable<int> HomesOf(string key) => _ring.PreferenceList(key).Take(_copies);
+    public IEnumerable<int> HomesOf(string key) => lists.Of(key).Take(_copies);
 
     /// <summary>Whether this replica and another are both home to a key.</summary>
     public bool IsShared(string key, int other)
@@ -47,26 +48,25 @@ internal sealed class QuorumPeers(
         return homes.Contains(self) && homes.Contains(other);
     }
 
-    /// <summary>The next replica of a key's preference list that is no home, seems to be up and was not asked yet; -1
-    /// when there is none.</summary>
+    /// <summary>
+    /// Returns a fallback that seems to be up and has not been contacted, or -1 if there is none. Prefers a failure
+    /// domain in which the request has no reachable replica yet.
+    /// </summary>
     public int StandIn(Coordination coordination)
     {
-        IReadOnlyList<int> list = _ring.PreferenceList(coordination.Request.Key);
-        for (int index = _copies; index < list.Count; index++)
-        {
-            if (!coordination.HasAsked(list[index]) && !IsSuspect(list[index]))
-            {
-                return list[index];
-            }
-        }
-
-        return -1;
+        IReadOnlyList<int> list = lists.Of(coordination.Request.Key);
+        return lists.Placement.ChooseNext(
+            list.Skip(_copies).Where(replica => !coordination.HasAsked(replica) && !IsSuspect(replica)),
+            list.Where(
+                (replica, index) => (index < _copies || coordination.HasAsked(replica)) && !IsSuspect(replica)
+            )
+        );
     }
 
     /// <summary>How many of those that could take a write of a key seem to be up.</summary>
     public int CountReachable(string key)
     {
-        IReadOnlyList<int> list = _ring.PreferenceList(key);
+        IReadOnlyList<int> list = lists.Of(key);
         int count = options.Quorum == QuorumKind.Sloppy ? list.Count : _copies;
         return list.Take(count).Count(replica => !IsSuspect(replica));
     }

@@ -11,6 +11,7 @@ internal sealed class QuorumReplica(
     QuorumOptions options,
     int place,
     IReadOnlyList<ProcessRef> replicas,
+    PreferenceLists lists,
     ShownWrites shown
 ) : ComposedProcess
 {
@@ -30,7 +31,7 @@ internal sealed class QuorumReplica(
     protected override void OnStart()
     {
         TakeRole("replica");
-        _peers = new QuorumPeers(place, replicas, options, Address.Node.Clock, Tell);
+        _peers = new QuorumPeers(place, replicas, lists, options, Address.Node.Clock, Tell);
         _store = new VersionStore(Disk, _siblings, shown);
         _handoff = new HintedHandoff(this, _peers, options.HandoffInterval);
         _coordinator = new QuorumCoordinator(this, options, _peers, _siblings, _handoff);

@@ -30,9 +30,9 @@ public static class QuorumStore
     /// <summary>Puts one replica on each node of a deployment.</summary>
     public static IReadOnlyList<ProcessRef> Deploy(StoreDeployment deployment, QuorumOptions options)
     {
-        var ring = new HashRing([.. deployment.Nodes.Select(node => node.Name)]);
+        var lists = new PreferenceLists(deployment.Nodes, options.Copies, deployment.Placement);
         deployment.Truth.HomesOf = key =>
-            [.. ring.PreferenceList(key).Take(options.Copies).Select(place => deployment.Nodes[place].Index)];
+            [.. lists.Of(key).Take(options.Copies).Select(place => deployment.Nodes[place].Index)];
         if (options.Legs is { } legs)
         {
             World world = deployment.World;
@@ -43,7 +43,7 @@ public static class QuorumStore
 
         ShownWrites[] shown = [.. deployment.Nodes.Select(node => new ShownWrites(deployment, node))];
         return deployment.DeployReplicas(
-            (place, peers) => new QuorumReplica(options, place, peers, shown[place])
+            (place, peers) => new QuorumReplica(options, place, peers, lists, shown[place])
         );
     }
 }

@@ -1,11 +1,12 @@
 using Simulation.Components.Clusters.Objects;
+using Simulation.Components.Placement;
 
 namespace Simulation.Components.Clusters.Controllers;
 
 /// <summary>On which node a pod runs best: of those with room the emptiest, and not where its like are.</summary>
 /// <remarks>Source: Kubernetes, scheduler plugins NodeResourcesFit (LeastAllocated, weight 1) and PodTopologySpread
 /// (weight 2).</remarks>
-internal static class Placement
+internal static class PodPlacement
 {
     private const int ScoreMax = 100;
     private const int SpreadWeight = 2;
@@ -16,16 +17,18 @@ internal static class Placement
     /// <param name="least">How many have to come together.</param>
     /// <param name="nodes">The nodes.</param>
     /// <param name="places">Which pods are where; the new ones are counted.</param>
+    /// <param name="rule">The placement rule of the pods' deployment.</param>
     /// <returns>Those that got one.</returns>
     public static IReadOnlyList<Pod> PlaceAll(
         IReadOnlyList<Pod> pods,
         int least,
         IReadOnlyList<WorkerNode> nodes,
-        PodPlaces places
+        PodPlaces places,
+        PlacementOptions rule
     )
     {
         // The pods of a gang are alike, so that counting tells whether they fit.
-        if (pods.Count < least || (least > 1 && nodes.Sum(node => RoomFor(pods[0], node, places)) < least))
+        if (pods.Count < least || (least > 1 && RoomFor(pods[0], nodes, places, rule) < least))
         {
             return [];
         }
@@ -33,7 +36,7 @@ internal static class Placement
         List<Pod> placed = [];
         foreach (Pod pod in pods)
         {
-            if (Choose(pod, nodes, places) is not { } node)
+            if (Choose(pod, nodes, places, rule) is not { } node)
             {
                 break;
             }
@@ -46,15 +49,23 @@ internal static class Placement
     }
 
     /// <summary>The best of some nodes for a pod; null where none has room.</summary>
-    public static WorkerNode? Choose(Pod pod, IEnumerable<WorkerNode> nodes, PodPlaces places)
+    private static WorkerNode? Choose(
+        Pod pod,
+        IReadOnlyList<WorkerNode> nodes,
+        PodPlaces places,
+        PlacementOptions rule
+    )
     {
-        WorkerNode[] fitting = [.. nodes.Where(node => Fits(pod, node, places))];
-        int most = fitting.Select(node => places.CountOf(node.Name, pod.Deployment)).DefaultIfEmpty().Max();
+        WorkerNode[] fitting =
+        [
+            .. TopologySpread.Allowed(pod, nodes, places, rule).Where(node => Fits(pod, node, places)),
+        ];
+        int[] crowding = TopologySpread.Crowding(pod, fitting, nodes, places, rule);
+        int most = crowding.DefaultIfEmpty().Max();
         WorkerNode? best = null;
         long scoreBest = -1;
-        foreach (WorkerNode node in fitting)
+        foreach ((WorkerNode node, int like) in fitting.Zip(crowding))
         {
-            int like = places.CountOf(node.Name, pod.Deployment);
             long spread = most == 0 ? ScoreMax : (long)ScoreMax * (most - like) / most;
             long score = Emptiness(pod, node, places) + SpreadWeight * spread;
             if (score > scoreBest)
@@ -68,6 +79,21 @@ internal static class Placement
 
     /// <summary>Whether a node takes a pod beside those that it has.</summary>
     public static bool Fits(Pod pod, WorkerNode node, PodPlaces places) => RoomFor(pod, node, places) > 0;
+
+    /// <summary>Returns how many more pods like this one the nodes can take together.</summary>
+    private static long RoomFor(
+        Pod pod,
+        IReadOnlyList<WorkerNode> nodes,
+        PodPlaces places,
+        PlacementOptions rule
+    ) =>
+        rule.Across is { } level
+            ? TopologySpread
+                .Allowed(pod, nodes, places, rule)
+                .Where(node => Fits(pod, node, places))
+                .DistinctBy(node => FailureDomains.NameOf(node.Name, node.Place, level))
+                .Count()
+            : nodes.Sum(node => RoomFor(pod, node, places));
 
     /// <summary>How many more pods like this one a node takes.</summary>
     private static long RoomFor(Pod pod, WorkerNode node, PodPlaces places)

@@ -1,0 +1,59 @@
+using Simulation.Components.Placement;
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Topologies;
+
+namespace Simulation.Components.Clusters;
+
+/// <summary>Interprets the <c>placement</c> keys of a cluster and of its deployments.</summary>
+internal static class ClusterPlacement
+{
+    /// <summary>Returns what each <c>placement</c> key in a cluster applies to.</summary>
+    public static IEnumerable<PlacementNeed> NeedsOf(ClusterOptions options)
+    {
+        yield return new(options.Placement, options.RunsOn, options.ControlPlane, "control-plane")
+        {
+            HasSeveralGroups = true,
+        };
+        foreach ((string name, DeploymentOptions deployment) in options.Deployments)
+        {
+            var need = new PlacementNeed(
+                deployment.Placement ?? new(),
+                options.RunsOn,
+                deployment.Hpa?.Max ?? deployment.Replicas,
+                deployment.Hpa is null ? "replicas" : "hpa.max"
+            )
+            {
+                Path = ["deployments", name],
+                Excluded = options.Spot,
+                NodesMax = options.NodeAutoscaler?.Max ?? 0,
+                HasSeveralGroups = true,
+            };
+            yield return need;
+            yield return need with
+            {
+                Path = [.. need.Path, Services.Service.Kind.Name],
+                Unused = "the scheduler places pods by the deployment's own 'placement'",
+            };
+        }
+    }
+
+    /// <summary>Returns the rule for the pods of a deployment. Pods of jobs and operators follow the cluster.</summary>
+    public static PlacementOptions RuleFor(ClusterOptions options, string deployment) =>
+        options.Deployments.FirstOrDefault(entry => entry.Key == deployment).Value?.Placement
+        ?? new PlacementOptions { Rule = options.Placement.Rule };
+
+    /// <summary>Returns the place of each control plane node. In order, they are evenly spaced among workers.</summary>
+    public static IEnumerable<Place> ControlPlaneOf(ClusterOptions options, Node[] workers)
+    {
+        int count = options.ControlPlane;
+        Node[] spaced =
+        [
+            .. Enumerable.Range(0, count).Select(index => workers[index * workers.Length / count]),
+        ];
+        Node[] chosen =
+            count >= workers.Length
+                ? spaced
+                : ReplicaPlacement.Choose([.. spaced.Union(workers)], count, options.Placement);
+        return chosen.Select(node => node.Place);
+    }
+}

@@ -1,0 +1,117 @@
+using Simulation.Components.Placement;
+using Simulation.Kernel.Options;
+using Simulation.Kernel.Topologies;
+using Simulation.Scenarios.Format;
+using Simulation.Scenarios.Problems;
+using Simulation.Scenarios.Yaml;
+
+namespace Simulation.Scenarios.Loading;
+
+/// <summary>Reports <c>placement</c> keys that have no effect or that the topology cannot satisfy.</summary>
+internal sealed class PlacementCheck(TopologyOptions topology, ProblemList problems)
+{
+    private const int NamesMax = 6;
+
+    /// <summary>Checks every <c>placement</c> key in the <c>components</c> block.</summary>
+    public void Check(IReadOnlyList<PlannedComponent> components, YamlNode? block)
+    {
+        foreach (PlannedComponent component in components)
+        {
+            foreach (PlacementNeed need in component.Kind.PlacementsOf(component.Options))
+            {
+                YamlNode? owner = need
+                    .Path.Prepend(component.Name)
+                    .Aggregate(block, (node, key) => (node as YamlMap)?[key]);
+                if ((owner as YamlMap)?.EntryOf("placement") is { } entry)
+                {
+                    Check(string.Join('.', need.Path.Skip(1).Prepend(component.Name)), need, entry);
+                }
+            }
+        }
+    }
+
+    private void Check(string name, PlacementNeed need, YamlEntry entry)
+    {
+        if (WhyUnused(need) is (string reason, string suggestion))
+        {
+            problems.Error(
+                ProblemCode.DoesNotFit,
+                entry.Key.Span,
+                $"'placement' has no effect on '{name}': {reason}",
+                suggestion
+            );
+        }
+        else if (need.Placement.Across is { } level)
+        {
+            CheckDomains(name, need, level, ((entry.Value as YamlMap)?["across"] ?? entry.Value).Span);
+        }
+    }
+
+    private static (string Reason, string Suggestion)? WhyUnused(PlacementNeed need)
+    {
+        bool isRequired = need.Placement.Across is not null;
+        return need switch
+        {
+            { Unused: { } reason } => (reason, "remove 'placement'"),
+            { Replicas: 1 } when isRequired || !need.HasSeveralGroups => (
+                "a single replica cannot be spread",
+                $"set '{need.ReplicasKey}' to 2 or more, or remove 'placement'"
+            ),
+            { Replicas: null, HasSeveralGroups: false } when !isRequired => (
+                "it has a replica on every node",
+                $"set '{need.ReplicasKey}', or remove 'placement'"
+            ),
+            _ => null,
+        };
+    }
+
+    private void CheckDomains(string name, PlacementNeed need, FailureDomain level, SourceSpan where)
+    {
+        (string Name, Place Place)[] nodes =
+        [
+            .. TopologyBuilder
+                .NodesOf(topology)
+                .Where(node =>
+                    (need.Places.Count == 0 || IsIn(node, need.Places)) && !IsIn(node, need.Excluded)
+                ),
+        ];
+        string[] domains =
+        [
+            .. nodes
+                .Select(node => FailureDomains.NameOf(node.Name, node.Place, level))
+                .Distinct(StringComparer.Ordinal),
+        ];
+        int replicas = need.Replicas ?? nodes.Length;
+        int available =
+            level == FailureDomain.Node ? Math.Max(domains.Length, need.NodesMax) : domains.Length;
+        if (available >= Math.Max(replicas, 2))
+        {
+            return;
+        }
+
+        string noun = KebabCase.Of(level.ToString());
+        int missing = Math.Max(replicas, 2) - available;
+        string more = missing == 1 ? $"1 more {noun}" : $"{missing} more {noun}s";
+        string add = level == FailureDomain.Node ? $"add {more}" : $"add nodes in {more}";
+        string fewer = available > 1 ? $", set '{need.ReplicasKey}' to {available}," : ",";
+        string each = need.Replicas is null ? " (one on each node)" : "";
+        problems.Error(
+            ProblemCode.DoesNotFit,
+            where,
+            $"'{name}' needs {available + missing} {noun}s to keep its replicas{each} apart, "
+                + $"but has only {available}{Listed(domains)}",
+            $"{add}{fewer} or use 'placement: spread' to let replicas share a {noun}"
+        );
+    }
+
+    private static string Listed(string[] domains)
+    {
+        IEnumerable<string> names = domains.Select(name =>
+            name.Length == 0 ? "regions without 'cloud'" : name
+        );
+        return domains.Length is 0 or > NamesMax ? "" : $" ({string.Join(", ", names)})";
+    }
+
+    private static bool IsIn((string Name, Place Place) node, IReadOnlyList<string> places) =>
+        places.Any(place => place == node.Name || TopologyBuilder.IsIn(node.Place, place));
+}
