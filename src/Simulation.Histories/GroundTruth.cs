@@ -11,6 +11,8 @@ public sealed class GroundTruth
 {
     private readonly ObservedList _observed = new();
     private readonly List<(SimTime Time, int Writes)> _rolledBack = [];
+    private readonly HashSet<int> _rolledBackWrites = [];
+    private readonly List<int> _buffered = [];
 
     /// <summary>Begins with replicas that show nothing.</summary>
     public GroundTruth() => Changes = Log.From(0);
@@ -24,8 +26,8 @@ public sealed class GroundTruth
     public IReadOnlyList<Applied> Changes { get; private set; }
 
     /// <summary>
-    /// What changed after the run, when all faults were healed and all nodes were started from their disks; empty
-    /// where that was not tried.
+    /// The changes after the run, when the faults were healed and the surviving nodes were started from their disks.
+    /// Empty if that was not needed.
     /// </summary>
     public IReadOnlyList<Applied> Aftermath { get; private set; } = [];
 
@@ -41,6 +43,12 @@ public sealed class GroundTruth
     /// <summary>When replicas took writes back that they had acknowledged as primaries, and how
     /// many.</summary>
     public IReadOnlyList<(SimTime Time, int Writes)> RolledBack => _rolledBack;
+
+    /// <summary>The writes that a surviving node still buffered for this store after the aftermath.</summary>
+    public IReadOnlyList<int> Buffered => _buffered;
+
+    /// <summary>The number of copies of each key in a primary-backup store; 0 for every other protocol.</summary>
+    public int PrimaryBackupCopies { get; set; }
 
     /// <summary>
     /// The replicas that hold a key, by node number; null where every replica holds every key.
@@ -116,6 +124,39 @@ public sealed class GroundTruth
             _rolledBack.Add((time, writes));
         }
     }
+
+    /// <summary>Records that a replica rolled back writes that it had acknowledged.</summary>
+    /// <param name="time">Real time.</param>
+    /// <param name="writes">The operation numbers of the writes.</param>
+    public void RollBack(SimTime time, IReadOnlyCollection<int> writes)
+    {
+        if (!HasAftermath)
+        {
+            _rolledBack.Add((time, writes.Count));
+            _rolledBackWrites.UnionWith(writes);
+        }
+    }
+
+    /// <summary>Adds the rollbacks that had not happened by the end of the load, dated at its last instant.</summary>
+    /// <param name="last">The last instant of the load.</param>
+    /// <param name="writes">Writes that were lost with a primary. Those already rolled back are skipped.</param>
+    public void CompleteRollbacks(SimTime last, IEnumerable<int> writes)
+    {
+        for (int index = _rolledBack.Count - 1; index >= 0 && _rolledBack[index].Time >= last; index--)
+        {
+            _rolledBack[index] = (last, _rolledBack[index].Writes);
+        }
+
+        int count = writes.Count(_rolledBackWrites.Add);
+        if (count > 0)
+        {
+            _rolledBack.Add((last, count));
+        }
+    }
+
+    /// <summary>Adds to <see cref="Buffered"/>.</summary>
+    /// <param name="writes">The operation numbers of the writes.</param>
+    public void Buffer(IEnumerable<int> writes) => _buffered.AddRange(writes);
 
     private sealed class ObservedList : ArchivedList<Observed>
     {

@@ -16,8 +16,8 @@ public sealed record LostWritesResult(int Acknowledged, IReadOnlyList<Operation>
 /// <summary>
 /// Finds acknowledged writes that a store forgot (white box). A write is kept if a live replica shows it at
 /// the end, or if it was replaced, by way of acceptances, by one that is so shown; an acknowledged write that
-/// conflict resolution threw away is lost like any other. One that a replica holds without showing it, as
-/// while it is down or finds no leader, is kept if it is shown once all faults are healed and all nodes are up.
+/// conflict resolution threw away is lost like any other. If the run has an <see cref="GroundTruth.Aftermath"/>,
+/// only the state after it counts.
 /// </summary>
 public static class LostWrites
 {
@@ -28,8 +28,8 @@ public static class LostWrites
     /// The replicas that are live at the end; null for all that ever showed anything.
     /// </param>
     /// <param name="startedAgain">
-    /// The replicas that were live after its <see cref="GroundTruth.Aftermath"/>, where there is one: what these show
-    /// then is kept too; null for as many as at the end.
+    /// The replicas that were live after the <see cref="GroundTruth.Aftermath"/>, if there is one; null for the same as
+    /// at the end.
     /// </param>
     /// <param name="asked">The part of the history whose writes are told; null for all.</param>
     public static LostWritesResult Find(

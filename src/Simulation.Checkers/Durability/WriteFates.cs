@@ -3,11 +3,11 @@ using Simulation.Kernel.Archives;
 
 namespace Simulation.Checkers.Durability;
 
-/// <summary>Finds <see cref="LostWrites"/> for whoever goes through a history anyway.</summary>
-/// <param name="count">How many operations the whole history has.</param>
+/// <summary>Finds <see cref="LostWrites"/> one operation at a time, for callers that already scan the history.</summary>
+/// <param name="count">The number of operations in the whole history.</param>
 /// <param name="truth">What replicas showed.</param>
 /// <param name="replicas">The replicas that are live at the end; null for all that ever showed anything.</param>
-/// <param name="startedAgain">Those that were live after the aftermath; null for as many as at the end.</param>
+/// <param name="startedAgain">Those that were live after the aftermath; null for the same as at the end.</param>
 public sealed class WriteFates(
     int count,
     GroundTruth truth,
@@ -15,11 +15,13 @@ public sealed class WriteFates(
     IReadOnlyCollection<int>? startedAgain
 )
 {
-    private readonly SpillingArray<bool> _isKept = Kept(count, truth, truth.Changes.Count, replicas);
-    private readonly SpillingArray<bool>? _isOnDisk = truth.HasAftermath
-        ? Kept(count, truth, truth.Log.Count, startedAgain ?? replicas)
+    private readonly ReplicaSet? _survivors = (truth.HasAftermath ? startedAgain ?? replicas : replicas)
+        is { } live
+        ? new ReplicaSet(live)
         : null;
     private readonly List<Operation> _lost = [];
+    private SpillingArray<bool>? _isKept;
+    private HashSet<int>? _writesToLostKeys;
 
     /// <summary>How many of the operations so far are acknowledged writes.</summary>
     public int Acknowledged { get; private set; }
@@ -33,34 +35,58 @@ public sealed class WriteFates(
         if (operation is { Outcome: Outcome.Succeeded, OnlyReads: false })
         {
             Acknowledged++;
-            if (!_isKept[operation.Index] && _isOnDisk?[operation.Index] != true)
+            if (!IsKept(operation))
             {
                 _lost.Add(operation.Keep());
             }
         }
     }
 
-    /// <summary>Which writes some replicas show after so many changes, or what followed from them.</summary>
-    private static SpillingArray<bool> Kept(
-        int count,
-        GroundTruth truth,
-        int changeCount,
-        IReadOnlyCollection<int>? replicas
-    )
+    /// <summary>Returns whether a write survived. A transaction must have survived on every shard.</summary>
+    public bool IsKept(Operation write) =>
+        (_isKept ??= Kept())[write.Index]
+        && !(
+            write.Function == Functions.Transaction
+            && (_writesToLostKeys ??= WritesToLostKeys()).Contains(write.Index)
+        );
+
+    /// <summary>Marks the writes in the survivors' final state, and the writes that those replaced.</summary>
+    private SpillingArray<bool> Kept()
     {
-        ReplicaSet? live = replicas is null ? null : new ReplicaSet(replicas);
         Replacements replacements = new();
-        foreach ((int write, int replaced) in truth.Log.Replacements(changeCount))
+        foreach ((int write, int replaced) in truth.Log.Replacements(truth.Log.Count))
         {
             replacements.Add(PlaceOf(write, count), PlaceOf(replaced, count));
         }
 
         IEnumerable<int> final = truth
-            .Log.ShownAfter(changeCount)
-            .Where(shown => live?.Contains(shown.Replica) != false)
-            .Select(shown => PlaceOf(shown.Write, count));
+            .Log.ShownAfter(truth.Log.Count)
+            .Where(Survives)
+            .Select(shown => shown.Write)
+            .Concat(truth.Buffered)
+            .Select(write => PlaceOf(write, count));
         return Keep(final, replacements);
     }
+
+    /// <summary>Returns the writes to keys of which no survivor has any version.</summary>
+    private HashSet<int> WritesToLostKeys()
+    {
+        IReadOnlyList<Shown> final = truth.Log.ShownAfter(truth.Log.Count);
+        var keys = final.Select(shown => shown.Key).ToHashSet(StringComparer.Ordinal);
+        keys.ExceptWith(final.Where(Survives).Select(shown => shown.Key));
+        return keys.Count == 0
+            ? []
+            :
+            [
+                .. truth
+                    .Log.Between(0, truth.Log.Count)
+                    .Where(change => keys.Contains(change.Key))
+                    .Select(change => change.Write),
+            ];
+    }
+
+    private bool Survives(Shown shown) =>
+        shown.Write != Applied.Nothing && _survivors?.Contains(shown.Replica) != false;
 
     /// <summary>Writes that components make themselves, numbered below zero, come behind those of clients: a client's
     /// write that one of them replaced is not lost.</summary>

@@ -54,6 +54,9 @@ public sealed class ShownWrites(StoreDeployment deployment, Node node)
     /// <summary>The replica takes writes back that it had acknowledged as primary.</summary>
     public void RollBack(int writes) => deployment.Truth.RollBack(Time, writes);
 
+    /// <summary>Reports that the replica rolled back these writes, which it had acknowledged as primary.</summary>
+    public void RollBack(IReadOnlyCollection<int> writes) => deployment.Truth.RollBack(Time, writes);
+
     /// <summary>The replica's state was replaced as a whole, by a restart or a rollback.</summary>
     /// <param name="writeOf">The write it shows for a key now, or <see cref="Applied.Nothing"/>.</param>
     /// <param name="keys">The keys that it shows now, in a stated order.</param>

@@ -31,6 +31,9 @@ internal sealed class CacheNode(CacheLayout layout) : Process
     public override string Describe() => $"{_table.Count} entries, {_writes.DirtyCount} dirty";
 
     /// <inheritdoc/>
+    protected override void OnSalvage() => layout.Store.Truth.Buffer(_writes.Unflushed);
+
+    /// <inheritdoc/>
     protected override void OnStart()
     {
         TakeRole("cache");

@@ -19,6 +19,10 @@ internal sealed class WriteBack(KeyedWrites writes, CallLine line, CacheOptions 
     private readonly Dictionary<string, (int Client, long Sequence)> _sessions = new(StringComparer.Ordinal);
     private readonly TimerPool<Action> _timers = new(line, "flush");
     private readonly Dictionary<string, (Value Value, int Count)> _dirty = new(StringComparer.Ordinal);
+    private readonly HashSet<int> _unflushed = [];
+
+    /// <summary>The operation numbers of the acknowledged writes that the store has not confirmed.</summary>
+    public IReadOnlyCollection<int> Unflushed => _unflushed;
 
     /// <summary>How many promised writes the store does not have yet.</summary>
     public int DirtyCount { get; private set; }
@@ -44,6 +48,7 @@ internal sealed class WriteBack(KeyedWrites writes, CallLine line, CacheOptions 
 
         _promised[request.Client] = request.Sequence;
         DirtyCount++;
+        _unflushed.Add(request.Operation);
         int count = _dirty.TryGetValue(request.Key, out (Value, int Count) dirty) ? dirty.Count : 0;
         _dirty[request.Key] = (request.Argument, count + 1);
         _timers.Start(() => writes.Add(client: null, InOwnName(request)), options.FlushAfter);
@@ -61,6 +66,7 @@ internal sealed class WriteBack(KeyedWrites writes, CallLine line, CacheOptions 
 
         writes.End(write);
         DirtyCount--;
+        _unflushed.Remove(write.Request.Operation);
         string key = write.Request.Key;
         (Value value, int count) = _dirty[key];
         if (count == 1)

@@ -71,6 +71,9 @@ public sealed class Crash : Fault
     public override string Target => _target;
 
     /// <inheritdoc/>
+    public override IReadOnlyList<Node> NodesDownUntilHealed => _style.RestartAfter is null ? _down : [];
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         IReadOnlyList<Node> nodes = _nodes.Select(context.World, context.Random);

@@ -1,3 +1,5 @@
+using Simulation.Kernel.Nodes;
+
 namespace Simulation.Kernel.Faults;
 
 /// <summary>
@@ -11,6 +13,12 @@ public abstract class Fault
 
     /// <summary>Whether it can be why a group loses its leader: its effect line then tells of that.</summary>
     public virtual bool ReachesLeaders => true;
+
+    /// <summary>
+    /// The nodes that stay down or paused until this fault is healed. If the scenario gives the fault no end, data that
+    /// exists only on these nodes is lost.
+    /// </summary>
+    public virtual IReadOnlyList<Node> NodesDownUntilHealed => [];
 
     /// <summary>Begins; called once for each activation.</summary>
     public abstract void Inject(FaultContext context);

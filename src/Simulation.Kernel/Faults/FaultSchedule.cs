@@ -58,6 +58,7 @@ public sealed class ScheduledFault
     private readonly List<(int From, int To)> _leaderSpans = [];
     private FaultContext? _context;
     private bool _isOver;
+    private bool _hasEnd;
 
     private ScheduledFault(World world, PlannedFault plan)
     {
@@ -106,13 +107,19 @@ public sealed class ScheduledFault
     /// <summary>When it was in force; the end is null while it still is.</summary>
     public IReadOnlyList<(SimTime Start, SimTime? End)> Activations => _activations;
 
+    /// <summary>The nodes that this fault has stopped and that the scenario never brings back.</summary>
+    public IReadOnlyList<Node> PermanentlyLostNodes => _hasEnd ? [] : _fault.NodesDownUntilHealed;
+
     /// <summary>Puts a fault on the world's schedule.</summary>
     /// <param name="world">The world to hurt.</param>
     /// <param name="plan">What goes wrong, and when.</param>
     /// <param name="healAt">When it is healed for good, however long it was to last; null for never.</param>
     public static ScheduledFault Schedule(World world, PlannedFault plan, SimTime? healAt = null)
     {
-        var fault = new ScheduledFault(world, plan);
+        var fault = new ScheduledFault(world, plan)
+        {
+            _hasEnd = plan.Length is not null || healAt is not null,
+        };
         world.Loop.At(plan.At, plan.Upon is null ? fault._begin : new Turn(fault.Listen));
         if (healAt is { } time)
         {

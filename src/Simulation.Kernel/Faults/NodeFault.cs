@@ -9,7 +9,11 @@ namespace Simulation.Kernel.Faults;
 /// <param name="isTouch">Whether that alone is an effect; not where it lies in wait for something.</param>
 public abstract class NodeFault(NodeTarget options, string one, string many, bool isTouch = true) : Fault
 {
+    private readonly List<Node> _stopped = [];
     private IReadOnlyList<Node> _nodes = [];
+
+    /// <inheritdoc/>
+    public sealed override IReadOnlyList<Node> NodesDownUntilHealed => _stopped;
 
     /// <inheritdoc/>
     public sealed override string Target => string.Join(" ", _nodes.Select(node => node.Name));
@@ -20,7 +24,12 @@ public abstract class NodeFault(NodeTarget options, string one, string many, boo
         _nodes = options.Select(context.World, context.Random);
         foreach (Node node in _nodes)
         {
+            int stops = node.StopCount;
             Hurt(node, context);
+            if (node.StopCount > stops)
+            {
+                _stopped.Add(node);
+            }
         }
 
         (isTouch ? context.Effect.Of(one, many) : context.Effect.InWaitFor(one, many)).Add(_nodes.Count);
@@ -29,6 +38,7 @@ public abstract class NodeFault(NodeTarget options, string one, string many, boo
     /// <inheritdoc/>
     public sealed override void Heal(FaultContext context)
     {
+        _stopped.Clear();
         foreach (Node node in _nodes)
         {
             Mend(node, context);

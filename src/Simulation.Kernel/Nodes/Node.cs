@@ -111,6 +111,9 @@ public sealed class Node
 
     internal int PlaceIndex { get; }
 
+    /// <summary>The number of crashes and pauses in force.</summary>
+    internal int StopCount => _downHolds + _pauseHolds;
+
     /// <summary>
     /// Whether the whole machine is down, and not only its processes: nothing answers then, not even to say no.
     /// </summary>
@@ -244,6 +247,18 @@ public sealed class Node
         _downHolds = 0;
         _pauseHolds = 0;
         Settle("started for good");
+    }
+
+    /// <summary>
+    /// Asks each running process to report the writes that it stores but has not applied. The world must not run
+    /// afterwards.
+    /// </summary>
+    public void Salvage()
+    {
+        foreach (ProcessRef process in _processes)
+        {
+            process.Living?.Salvage();
+        }
     }
 
     /// <summary>Makes the processor slower, on top of what makes it slow already.</summary>

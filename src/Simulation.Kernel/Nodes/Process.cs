@@ -91,6 +91,14 @@ public abstract class Process : UntypedActor
     /// </summary>
     protected virtual void OnReset(Connection connection) { }
 
+    /// <summary>
+    /// Reports to the ground truth the writes that this process stores but has not applied, such as the log of a
+    /// replica that has no quorum. Called at most once, after the run, before lost writes are counted.
+    /// </summary>
+    protected virtual void OnSalvage() { }
+
+    internal void Salvage() => OnSalvage();
+
     /// <summary>Sends a message through the network; it may be delayed, doubled or lost.</summary>
     /// <param name="target">Any process, also this one.</param>
     /// <param name="message">Immutable to the bottom; <see cref="WireSize"/> tells how large it is.</param>

@@ -191,6 +191,8 @@ internal sealed class LogBroker(int number, LogLayout layout, IReadOnlyList<Repl
         TakeRole(Replicas.Any(replica => replica.IsLeading) ? "leader" : "replica");
     }
 
+    protected override void OnSalvage() => Replicas.ToList().ForEach(replica => replica.Salvage());
+
     /// <inheritdoc/>
     protected override void OnStart()
     {

@@ -76,6 +76,16 @@ internal sealed class PartitionReplica
         Advance();
     }
 
+    /// <summary>Reports the records above the high watermark to the ground truth.</summary>
+    public void Salvage()
+    {
+        if (Watermark < Log.End)
+        {
+            _truth.Lead(Log, Watermark);
+            _truth.Commit(Log.End);
+        }
+    }
+
     /// <summary>Another one leads from now on, or nobody.</summary>
     /// <param name="state">Who; null for nobody.</param>
     /// <param name="truncateBy">How the copy is brought into line with the leader's.</param>

@@ -75,6 +75,9 @@ public sealed class NodeDrain : Fault
     public override string Target => _target;
 
     /// <inheritdoc/>
+    public override IReadOnlyList<Node> NodesDownUntilHealed => _gone;
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         if (ClusterControl.In(context.World, _options.Component) is not { } cluster)

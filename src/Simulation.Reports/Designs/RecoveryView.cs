@@ -3,13 +3,13 @@ using Simulation.Scenarios.Recovery;
 
 namespace Simulation.Reports.Designs;
 
-/// <summary>What the disaster cost one workload under one design; of all seeds the worst.</summary>
+/// <summary>The RPO and RTO of one fault for one workload and design, in the worst of all seeds.</summary>
 /// <param name="Design">The design.</param>
 /// <param name="Workload">The workload's name.</param>
 /// <param name="Worst">The run that was longest without service, and of equal ones lost most.</param>
 public sealed record RecoveryView(Design Design, string Workload, RecoveryOutcome Worst)
 {
-    /// <summary>One for each design and workload, where the scenario expects something of recovery.</summary>
+    /// <summary>One for each design, fault and workload, if the scenario expects something of recovery.</summary>
     public static IReadOnlyList<RecoveryView> Of(Report report) =>
         [
             .. Design
@@ -17,8 +17,8 @@ public sealed record RecoveryView(Design Design, string Workload, RecoveryOutcom
                 .SelectMany(design =>
                     design
                         .Runs.SelectMany(run => run.Recoveries)
-                        .GroupBy(recovery => recovery.Workload, StringComparer.Ordinal)
-                        .Select(same => new RecoveryView(design, same.Key, same.MaxBy(Badness)!))
+                        .GroupBy(recovery => (recovery.Fault, recovery.Workload))
+                        .Select(same => new RecoveryView(design, same.Key.Workload, same.MaxBy(Badness)!))
                 ),
         ];
 

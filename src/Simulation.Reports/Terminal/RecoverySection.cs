@@ -9,9 +9,9 @@ internal static class RecoverySection
     public static void Write(Page page, Report report)
     {
         foreach (
-            IGrouping<string, RecoveryView> workload in RecoveryView
+            IGrouping<(string, string), RecoveryView> workload in RecoveryView
                 .Of(report)
-                .GroupBy(view => view.Workload, StringComparer.Ordinal)
+                .GroupBy(view => (view.Worst.Fault, view.Workload))
         )
         {
             List<RecoveryView> views = [.. workload];

@@ -14,7 +14,7 @@ public sealed record RecoveryOutcome
     /// <summary>When it struck.</summary>
     public required SimTime Struck { get; init; }
 
-    /// <summary>Acknowledged writes that are gone.</summary>
+    /// <summary>The number of acknowledged writes that were lost because of this fault.</summary>
     public required int LostWrites { get; init; }
 
     /// <summary>

@@ -8,6 +8,9 @@ public readonly record struct Window(SimTime Start, SimTime End)
 {
     /// <summary>How long it is.</summary>
     public SimDuration Length => End - Start;
+
+    /// <summary>The id of the fault that <c>during:</c> names; null if the window is defined in another way.</summary>
+    internal string? Fault { get; init; }
 }
 
 /// <summary>What was measured in a run, as expectations ask for it.</summary>

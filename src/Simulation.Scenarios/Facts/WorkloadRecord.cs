@@ -100,6 +100,29 @@ public sealed class WorkloadRecord
     /// <summary>What became of its writes, as far as known before any aftermath; null where nobody has asked.</summary>
     internal LostWritesResult? Fates { get; set; }
 
+    /// <summary>Every period in which a node was down or paused during the run.</summary>
+    internal IReadOnlyList<NodeOutage> Outages { get; set; } = [];
+
+    /// <summary>The replicas that the scenario does not lose permanently, by node number.</summary>
+    internal IReadOnlyList<int> SurvivingReplicas => Surviving(Replicas);
+
+    /// <summary>The number of nodes in the topology.</summary>
+    internal int NodeCount { get; set; }
+
+    /// <summary>Returns which writes survive in <see cref="Truth"/> or in <see cref="Origin"/>.</summary>
+    internal WriteFates FatesIn(GroundTruth store) =>
+        store == Origin
+            ? new(
+                Whole.Operations.Count,
+                store,
+                Surviving(Enumerable.Range(0, NodeCount)),
+                startedAgain: null
+            )
+            : new(Whole.Operations.Count, store, LiveReplicas, SurvivingReplicas);
+
+    private IReadOnlyList<int> Surviving(IEnumerable<int> nodes) =>
+        [.. nodes.Except(Outages.Where(outage => outage.IsPermanent).Select(outage => outage.Node))];
+
     /// <summary>Those of what was told that clients asked for, as they stand in <see cref="Whole"/>.</summary>
     public IReadOnlyList<Operation> OfClients(IReadOnlyList<Operation> told)
     {

@@ -204,7 +204,7 @@ public static class MetricCatalog
             "rolled_back_writes",
             [],
             MetricUnit.Count,
-            "Acknowledged writes that a replica took back.",
+            "Acknowledged writes that a primary had not replicated when it was replaced or lost.",
             ByWorkload,
             (run, asked) => CounterMeasurement.RolledBack(run.Facts, asked.Filters, asked.Window)
         ),
@@ -212,7 +212,7 @@ public static class MetricCatalog
             "rpo",
             ["recovery_point"],
             MetricUnit.Duration,
-            "The length of time whose acknowledged writes are not all there after the first fault of the window.",
+            "How far back a fault lost acknowledged writes; the worst of the faults that begin in the window.",
             ByWorkload,
             RecoveryMeasurement.Point
         ),
@@ -220,7 +220,7 @@ public static class MetricCatalog
             "rto",
             ["recovery_time"],
             MetricUnit.Duration,
-            "From the first fault of the window until clients are served again for five seconds.",
+            "The time from a fault until at most 1% of requests fail; the worst of the faults that begin in the window.",
             ByWorkload,
             RecoveryMeasurement.Time
         ),

@@ -5,8 +5,7 @@ using Simulation.Scenarios.Recovery;
 
 namespace Simulation.Scenarios.Measuring;
 
-/// <summary>Answers what the first disaster of a window cost; of several workloads the one it cost
-/// most.</summary>
+/// <summary>Measures RPO and RTO in a window. The result is the worst among its faults and workloads.</summary>
 internal static class RecoveryMeasurement
 {
     /// <summary>The length of time whose acknowledged writes are not all there; null without a
@@ -42,8 +41,8 @@ internal static class RecoveryMeasurement
 
     private static IReadOnlyList<RecoveryOutcome> In(RunEvidence run, MetricQuestion question) =>
         [
-            .. RecoveryMeasurer
-                .Measure(run.Facts, run.Workloads, question.Window.Start)
+            .. run
+                .Recoveries.In(question.Window)
                 .Where(recovery => question.Allows("workload", recovery.Workload)),
         ];
 }

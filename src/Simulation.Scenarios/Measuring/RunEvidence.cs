@@ -1,6 +1,7 @@
 using Simulation.Histories;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Facts;
+using Simulation.Scenarios.Recovery;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Slo;
 
@@ -39,6 +40,9 @@ internal sealed record RunEvidence(
     IReadOnlyList<SloOutcome> Slos
 )
 {
+    /// <summary>The RPO and RTO of the faults.</summary>
+    public RecoveryMeasurer Recoveries { get; } = new(Facts, Workloads);
+
     /// <summary>The workloads that are asked about.</summary>
     public IEnumerable<WorkloadOutcome> WorkloadsOf(MetricQuestion question) =>
         Workloads.Where(workload => question.Allows("workload", workload.Name));

@@ -1,55 +1,60 @@
+using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Recovery;
 
-/// <summary>Measures what the first disaster in a part of a run cost.</summary>
-internal static class RecoveryMeasurer
+/// <summary>Measures the RPO and RTO of each fault for each workload.</summary>
+/// <param name="facts">What the run recorded.</param>
+/// <param name="workloads">The outcomes of its workloads.</param>
+internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOutcome> workloads)
 {
-    /// <summary>One outcome for each workload; none where nothing struck.</summary>
-    /// <param name="facts">What the run left behind.</param>
-    /// <param name="workloads">What its clients saw.</param>
-    /// <param name="since">The first fault from here on is the disaster.</param>
-    public static IReadOnlyList<RecoveryOutcome> Measure(
-        RunFacts facts,
-        IReadOnlyList<WorkloadOutcome> workloads,
-        SimTime since
-    )
-    {
-        FaultOutcome? disaster = facts
-            .Faults.Where(fault => fault.Start >= since)
-            .MinBy(fault => fault.Start);
-        return disaster is null
-            ? []
-            :
-            [
-                .. workloads.Zip(
-                    facts.Records,
-                    (workload, record) => Measure(facts, workload, record, disaster)
-                ),
-            ];
-    }
+    private readonly Dictionary<int, ILookup<(string Fault, SimTime Struck), Operation>> _losses = [];
 
-    private static RecoveryOutcome Measure(
-        RunFacts facts,
-        WorkloadOutcome workload,
-        WorkloadRecord record,
-        FaultOutcome disaster
-    )
+    /// <summary>
+    /// Returns the outcomes for the fault that the window names, or else for the faults that begin in it, in order. If
+    /// no fault begins in the window, the next one counts.
+    /// </summary>
+    public IReadOnlyList<RecoveryOutcome> In(Window window) =>
+        [
+            .. facts
+                .Faults.Where(fault => fault.Start >= window.Start && (window.Fault ?? fault.Id) == fault.Id)
+                .OrderBy(fault => fault.Start)
+                .Where((fault, index) => index == 0 || fault.Start < window.End)
+                .SelectMany(fault => workloads.Select((_, workload) => Measure(fault, workload))),
+        ];
+
+    private RecoveryOutcome Measure(FaultOutcome fault, int index)
     {
-        SimTime struck = disaster.Start;
-        SimTime? restored = RecoveryTime.Restored(record.History, struck, record.End);
+        (WorkloadOutcome workload, WorkloadRecord record) = (workloads[index], facts.Records[index]);
+        if (!_losses.TryGetValue(index, out ILookup<(string Fault, SimTime Struck), Operation>? losses))
+        {
+            losses = _losses[index] = LossAttribution.Of(record, workload.LostWrites, facts.Faults);
+        }
+
+        IGrouping<(string Fault, SimTime Struck), Operation>[] own =
+        [
+            .. losses.Where(loss => loss.Key.Fault == fault.Id),
+        ];
+        SimTime struck = fault.Start;
+        SimTime? restored = RecoveryTime.Restored(
+            record.History,
+            struck,
+            record.End,
+            [.. facts.Faults.SelectMany(FaultTimeline.ActivationsOf)]
+        );
         return new RecoveryOutcome
         {
             Workload = workload.Name,
-            Fault = disaster.Id,
+            Fault = fault.Id,
             Struck = struck,
-            LostWrites = workload.LostWrites.Count,
+            LostWrites = own.Sum(loss => loss.Count()),
             Point =
                 workload.AcknowledgedWrites == 0 || !workload.AreAllLossesKnown
                     ? null
-                    : RecoveryPoint.Of(workload.LostWrites, struck),
+                    : own.Select(loss => RecoveryPoint.Of([.. loss], loss.Key.Struck)).DefaultIfEmpty().Max(),
             Time = restored is { } time ? time - struck : null,
             Phases =
                 restored is { } known && facts.Happenings is { } happenings

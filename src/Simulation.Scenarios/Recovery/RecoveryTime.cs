@@ -3,63 +3,91 @@ using Simulation.Kernel.Time;
 
 namespace Simulation.Scenarios.Recovery;
 
-/// <summary>When clients were served again after a disaster.</summary>
+/// <summary>Finds the instant at which clients were served again after a fault.</summary>
 internal static class RecoveryTime
 {
-    /// <summary>Served again means: so long without more than one failure in a hundred.</summary>
+    /// <summary>The short period in which at most 1% of the requests may fail after a recovery.</summary>
     public static readonly SimDuration Calm = 5.Seconds;
 
-    /// <summary>Only what fails within this time counts as the disaster's doing.</summary>
+    /// <summary>The time after a fault within which failures must begin to be attributed to it.</summary>
     public static readonly SimDuration Onset = 60.Seconds;
+
+    /// <summary>The long period in which at most 1% may fail, so that a gap between failures is no recovery.</summary>
+    private static readonly SimDuration Sustained = 60.Seconds;
 
     private static readonly SimDuration Begin = 1.Seconds;
 
     private const int FailuresIn = 100;
 
     /// <summary>
-    /// When the first was answered of what was asked in the first second of the calm, or the last of those who had had
-    /// to wait; the disaster's own instant where clients were served all along; null where they never were again within
-    /// the run.
+    /// Returns the time of the first response after the outage, or of the last response to a client that had to wait.
+    /// Returns <paramref name="struck"/> if there was no outage, and null if it lasted to the end of the run.
     /// </summary>
-    /// <param name="history">What clients asked.</param>
-    /// <param name="struck">When the disaster struck.</param>
+    /// <param name="history">The clients' requests.</param>
+    /// <param name="struck">When the fault began.</param>
     /// <param name="end">When the load ended.</param>
-    public static SimTime? Restored(History history, SimTime struck, SimTime end)
+    /// <param name="faults">When each fault of the run began and ended. Later failures may be due to those.</param>
+    public static SimTime? Restored(
+        History history,
+        SimTime struck,
+        SimTime end,
+        IReadOnlyList<(SimTime Start, SimTime? End)>? faults = null
+    )
     {
-        using IEnumerator<Operation> coming = history
-            .InvokedIn(struck, SimTime.MaxValue)
-            .SkipWhile(operation => operation.IsAnswered)
-            .GetEnumerator();
-        bool isMore = coming.MoveNext();
-        if (!isMore || coming.Current.Invoked > struck + Onset)
+        faults ??= [];
+        SimTime nextFault = FirstFrom(faults.Select(fault => fault.Start), struck + Calm);
+        if (OutageStart(history, struck, nextFault) is not { } start)
         {
             return struck;
         }
 
-        // What was asked from a candidate on, for as long as the calm has to last.
-        var calm = new Queue<Operation>();
-        int failed = 0;
-        while (isMore || calm.Count > 0)
+        SimTime[] changes = [.. faults.SelectMany(fault => new[] { fault.Start, fault.End ?? end })];
+        SimTime nextChange = start;
+        using var calm = new FailureCount(history, start);
+        using var sustained = new FailureCount(history, start);
+        foreach (Operation candidate in history.InvokedIn(start, SimTime.MaxValue))
         {
-            SimTime since = calm.TryPeek(out Operation? first) ? first.Invoked : coming.Current.Invoked;
+            SimTime since = candidate.Invoked;
             if (since + Calm > end)
             {
                 return null;
             }
 
-            while (isMore && coming.Current.Invoked < since + Calm)
+            nextChange = nextChange >= since + Calm ? nextChange : FirstFrom(changes, since + Calm);
+            calm.ExtendTo(since + Calm);
+            sustained.ExtendTo(nextChange < since + Sustained ? nextChange : since + Sustained);
+            if (candidate.IsAnswered && calm.IsHealthy && sustained.IsHealthy)
             {
-                failed += coming.Current.IsAnswered ? 0 : 1;
-                calm.Enqueue(coming.Current);
-                isMore = coming.MoveNext();
+                return Answered([.. history.InvokedIn(since, since + Calm)], since);
             }
 
-            if (calm.Peek().IsAnswered && failed * FailuresIn <= calm.Count)
+            calm.Remove(candidate);
+            sustained.Remove(candidate);
+        }
+
+        return null;
+    }
+
+    private static SimTime FirstFrom(IEnumerable<SimTime> times, SimTime from) =>
+        times.Where(time => time >= from).DefaultIfEmpty(SimTime.MaxValue).Min();
+
+    /// <summary>
+    /// Returns when the first failed request of the outage was sent. A failure long after the fault starts an outage
+    /// only if more than 1% of the requests fail from then on.
+    /// </summary>
+    private static SimTime? OutageStart(History history, SimTime struck, SimTime nextFault)
+    {
+        SimTime until = nextFault < struck + Onset ? nextFault : struck + Onset;
+        using var following = new FailureCount(history, struck);
+        foreach (Operation operation in history.InvokedIn(struck, until))
+        {
+            following.ExtendTo(operation.Invoked + Calm);
+            if (!operation.IsAnswered && (operation.Invoked < struck + Calm || !following.IsHealthy))
             {
-                return Answered([.. calm], since);
+                return operation.Invoked;
             }
 
-            failed -= calm.Dequeue().IsAnswered ? 0 : 1;
+            following.Remove(operation);
         }
 
         return null;
@@ -82,4 +110,38 @@ internal static class RecoveryTime
     }
 
     private static SimDuration Length(Operation operation) => operation.Completed!.Value - operation.Invoked;
+
+    /// <summary>Counts requests and failures in a window that slides forward over a history.</summary>
+    private sealed class FailureCount : IDisposable
+    {
+        private readonly IEnumerator<Operation> _coming;
+        private bool _hasMore;
+        private long _requests;
+        private long _failures;
+
+        public FailureCount(History history, SimTime start)
+        {
+            _coming = history.InvokedIn(start, SimTime.MaxValue).GetEnumerator();
+            _hasMore = _coming.MoveNext();
+        }
+
+        public bool IsHealthy => _failures * FailuresIn <= _requests;
+
+        public void ExtendTo(SimTime end)
+        {
+            for (; _hasMore && _coming.Current.Invoked < end; _hasMore = _coming.MoveNext())
+            {
+                _requests++;
+                _failures += _coming.Current.IsAnswered ? 0 : 1;
+            }
+        }
+
+        public void Remove(Operation oldest)
+        {
+            _requests--;
+            _failures -= oldest.IsAnswered ? 0 : 1;
+        }
+
+        public void Dispose() => _coming.Dispose();
+    }
 }

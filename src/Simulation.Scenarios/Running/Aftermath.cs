@@ -9,19 +9,21 @@ using Simulation.Scenarios.Facts;
 namespace Simulation.Scenarios.Running;
 
 /// <summary>
-/// What comes after a run in which writes seem lost: all faults are healed, all nodes start from their disks, and all
-/// get time to agree, so that a write which is there is not taken for lost. A replica may hold one without showing it:
-/// it is down, or waits for a leader to say what counts. Only the ground truth's aftermath tells of this time.
+/// The settling phase after a run, which decides what data survives. Faults are healed and stopped nodes restart, except
+/// for the nodes that the scenario never brings back. Only the count of lost writes uses what happens in this phase.
 /// </summary>
 internal static class Aftermath
 {
-    /// <summary>Longer than elections and the failovers of most databases take.</summary>
-    private static readonly SimDuration Calm = 20.Seconds;
+    /// <summary>The phase ends after a period of this length in which no replica changes.</summary>
+    private static readonly SimDuration QuietPeriod = 20.Seconds;
 
-    private const int CalmsMax = 15;
+    private const int PeriodsMax = 15;
 
-    /// <summary>Whether a write seems lost while the world has yet to get over something.</summary>
-    public static bool IsWorthwhile(World world, IReadOnlyList<ScheduledFault> faults, WorkloadRecord record)
+    /// <summary>Replicas that disagree get this many periods, which is longer than a failover takes to begin.</summary>
+    private const int DivergedPeriodsMin = 3;
+
+    /// <summary>Returns whether a fault is active or recent, and writes seem lost or replicas disagree.</summary>
+    public static bool IsNeeded(World world, IReadOnlyList<ScheduledFault> faults, WorkloadRecord record)
     {
         SimTime now = world.Loop.Now;
         bool isUnsettled =
@@ -33,13 +35,14 @@ internal static class Aftermath
         }
 
         record.Fates = LostWrites.Find(record.Whole, truth, record.LiveReplicas, asked: record.History);
-        return record.Fates.Count > 0;
+        return record.Fates.Count > 0 || (record.Fates.Acknowledged > 0 && IsDiverged(record));
     }
 
-    /// <summary>Heals all faults, starts all nodes but the clients', and lets them settle.</summary>
+    /// <summary>Heals the faults, starts the surviving servers and runs until their data stops changing.</summary>
     public static void Run(
         World world,
         IReadOnlyList<ScheduledFault> faults,
+        IReadOnlyList<WorkloadRecord> records,
         IReadOnlyList<GroundTruth> truths,
         IReadOnlyList<Node> clients
     )
@@ -51,31 +54,63 @@ internal static class Aftermath
             truth.EndRun();
         }
 
-        foreach (Node client in clients)
-        {
-            client.Crash();
-        }
-
+        // The additional crash keeps a lost node down when its fault is healed.
+        Node[] stopped = [.. clients, .. faults.SelectMany(fault => fault.PermanentlyLostNodes)];
+        Array.ForEach(stopped, node => node.Crash());
         foreach (ScheduledFault fault in faults)
         {
             fault.HealForGood();
         }
 
-        foreach (Node node in world.Topology.Nodes.Except(clients))
+        Node[] survivors = [.. world.Topology.Nodes.Except(stopped)];
+        Array.ForEach(survivors, node => node.StartForGood());
+        for (int period = 1; period <= PeriodsMax; period++)
         {
-            node.StartForGood();
+            int changes = CountChanges(truths);
+            world.RunUntil(world.Loop.Now + QuietPeriod);
+            if (CountChanges(truths) == changes && (period >= DivergedPeriodsMin || !records.Any(IsDiverged)))
+            {
+                break;
+            }
         }
 
-        int before = -1;
-        for (int calm = 0; calm < CalmsMax && Count(truths) > before; calm++)
-        {
-            before = Count(truths);
-            world.RunUntil(world.Loop.Now + Calm);
-        }
+        Array.ForEach(survivors, node => node.Salvage());
     }
 
-    private static bool IsRecent(IReadOnlyList<(SimTime Start, SimTime? End)> times, SimTime now) =>
-        times is [.., var last] && (last.End is not { } end || now - end < Calm);
+    /// <summary>Returns whether the surviving replicas of any key show different writes.</summary>
+    private static bool IsDiverged(WorkloadRecord record)
+    {
+        if (record.Truth is not { } truth)
+        {
+            return false;
+        }
 
-    private static int Count(IReadOnlyList<GroundTruth> truths) => truths.Sum(truth => truth.Aftermath.Count);
+        HashSet<int> survivors = [.. record.SurvivingReplicas];
+        foreach (
+            IGrouping<string, Shown> copies in truth
+                .Log.ShownAfter(truth.Log.Count)
+                .GroupBy(shown => shown.Key, StringComparer.Ordinal)
+        )
+        {
+            IEnumerable<int> homes = truth.HomesOf?.Invoke(copies.Key).Where(survivors.Contains) ?? survivors;
+            if (homes.Select(home => WriteOn(home, copies)).Distinct().Skip(1).Any())
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private static int WriteOn(int replica, IEnumerable<Shown> copies) =>
+        copies
+            .Where(copy => copy.Replica == replica)
+            .Select(copy => copy.Write)
+            .FirstOrDefault(Applied.Nothing);
+
+    private static bool IsRecent(IReadOnlyList<(SimTime Start, SimTime? End)> times, SimTime now) =>
+        times is [.., var last] && (last.End is not { } end || now - end < QuietPeriod);
+
+    private static int CountChanges(IReadOnlyList<GroundTruth> truths) =>
+        truths.Sum(truth => truth.Aftermath.Count);
 }

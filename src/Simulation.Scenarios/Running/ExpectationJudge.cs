@@ -110,11 +110,17 @@ internal static class ExpectationJudge
         [
             .. facts.Faults.Select(fault => new FaultSpan(fault.Id, fault.Start, fault.End)),
         ];
-        return new RunWindows(SimTime.Zero + cell.Options.Warmup, end, faults).Of(
+        Window? window = new RunWindows(SimTime.Zero + cell.Options.Warmup, end, faults).Of(
             expectation.During,
             expectation.After,
             isFromStart: expectation.Expectation is Expectation.AlertFired or Expectation.AlertQuiet
         );
+        return window is { } part && expectation is { During: During.WhileFault named, After: null }
+            ? part with
+            {
+                Fault = named.FaultId,
+            }
+            : window;
     }
 
     /// <summary>Replicas go on agreeing after the load has ended, until the world stops.</summary>

@@ -185,17 +185,30 @@ internal sealed class LiveRun : IDisposable
     /// <summary>What the workloads left behind.</summary>
     public IReadOnlyList<WorkloadRecord> Records() => _load.Records(End);
 
-    /// <summary>Finds out what replicas hold without showing it, once all else is written down.</summary>
-    public void StartAllAgain(IReadOnlyList<WorkloadRecord> records)
+    /// <summary>Determines which writes survive. Call this after all other results have been collected.</summary>
+    public void Settle(IReadOnlyList<WorkloadRecord> records)
     {
-        if (records.Any(record => Aftermath.IsWorthwhile(World, Faults, record)))
+        IReadOnlyList<NodeOutage> outages = FaultOutages.Of(World, Faults);
+        foreach (WorkloadRecord record in records)
+        {
+            record.Outages = outages;
+            record.NodeCount = World.Topology.Nodes.Count;
+        }
+
+        if (records.Any(record => Aftermath.IsNeeded(World, Faults, record)))
         {
             Aftermath.Run(
                 World,
                 Faults,
+                records,
                 [.. _components.SelectMany(component => TruthsOf(component)).Distinct()],
                 [.. _load.Workloads.SelectMany(one => one.Clients).Select(client => client.Node)]
             );
+        }
+
+        if (Faults.Count > 0)
+        {
+            PendingRollbacks.Complete(records);
         }
     }
 

@@ -60,7 +60,9 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             Models = models,
             Expectations = IsCut ? [] : ExpectationJudge.Judge(cell, facts, models, workloads, slos),
             Recoveries = IsAboutRecovery()
-                ? RecoveryMeasurer.Measure(facts, workloads, SimTime.Zero + cell.Options.Warmup)
+                ? new RecoveryMeasurer(facts, workloads).In(
+                    new Window(SimTime.Zero + cell.Options.Warmup, cell.End)
+                )
                 : [],
             Slos = slos,
             Cost = facts.Cost,

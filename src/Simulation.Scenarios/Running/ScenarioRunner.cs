@@ -29,7 +29,7 @@ public static class ScenarioRunner
         isCut |= options.Until is not null;
         if (!isCut)
         {
-            live.StartAllAgain(facts.Records);
+            live.Settle(facts.Records);
         }
 
         live.Dispose();

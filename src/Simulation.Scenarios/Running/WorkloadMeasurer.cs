@@ -31,8 +31,8 @@ internal static class WorkloadMeasurer
         IReadOnlyList<StaleRead> stale = run.IsKept
             ? [.. StaleReads.Find(run.Whole).Stale.Where(read => run.Asked(read.Read))]
             : [];
-        LostWritesResult? known = run.Fates is { Count: 0 } ? run.Fates : null;
-        WriteFates? writes = known is null ? FatesOf(run) : null;
+        LostWritesResult? known = run is { Fates.Count: 0, Truth.HasAftermath: false } ? run.Fates : null;
+        WriteFates? writes = known is null && run.IsKept ? run.FatesIn(run.Truth ?? new GroundTruth()) : null;
         var clients = ClientCounts.Of(run, faults, stale.Select(read => read.Read.Index).ToHashSet(), writes);
         SimDuration? converged = Converged(run, faults);
         return new WorkloadOutcome
@@ -48,7 +48,9 @@ internal static class WorkloadMeasurer
             Seconds = clients.Seconds,
             AcknowledgedWrites = known?.Acknowledged ?? writes?.Acknowledged ?? 0,
             // By what replicas held; where nobody knows, what a look at the data has shown.
-            LostWrites = (run is { IsKept: true, Truth: null } ? run.Losses?.Lost : writes?.Lost) ?? [],
+            LostWrites =
+                (run is { IsKept: true, Truth: null } ? run.Losses?.Lost : NotInSource(run, writes?.Lost))
+                ?? [],
             AreAllLossesKnown = run.Truth is not null || !run.IsKept || run.Losses is { AreAll: true },
             IsKept = run.IsKept,
             AreReadsJudged =
@@ -90,15 +92,17 @@ internal static class WorkloadMeasurer
                 .Select(worst => (worst.Query, worst.Age)),
         ];
 
-    private static WriteFates? FatesOf(WorkloadRecord run) =>
-        run.IsKept
-            ? new WriteFates(
-                run.Whole.Operations.Count,
-                run.Truth ?? new GroundTruth(),
-                run.LiveReplicas,
-                run.Replicas
-            )
-            : null;
+    /// <summary>A derived store that lost nodes can be rebuilt, so writes that its source still has are not lost.</summary>
+    private static IReadOnlyList<Operation>? NotInSource(WorkloadRecord run, IReadOnlyList<Operation>? lost)
+    {
+        if (lost is null || run.Origin is not { } source || run.Replicas.All(run.SurvivingReplicas.Contains))
+        {
+            return lost;
+        }
+
+        WriteFates fates = run.FatesIn(source);
+        return [.. lost.Where(write => !fates.IsKept(write))];
+    }
 
     /// <summary>How long after the last heal (or the end of the load) all replicas agreed.</summary>
     private static SimDuration? Converged(WorkloadRecord run, IReadOnlyList<FaultOutcome> faults)

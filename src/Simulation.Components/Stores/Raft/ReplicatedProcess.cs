@@ -142,6 +142,20 @@ internal abstract class ReplicatedProcess(
         Finish();
     }
 
+    /// <summary>Applies the whole log, as an operator does who recovers a group from one surviving replica.</summary>
+    protected override void OnSalvage()
+    {
+        IsLeading = false;
+        foreach (LogEntry entry in _core.State.Log.Between(_applied + 1, _core.State.Log.LastIndex))
+        {
+            _applied++;
+            if (entry.Command is { } command and not RaftMembers)
+            {
+                Apply(command, entry.Term);
+            }
+        }
+    }
+
     /// <summary>Adds a command to the log; only a leader may be asked.</summary>
     /// <returns>Its index; it counts once that index is applied and holds an entry of this term.</returns>
     protected long Propose(ISized command) => _core.Propose(Now, command);

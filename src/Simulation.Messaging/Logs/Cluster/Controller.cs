@@ -135,6 +135,9 @@ internal sealed class Controller(
         cluster.Note(before, _image);
     }
 
+    /// <summary>Does nothing, because this log holds no client writes.</summary>
+    protected override void OnSalvage() { }
+
     /// <inheritdoc/>
     protected override ISized TakeSnapshot() => _image;
 

@@ -169,6 +169,9 @@ internal sealed class ApiServer(
         _answers.Clear();
     }
 
+    /// <summary>Does nothing, because this log holds no client writes.</summary>
+    protected override void OnSalvage() { }
+
     /// <inheritdoc/>
     protected override ISized TakeSnapshot() => _state.Copy();
 

@@ -8,12 +8,18 @@ internal static class RecoverySection
 {
     public static void Write(HtmlText html, Report report)
     {
-        IReadOnlyList<RecoveryView> views = RecoveryView.Of(report);
-        if (views.Count == 0)
+        foreach (
+            IGrouping<string, RecoveryView> fault in RecoveryView
+                .Of(report)
+                .GroupBy(view => view.Worst.Fault, StringComparer.Ordinal)
+        )
         {
-            return;
+            Write(html, [.. fault]);
         }
+    }
 
+    private static void Write(HtmlText html, IReadOnlyList<RecoveryView> views)
+    {
         IReadOnlyList<string> phases = RecoveryView.Phases(views);
         html.Table(
             $"After {views[0].Worst.Fault} at {views[0].Worst.Struck}; of all seeds the worst",

@@ -33,6 +33,9 @@ internal sealed class ChainReplica(
         + (_membership.IsLeased ? "" : ", no lease");
 
     /// <inheritdoc/>
+    protected override void OnSalvage() => Commit(_log.Last, isTail: false);
+
+    /// <inheritdoc/>
     protected override void OnStart()
     {
         _log = new ChainLog(Disk);

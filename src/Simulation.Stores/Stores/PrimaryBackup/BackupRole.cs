@@ -95,18 +95,18 @@ internal sealed class BackupRole(GroupMember self, PrimaryElection election)
     private void CountLost(long position)
     {
         long synced = self.Options.Mode == ReplicationMode.Async ? self.Syncs.DurableEnd : 0;
-        (int records, int lost) = _journal.CountFrom(
+        (int records, List<int> lost) = _journal.WritesFrom(
             position,
             self.Place,
             Math.Max(_journal.Applied, synced)
         );
-        self.Context.World.Metrics.Counter("store.rolled-back-writes").Add(lost);
+        self.Context.World.Metrics.Counter("store.rolled-back-writes").Add(lost.Count);
         self.Shown.RollBack(lost);
         if (records > 0)
         {
             self.Context.Announce(
                 PrimaryBackupStore.RolledBack,
-                $"{records} writes, {lost} of them acknowledged"
+                $"{records} writes, {lost.Count} of them acknowledged"
             );
         }
     }

@@ -123,6 +123,15 @@ internal sealed class PrimaryBackupReplica(
         _primary.Commit();
     }
 
+    /// <inheritdoc/>
+    protected override void OnSalvage()
+    {
+        while (_self.Journal.Applied < _self.Journal.End)
+        {
+            _self.Journal.ApplyNext(isAcceptance: true);
+        }
+    }
+
     private void StartAgain()
     {
         Reclaim? claim = options.ResumesAfter is null ? null : Reclaim.Of(place, _self.Journal, _self.Vote);

@@ -67,6 +67,7 @@ public static class PrimaryBackupStore
             Nodes = [.. deployment.Nodes.Where(options.IsWitness)],
         };
         var group = new PrimaryBackupGroup { CatchUps = new CatchUpMeters(deployment) };
+        deployment.Truth.PrimaryBackupCopies = holders.Nodes.Count;
         deployment.World.Install(deployment.Name, group);
         ShownWrites[] shown = [.. holders.Nodes.Select(node => new ShownWrites(deployment, node))];
         group.Replicas = holders.DeployReplicas(

@@ -94,23 +94,27 @@ internal sealed class ReplicaJournal
         return isDone;
     }
 
-    /// <summary>How many writes there are from a position on, and how many of them were acknowledged.</summary>
+    /// <summary>Counts the writes from a position on, and lists those that a replica acknowledged.</summary>
     /// <param name="position">The first position.</param>
-    /// <param name="origin">The place of that replica.</param>
-    /// <param name="acknowledgedEnd">Up to where it had acknowledged them.</param>
-    public (int Writes, int Acknowledged) CountFrom(long position, int origin, long acknowledgedEnd)
+    /// <param name="origin">The index of that replica.</param>
+    /// <param name="acknowledgedEnd">The position up to which it acknowledged writes.</param>
+    public (int Count, List<int> Acknowledged) WritesFrom(long position, int origin, long acknowledgedEnd)
     {
-        int writes = 0;
-        int acknowledged = 0;
+        int count = 0;
+        List<int> acknowledged = [];
         for (long at = Math.Max(position, First); at < End; at++)
         {
-            LogRecord record = _log[at];
-            bool isWrite = record.Request is not null;
-            writes += isWrite ? 1 : 0;
-            acknowledged += isWrite && record.Origin == origin && at < acknowledgedEnd ? 1 : 0;
+            if (_log[at] is { Request: { } request } record)
+            {
+                count++;
+                if (record.Origin == origin && at < acknowledgedEnd)
+                {
+                    acknowledged.Add(request.Operation);
+                }
+            }
         }
 
-        return (writes, acknowledged);
+        return (count, acknowledged);
     }
 
     /// <summary>Cuts the log; what was visible of the part cut off is taken back.</summary>

@@ -1,0 +1,11 @@
+using Simulation.Kernel.Time;
+
+namespace Simulation.Scenarios.Facts;
+
+/// <summary>A period in which a node was down or paused.</summary>
+/// <param name="Node">The node's number.</param>
+/// <param name="Start">When the node stopped.</param>
+/// <param name="End">When it ran again; null if it was still stopped at the end of the run.</param>
+/// <param name="Fault">The id of the fault that stopped it; null if no fault did so directly.</param>
+/// <param name="IsPermanent">Whether the scenario never brings the node back.</param>
+internal sealed record NodeOutage(int Node, SimTime Start, SimTime? End, string? Fault, bool IsPermanent);

@@ -1,0 +1,90 @@
+using Simulation.Kernel.Faults;
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Facts;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Scenarios.Recovery;
+
+/// <summary>What a fault does, in increasing order of how likely it is to lose data.</summary>
+internal enum Harm
+{
+    /// <summary>Delays messages or work, or changes the load.</summary>
+    Slows,
+
+    /// <summary>Affects disks, clocks or the state of a store.</summary>
+    Corrupts,
+
+    /// <summary>Drops messages between running nodes.</summary>
+    Disconnects,
+
+    /// <summary>Stops a node.</summary>
+    Stops,
+}
+
+/// <summary>One activation of a fault, or one node outage that it caused.</summary>
+/// <param name="Fault">The fault's id.</param>
+/// <param name="Start">When it began.</param>
+/// <param name="End">When it ended, or <see cref="SimTime.MaxValue"/>.</param>
+/// <param name="Harm">What it does.</param>
+/// <param name="Node">The number of the stopped node; null unless <paramref name="Harm"/> is <c>Stops</c>.</param>
+internal sealed record Incident(string Fault, SimTime Start, SimTime End, Harm Harm, int? Node = null);
+
+/// <summary>The incidents of a run, ordered by their start.</summary>
+internal sealed class FaultTimeline(IReadOnlyList<FaultOutcome> faults, IReadOnlyList<NodeOutage> outages)
+{
+    private static readonly string[] Disconnecting =
+    [
+        Partition.Kind.Name,
+        Blackhole.Kind.Name,
+        Reject.Kind.Name,
+        PacketLoss.Kind.Name,
+        Clog.Kind.Name,
+        Flap.Kind.Name,
+        RegionIsolated.Kind.Name,
+    ];
+
+    private readonly Incident[] _incidents =
+    [
+        .. faults
+            .Where(fault => !fault.TouchedNothing && !outages.Any(outage => outage.Fault == fault.Id))
+            .SelectMany(fault =>
+                ActivationsOf(fault)
+                    .Select(active => new Incident(
+                        fault.Id,
+                        active.Start,
+                        active.End ?? SimTime.MaxValue,
+                        HarmOf(fault)
+                    ))
+            )
+            .Concat(
+                outages
+                    .Where(outage => outage.Fault is not null)
+                    .Select(outage => new Incident(
+                        outage.Fault!,
+                        outage.Start,
+                        outage.End ?? SimTime.MaxValue,
+                        Harm.Stops,
+                        outage.Node
+                    ))
+            )
+            .OrderBy(incident => incident.Start),
+    ];
+
+    /// <summary>When the first incident began, or <see cref="SimTime.MaxValue"/>.</summary>
+    public SimTime Start => _incidents.Length == 0 ? SimTime.MaxValue : _incidents[0].Start;
+
+    /// <summary>Returns the periods in which a fault was in force.</summary>
+    public static IReadOnlyList<(SimTime Start, SimTime? End)> ActivationsOf(FaultOutcome fault) =>
+        fault.Activations.Count > 0 || fault.SetOffBy is not null
+            ? fault.Activations
+            : [(fault.Start, fault.End)];
+
+    /// <summary>Returns the incidents that overlap a period, including both of its ends.</summary>
+    public Incident[] During(SimTime from, SimTime to) =>
+        [.. _incidents.Where(incident => incident.Start <= to && incident.End >= from)];
+
+    private static Harm HarmOf(FaultOutcome fault) =>
+        Disconnecting.Contains(fault.Kind, StringComparer.Ordinal) ? Harm.Disconnects
+        : fault.Class is FaultClass.Disk or FaultClass.Clock or FaultClass.Store ? Harm.Corrupts
+        : Harm.Slows;
+}
