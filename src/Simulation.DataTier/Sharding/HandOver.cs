@@ -23,20 +23,18 @@ internal sealed class HandOver(
     Action done
 )
 {
+    /// <summary>The time within which all servers of the source must confirm a freeze.</summary>
+    public static readonly SimDuration FreezeLimit = 3.Seconds;
+
     private const int SessionBytes = 32;
 
-    private static readonly SimDuration FreezeLimit = 3.Seconds;
     private static readonly SimDuration RetryAfter = 1.Seconds;
 
     private readonly SortedSet<int> _frozen = [];
     private bool _isFreezing;
-    private bool _isFrozen;
     private SimTime _frozenSince;
     private Value _content;
     private long _bytes;
-
-    /// <summary>The part that its source does not serve; -1 for none.</summary>
-    public int FrozenPart => _isFrozen ? Ledger.Moving : -1;
 
     private MapLedger Ledger => book.Ledger;
 
@@ -45,6 +43,8 @@ internal sealed class HandOver(
     private int Target => Ledger.Targets[Ledger.Moving];
 
     private SimTime Now => context.World.Loop.Now;
+
+    private bool IsFreezeOverdue => Now - _frozenSince >= FreezeLimit;
 
     private bool CopiesEarly => store.Plan.Planted == PlantedDatabaseBug.CopyBeforeFreeze;
 
@@ -65,7 +65,6 @@ internal sealed class HandOver(
     public void Freeze()
     {
         _isFreezing = true;
-        _isFrozen = true;
         _frozenSince = Now;
         _frozen.Clear();
         RepeatFreeze();
@@ -83,7 +82,7 @@ internal sealed class HandOver(
     /// <summary>A server has stopped to serve a part.</summary>
     public void OnFrozen(ProcessRef server, ShardingMessage.Frozen frozen)
     {
-        if (!_isFreezing || frozen.Part != Ledger.Moving || frozen.Epoch != Ledger.FrozenAt)
+        if (!_isFreezing || frozen.Version != Ledger.State.Version || IsFreezeOverdue)
         {
             return;
         }
@@ -109,7 +108,7 @@ internal sealed class HandOver(
 
     private void RepeatFreeze()
     {
-        if (Now - _frozenSince >= FreezeLimit)
+        if (IsFreezeOverdue)
         {
             PutOff();
             return;
@@ -119,7 +118,7 @@ internal sealed class HandOver(
         {
             if (!_frozen.Contains(server.Index))
             {
-                context.Send(server, new ShardingMessage.Freeze(Ledger.Moving, Source, Ledger.FrozenAt));
+                context.Send(server, new ShardingMessage.Freeze(Ledger.State));
             }
         }
     }
@@ -128,8 +127,26 @@ internal sealed class HandOver(
     {
         context.Announce(MapKeeper.HandOverPutOff);
         _content = Value.Nil;
-        End(Ledger.Map with { Epoch = Ledger.FrozenAt }, () => pause.Begin(RetryAfter, done));
+        int source = Source;
+        End(Ledger.Map with { Epoch = Ledger.FrozenAt }, () => AwaitServers(source));
     }
+
+    /// <summary>Waits until all servers of a shard respond, because another freeze would block the part in vain.</summary>
+    private void AwaitServers(int shard) =>
+        pause.Begin(
+            RetryAfter,
+            () =>
+            {
+                if (store.ServersOf(Ledger.Map, shard).All(book.IsUpToDate))
+                {
+                    done();
+                }
+                else
+                {
+                    AwaitServers(shard);
+                }
+            }
+        );
 
     private void Export(int part, Action<Value> exported) =>
         logs.Ask(
@@ -176,7 +193,6 @@ internal sealed class HandOver(
     private void End(ShardMap map, Action then)
     {
         _isFreezing = false;
-        _isFrozen = false;
         book.Publish(Ledger with { Map = map, Moving = -1 }, then);
     }
 }

@@ -18,16 +18,17 @@ internal sealed class LogCalls
     private static readonly SimDuration Limit = 30.Seconds;
 
     private readonly ShardCallers _callers;
+    private readonly CallNumbers _numbers;
     private KvCaller? _calling;
     private Action<Value> _answered = _ => { };
     private int _shard;
-    private int _operation = KeeperClient;
 
     /// <summary>Begins without a question.</summary>
     /// <param name="context">The keeper.</param>
     /// <param name="store">The shards.</param>
     public LogCalls(IProcessContext context, ShardedStore store)
     {
+        _numbers = CallNumbers.Of(context.World);
         _callers = new ShardCallers(
             new CallLine(
                 context.Send,
@@ -50,7 +51,7 @@ internal sealed class LogCalls
         _shard = shard;
         _answered = answered;
         _calling = _callers.Of(shard);
-        _calling.Begin(function.Ask(--_operation, KeeperClient, sequence, "", argument), Limit, null);
+        _calling.Begin(function.Ask(_numbers.Next(), KeeperClient, sequence, "", argument), Limit, null);
     }
 
     /// <summary>Replicas have moved: they are looked up anew.</summary>

@@ -1,100 +1,71 @@
+using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
-using Simulation.Kernel.Storage;
 
 namespace Simulation.Components.Sharding;
 
-/// <summary>The shard map on its keeper's disk, and what the servers know of it.</summary>
-internal sealed class MapBook
+/// <summary>Commits the keeper's changes to the map's Raft group, and distributes the map to the servers.</summary>
+/// <param name="term">The keeper's term as leader.</param>
+/// <param name="store">The sharded store.</param>
+/// <param name="committed">The last ledger that earlier leaders committed.</param>
+internal sealed class MapBook(KeeperTerm term, ShardedStore store, MapLedger committed)
 {
-    private readonly IProcessContext _context;
-    private readonly ShardedStore _store;
-    private readonly DiskCell<MapLedger> _cell;
-    private readonly long[] _noted;
-    private long _ticket;
-    private Action? _written;
+    private readonly long[] _noted = [.. store.Servers.Select(_ => store.InitialMap.Epoch)];
+    private ShardMap _published = committed.Map;
+    private Action? _afterCommit;
 
-    /// <summary>Brings back what is on the disk; that map is the right one.</summary>
-    /// <param name="context">The keeper.</param>
-    /// <param name="store">Whose map it is.</param>
-    /// <param name="first">What is written there before the first start.</param>
-    public MapBook(IProcessContext context, ShardedStore store, MapLedger first)
-    {
-        _context = context;
-        _store = store;
-        _cell = context.Disk.OpenCell("map", first);
-        _noted = new long[store.Servers.Count];
-        store.Current = Ledger.Map;
-    }
+    /// <summary>The ledger that the keeper wrote last. It may not be committed yet.</summary>
+    public MapLedger Ledger { get; private set; } = committed;
 
-    /// <summary>The map, and what is being done about it.</summary>
-    public MapLedger Ledger => _cell.Value;
+    /// <summary>The operator's request that is in progress, or the last one.</summary>
+    public WantedChange Wish => store.Wanted[Ledger.WishesBegun - 1];
 
-    /// <summary>The operator's wish that is being fulfilled, or was last.</summary>
-    public WantedChange Wish => _store.Wanted[Ledger.WishesBegun - 1];
-
-    /// <summary>
-    /// Whether a map is on its way to the disk: it is nobody's yet, and the one before is out of date.
-    /// </summary>
-    public bool IsMapUnderWay { get; private set; }
-
-    /// <summary>Writes another map, and tells the servers once it is on the disk.</summary>
-    /// <param name="ledger">With the map.</param>
-    /// <param name="then">Called after that.</param>
-    public void Publish(MapLedger ledger, Action then)
-    {
-        IsMapUnderWay = true;
+    /// <summary>Commits a ledger with a new map, sends the map to the servers, and then continues.</summary>
+    public void Publish(MapLedger ledger, Action then) =>
         Write(
             ledger,
             () =>
             {
-                IsMapUnderWay = false;
-                _store.Current = Ledger.Map;
-                foreach (ProcessRef server in _store.Servers)
-                {
-                    _context.Send(server, new ShardingMessage.MapChanged(Ledger.Map));
-                }
-
+                _published = ledger.Map;
+                Remind();
                 then();
             }
         );
-    }
 
-    /// <summary>Writes down what is being done, with the same map.</summary>
-    /// <param name="ledger">With that.</param>
-    /// <param name="then">Called once it is on the disk.</param>
+    /// <summary>Commits a ledger and then continues. Only one write may be in flight.</summary>
     public void Write(MapLedger ledger, Action then)
     {
-        _cell.Value = ledger;
-        _written = then;
-        _ticket = _context.Disk.Sync();
+        Invariant.That(_afterCommit is null);
+        Ledger = ledger;
+        _afterCommit = then;
+        term.Propose(ledger);
     }
 
-    /// <summary>All is on the disk that was written before a sync.</summary>
-    public void OnSynced(long ticket)
+    /// <summary>Continues after the write in flight has committed.</summary>
+    public void OnCommitted()
     {
-        if (ticket >= _ticket && _written is { } then)
-        {
-            _written = null;
-            then();
-        }
+        Action then = _afterCommit!;
+        _afterCommit = null;
+        then();
     }
 
-    /// <summary>A server knows a map.</summary>
-    public void OnNoted(ProcessRef server, long epoch)
-    {
-        int place = server.Index - _store.Servers[0].Index;
-        _noted[place] = Math.Max(_noted[place], epoch);
-    }
+    /// <summary>Records that a server has the map of an epoch on its disk.</summary>
+    public void OnNoted(ProcessRef server, long epoch) =>
+        _noted[IndexOf(server)] = Math.Max(_noted[IndexOf(server)], epoch);
 
-    /// <summary>Sends the map once more to the servers that do not know it.</summary>
+    /// <summary>Returns whether a server has the published map on its disk.</summary>
+    public bool IsUpToDate(ProcessRef server) => _noted[IndexOf(server)] >= _published.Epoch;
+
+    /// <summary>Sends the published map to the servers that have not acknowledged it.</summary>
     public void Remind()
     {
-        for (int place = 0; place < _noted.Length; place++)
+        foreach (ProcessRef server in store.Servers)
         {
-            if (_noted[place] < _store.Current.Epoch)
+            if (!IsUpToDate(server))
             {
-                _context.Send(_store.Servers[place], new ShardingMessage.MapChanged(_store.Current));
+                term.Send(server, new ShardingMessage.MapChanged(_published));
             }
         }
     }
+
+    private int IndexOf(ProcessRef server) => server.Index - store.Servers[0].Index;
 }

@@ -1,6 +1,6 @@
-using System.Globalization;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
+using Simulation.Components.Stores.Raft;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -8,11 +8,11 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Sharding;
 
 /// <summary>
-/// The directory node of a sharded store: keeps the map on its disk and changes it, one thing at a time: hands a part
-/// over, moves a replica, or looks at how large ranges are. While it is down, the shards serve what they have, and
-/// nothing moves.
+/// Changes the shard map, one step at a time: hands a part over, moves a replica, or checks the sizes of ranges. It
+/// runs on the leader of the map's Raft group for one term, and resumes the change that the committed ledger describes.
+/// Without a keeper the shards keep serving, and nothing moves.
 /// </summary>
-internal sealed class MapKeeper(ShardedStore store, ShardMap first, int shards) : ComposedProcess
+internal sealed class MapKeeper
 {
     /// <summary>A change of the shards has begun; the detail says which.</summary>
     public const string ChangeBegun = "resharding-begun";
@@ -31,42 +31,47 @@ internal sealed class MapKeeper(ShardedStore store, ShardMap first, int shards) 
 
     private static readonly SimDuration RepeatAfter = 200.Milliseconds;
 
-    private MapBook _book = null!;
-    private LogCalls _logs = null!;
-    private LoadSurvey _survey = null!;
-    private HandOver _handOver = null!;
-    private ReplicaRelocation _relocation = null!;
-    private RangeChecks _checks = null!;
-    private ProcessTimer _repeat = null!;
-    private SimTime _changeBegun;
+    private readonly KeeperTerm _term;
+    private readonly ShardedStore _store;
+    private readonly MapBook _book;
+    private readonly LogCalls _logs;
+    private readonly LoadSurvey _survey;
+    private readonly HandOver _handOver;
+    private readonly ReplicaRelocation _relocation;
+    private readonly RangeChecks _checks;
+    private readonly ProcessTimer _repeat;
     private bool _isBusy;
+
+    /// <summary>Creates the keeper of a term, from the last ledger that earlier leaders committed.</summary>
+    public MapKeeper(KeeperTerm term, ShardedStore store, MapLedger committed)
+    {
+        _term = term;
+        _store = store;
+        _book = new MapBook(term, store, committed);
+        var pause = new Pause(term, "step");
+        _logs = new LogCalls(term, store);
+        _survey = new LoadSurvey(term, store, _book, RepeatAfter * 2);
+        _handOver = new HandOver(term, store, _book, _logs, pause, Rest);
+        _relocation = new ReplicaRelocation(term, store, _book, _logs, pause, Rest, Finish);
+        _checks = new RangeChecks(term, store, _book, _survey, _logs, Rest);
+        _repeat = term.CreateTimer("repeat", Repeat);
+    }
 
     private MapLedger Ledger => _book.Ledger;
 
-    /// <inheritdoc/>
-    public override string Describe() =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"epoch {Ledger.Map.Epoch} {(_isBusy ? "busy" : "idle")} part {Ledger.Moving} wishes {Ledger.WishesBegun}"
-        );
+    /// <summary>The ledger with the operator's next request marked as begun.</summary>
+    private MapLedger Begun =>
+        Ledger with
+        {
+            WishesBegun = Ledger.WishesBegun + 1,
+            ChangeBegun = _term.World.Loop.Now,
+        };
 
-    /// <inheritdoc/>
-    protected override void OnStart()
+    /// <summary>Resumes the change in progress, if there is one.</summary>
+    public void Start()
     {
-        _book = new MapBook(
-            this,
-            store,
-            new MapLedger(first, [.. Enumerable.Range(0, shards)], WishesBegun: 0, Targets: [], Moving: -1)
-        );
-        var pause = new Pause(this, "step");
-        _logs = new LogCalls(this, store);
-        _survey = new LoadSurvey(this, store, _book, RepeatAfter * 2);
-        _handOver = new HandOver(this, store, _book, _logs, pause, Rest);
-        _relocation = new ReplicaRelocation(this, store, _book, _logs, pause, Rest, Finish);
-        _checks = new RangeChecks(this, store, _book, _survey, _logs, Rest);
-        _repeat = CreateTimer("repeat", Repeat);
-        _changeBegun = World.Loop.Now;
         _repeat.Set(RepeatAfter);
+        _book.Remind();
         if (Ledger.Moving >= 0)
         {
             _isBusy = true;
@@ -78,25 +83,11 @@ internal sealed class MapKeeper(ShardedStore store, ShardMap first, int shards) 
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnMessage(ProcessRef source, object message)
+    /// <summary>Handles a message from a server, a shard's replica or the operator.</summary>
+    public void Handle(ProcessRef source, object message)
     {
         switch (message)
         {
-            case ShardingMessage.AskMap when _book.IsMapUnderWay:
-                // What is on its way to the disk is nobody's map yet; who asks will ask again.
-                break;
-            case ShardingMessage.AskMap ask:
-                Send(
-                    source,
-                    new ShardingMessage.TellMap(
-                        ask.Incarnation,
-                        Ledger.Map,
-                        _handOver.FrozenPart,
-                        Ledger.FrozenAt
-                    )
-                );
-                break;
             case ShardingMessage.MapNoted noted:
                 _book.OnNoted(source, noted.Epoch);
                 break;
@@ -106,8 +97,8 @@ internal sealed class MapKeeper(ShardedStore store, ShardMap first, int shards) 
             case ShardingMessage.TellLoad told:
                 _survey.Take(source, told);
                 break;
-            case ShardingMessage.MembersAreChanged changed:
-                _relocation.OnMembersChanged(changed);
+            case MembersAnswer answer:
+                _relocation.Take(source, answer);
                 break;
             case ShardingMessage.ChangeWanted:
                 Continue();
@@ -120,14 +111,16 @@ internal sealed class MapKeeper(ShardedStore store, ShardMap first, int shards) 
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnSynced(long ticket) => _book.OnSynced(ticket);
+    /// <summary>Continues after the keeper's write has committed.</summary>
+    public void OnCommitted() => _book.OnCommitted();
 
     private void Repeat()
     {
         _book.Remind();
         _handOver.Repeat();
         _survey.Repeat();
+        _relocation.Repeat();
+        Continue();
         if (!_isBusy && Ledger.Targets.Count == 0 && Ledger.Relocation is null && _checks.IsDue)
         {
             _isBusy = true;
@@ -173,16 +166,14 @@ internal sealed class MapKeeper(ShardedStore store, ShardMap first, int shards) 
 
     private void BeginChange()
     {
-        if (Ledger.WishesBegun == store.Wanted.Count)
+        if (Ledger.WishesBegun == _store.Wanted.Count)
         {
             _isBusy = false;
             return;
         }
 
-        _changeBegun = World.Loop.Now;
-        WantedChange wanted = store.Wanted[Ledger.WishesBegun];
-        Announce(ChangeBegun, wanted.ToString());
-        MapLedger begun = Ledger with { WishesBegun = Ledger.WishesBegun + 1 };
+        WantedChange wanted = _store.Wanted[Ledger.WishesBegun];
+        _term.Announce(ChangeBegun, wanted.ToString());
         bool joinsRanges = wanted.Kind == ShardChange.Add && Ledger.Map.Ranges is not null;
         if (wanted.Kind == ShardChange.Split || joinsRanges)
         {
@@ -190,11 +181,11 @@ internal sealed class MapKeeper(ShardedStore store, ShardMap first, int shards) 
         }
         else if (wanted.Kind == ShardChange.MoveReplica)
         {
-            _relocation.Begin(wanted, begun);
+            _relocation.Begin(wanted, Begun);
         }
         else
         {
-            _book.Publish(Plan(wanted, begun), Rest);
+            _book.Publish(Plan(wanted, Begun), Rest);
         }
     }
 
@@ -216,15 +207,14 @@ internal sealed class MapKeeper(ShardedStore store, ShardMap first, int shards) 
                 ? [.. Ledger.Members.Append(wanted.NewShard).Order()]
                 : [.. Ledger.Members.Where(member => member != wanted.Shard)];
         bool canLeave = members.Length > 0;
-        return canLeave ? begun.ForMembers(members, store.Plan.Partition) : begun;
+        return canLeave ? begun.ForMembers(members, _store.Plan.Partition) : begun;
     }
 
     private void PlanSplit()
     {
-        WantedChange wanted = store.Wanted[Ledger.WishesBegun];
-        MapLedger begun = Ledger with { WishesBegun = Ledger.WishesBegun + 1 };
+        WantedChange wanted = _store.Wanted[Ledger.WishesBegun];
         int shard = wanted.Kind == ShardChange.Split ? wanted.Shard : -1;
-        _book.Publish(begun.ForSplit(shard, wanted.NewShard, _survey.LoadOfParts, _survey.LoadOfKeys), Rest);
+        _book.Publish(Begun.ForSplit(shard, wanted.NewShard, _survey.LoadOfParts, _survey.LoadOfKeys), Rest);
     }
 
     private void EndChange()
@@ -247,8 +237,8 @@ internal sealed class MapKeeper(ShardedStore store, ShardMap first, int shards) 
     /// <summary>An operator's wish is fulfilled.</summary>
     private void Finish(MapLedger ledger)
     {
-        store.Moves.Change.Record(World.Loop.Now - _changeBegun);
-        Announce(ChangeDone);
+        _store.Moves.Change.Record(_term.World.Loop.Now - ledger.ChangeBegun);
+        _term.Announce(ChangeDone);
         _book.Publish(ledger, Rest);
     }
 }

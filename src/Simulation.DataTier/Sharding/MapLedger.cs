@@ -1,8 +1,10 @@
 using Simulation.Components.Sharding.Partitioning;
+using Simulation.Kernel.Networking;
+using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Sharding;
 
-/// <summary>What the keeper of a shard map has on its disk. Immutable.</summary>
+/// <summary>The replicated state of the map's Raft group: the shard map and the change in progress.</summary>
 /// <param name="Map">The map.</param>
 /// <param name="Members">The shards that are to have keys, ascending.</param>
 /// <param name="WishesBegun">How many of the operator's wishes were begun.</param>
@@ -15,8 +17,17 @@ internal sealed record MapLedger(
     int WishesBegun,
     IReadOnlyList<int> Targets,
     int Moving
-)
+) : ISized
 {
+    /// <summary>The time at which the latest change began.</summary>
+    public SimTime ChangeBegun { get; init; }
+
+    /// <summary>The map and the frozen part, as servers store them.</summary>
+    public MapState State => new(Map, Moving);
+
+    /// <inheritdoc/>
+    public long PayloadBytes => Map.SizeBytes + (Payload.Number * Targets.Count);
+
     /// <summary>The replica that is being moved; null for none.</summary>
     public Relocation? Relocation { get; init; }
 

@@ -1,5 +1,6 @@
 using Simulation.Components.Stores.Raft;
 using Simulation.Histories;
+using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Sharding;
 
@@ -8,7 +9,7 @@ namespace Simulation.Components.Sharding;
 /// then the map names its node among the shard's; then the map names the old node no more; then the old replica
 /// leaves. So whoever serves a shard by the map always has a member beside it.
 /// </summary>
-/// <param name="context">The keeper of the map.</param>
+/// <param name="term">The keeper's term as leader.</param>
 /// <param name="store">Where the replicas are.</param>
 /// <param name="book">The map.</param>
 /// <param name="logs">Tells how much a shard has.</param>
@@ -18,7 +19,7 @@ namespace Simulation.Components.Sharding;
 /// <remarks>Source: Ongaro 2014 (thesis), chapter 4, for the group; "CockroachDB" rebalances a range's replicas the
 /// same way.</remarks>
 internal sealed class ReplicaRelocation(
-    IProcessContext context,
+    KeeperTerm term,
     ShardedStore store,
     MapBook book,
     LogCalls logs,
@@ -27,9 +28,13 @@ internal sealed class ReplicaRelocation(
     Action<MapLedger> finish
 )
 {
-    private bool? _awaitsJoin;
+    private MemberWish? _awaited;
+    private int _asked;
+    private bool _isSilent;
 
     private MapLedger Ledger => book.Ledger;
+
+    private RaftGroup Group => store.Groups[Ledger.Relocation!.Shard].Raft!;
 
     /// <summary>Takes an operator's wish up, unless it cannot be fulfilled.</summary>
     public void Begin(WantedChange wanted, MapLedger begun)
@@ -62,19 +67,50 @@ internal sealed class ReplicaRelocation(
         }
     }
 
-    /// <summary>A replica has joined its group, or left it.</summary>
-    public void OnMembersChanged(ShardingMessage.MembersAreChanged changed)
+    /// <summary>Requests the pending membership change again, from the next replica if the last was silent.</summary>
+    public void Repeat()
     {
-        if (_awaitsJoin != changed.IsJoining || Ledger.Relocation != changed.Relocation)
+        // A deposed keeper must not undo its successor's changes. A joining replica may become the shard's leader, so
+        // its server must first know which parts the shard has.
+        if (
+            _awaited is not { } wish
+            || !term.IsConfirmed
+            || (wish.IsJoining && !book.IsUpToDate(store.Servers[Ledger.Relocation!.Joins]))
+        )
         {
             return;
         }
 
-        _awaitsJoin = null;
-        if (changed.IsJoining)
+        _asked = (_asked + (_isSilent ? 1 : 0)) % Group.Replicas.Count;
+        _isSilent = true;
+        term.Send(Group.Replicas[_asked], new ChangeMembers(wish));
+    }
+
+    /// <summary>Handles a replica's answer about the pending membership change.</summary>
+    public void Take(ProcessRef source, MembersAnswer answer)
+    {
+        if (answer.Wish != _awaited || !Group.Replicas.Contains(source))
         {
-            IReadOnlyList<int> homes = store.PlacesOf(Ledger.Map, changed.Relocation.Shard);
-            Rehome(changed.Relocation.Shard, [.. homes, changed.Relocation.Joins]);
+            return;
+        }
+
+        if (answer.Answer == MemberAnswer.Done)
+        {
+            _awaited = null;
+            OnMembersChanged(Ledger.Relocation!, answer.Wish.IsJoining);
+        }
+        else if (answer.Leader is { } leader)
+        {
+            _asked = Group.PlaceOf(leader);
+            _isSilent = false;
+        }
+    }
+
+    private void OnMembersChanged(Relocation relocation, bool hasJoined)
+    {
+        if (hasJoined)
+        {
+            Rehome(relocation.Shard, [.. store.PlacesOf(Ledger.Map, relocation.Shard), relocation.Joins]);
         }
         else
         {
@@ -102,15 +138,9 @@ internal sealed class ReplicaRelocation(
 
     private void ChangeGroup(Relocation relocation, bool isJoining)
     {
-        _awaitsJoin = isJoining;
-        RaftGroup group = store.Groups[relocation.Shard].Raft!;
-        int server = isJoining ? relocation.Joins : relocation.Leaves;
-        int place = group.Add(store.Servers[server].Node);
-        var plan = new MembershipPlan([new MemberWish(place, isJoining)])
-        {
-            Fulfilled = _ => store.TellKeeper(new ShardingMessage.MembersAreChanged(relocation, isJoining)),
-        };
-        group.Change(context.Address.Node, plan);
+        ProcessRef server = store.Servers[isJoining ? relocation.Joins : relocation.Leaves];
+        _awaited = new MemberWish(Group.Add(server.Node), isJoining);
+        Repeat();
     }
 }
 

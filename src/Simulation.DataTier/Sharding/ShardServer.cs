@@ -3,19 +3,15 @@ using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
-using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Sharding;
 
 /// <summary>
 /// The front of all shards with a replica on its node: lets requests to no shard but that which has their key
-/// by the newest map that it knows, and finds the way for the others. It starts with the initial map. After a
-/// restart it asks the map's keeper, unless the map cannot change.
+/// by the newest map that it knows, and finds the way for the others. <see cref="MapFollower"/> supplies the map.
 /// </summary>
 internal sealed class ShardServer(ShardedStore store) : ComposedProcess
 {
-    private static readonly SimDuration RepeatAfter = 200.Milliseconds;
-
     private readonly List<(ProcessRef Client, KvRequest Request)> _held = [];
     private readonly ServerLoad _load = new();
     private MapView _view = null!;
@@ -23,7 +19,7 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
     private PassedRequests _passed = null!;
     private ScatterGather _queries = null!;
     private IndexFollower? _index;
-    private ProcessTimer _repeat = null!;
+    private MapFollower _follower = null!;
 
     private ShardMap Map => _view.Map!;
 
@@ -38,27 +34,21 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
     protected override void OnStart()
     {
         TakeRole("server");
-        _repeat = CreateTimer("ask-map", Repeat);
         _view = new MapView(store, Address.Node);
         _passed = new PassedRequests(this, store, _view);
         _queries = new ScatterGather(this, store, _view, _passed);
-        if (Address.Incarnation == 1 || !store.CanMove)
-        {
-            _view.Adopt(store.InitialMap);
-            _load.Follow(store.InitialMap);
-        }
-        else
-        {
-            AskForMap();
-        }
-
         if (store.Plan.Index is { Kind: IndexKind.Global, Update: IndexUpdate.Async })
         {
             _index = new IndexFollower(this, store, _view, _passed);
         }
 
         _front = new ReplicaFront(this, store, _view, Serve, _index);
+        _follower = new MapFollower(this, store, _view, OnMapAdopted, _front.TryDrain);
+        _follower.Start();
     }
+
+    /// <inheritdoc/>
+    protected override void OnSynced(long ticket) => _follower.OnSynced(ticket);
 
     /// <inheritdoc/>
     protected override void OnMessage(ProcessRef source, object message)
@@ -79,15 +69,18 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
             case KvReply reply:
                 if (_front.TryAnswer(reply))
                 {
-                    TellWhenFrozen();
+                    _follower.Acknowledge();
                 }
 
                 break;
             case ShardingMessage.Moved moved:
                 _passed.Reroute(moved);
                 break;
-            case ShardingMessage fromKeeper:
-                Heed(source, fromKeeper);
+            case ShardingMessage.AskLoad ask:
+                Send(source, _load.Tell(ask.Round));
+                break;
+            case ShardingMessage aboutMap:
+                _follower.Handle(source, aboutMap);
                 break;
             default:
                 throw new InvariantViolation($"a shard server handles {message.GetType().Name}");
@@ -264,99 +257,20 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
         Send(client, new ShardMoved(operation, Map));
     }
 
-    private void AskForMap()
+    /// <summary>Follows a newer map, and routes the requests that were held for a frozen part again.</summary>
+    private void OnMapAdopted(ShardMap? before)
     {
-        Send(store.Keeper, new ShardingMessage.AskMap(Address.Incarnation));
-        _repeat.Set(RepeatAfter);
-    }
-
-    private void Repeat()
-    {
-        if (_view.Map is null)
+        _load.Follow(Map);
+        if (before is not null && !ReferenceEquals(Map.Homes, before.Homes))
         {
-            AskForMap();
-        }
-        else
-        {
-            TellWhenFrozen();
-        }
-    }
-
-    private void Heed(ProcessRef keeper, ShardingMessage message)
-    {
-        switch (message)
-        {
-            case ShardingMessage.TellMap told when told.Incarnation == Address.Incarnation:
-                if (_view.Map is null && told.FrozenPart >= 0)
-                {
-                    _view.Freeze(told.FrozenPart, told.FrozenAt);
-                }
-
-                Adopt(keeper, told.Map);
-                break;
-            case ShardingMessage.TellMap:
-                break;
-            case ShardingMessage.MapChanged changed when _view.Map is not null:
-                Adopt(keeper, changed.Map);
-                break;
-            case ShardingMessage.MapChanged:
-                break;
-            case ShardingMessage.Freeze freeze:
-                if (_view.TryFreeze(freeze))
-                {
-                    TellWhenFrozen();
-                }
-
-                break;
-            case ShardingMessage.AskLoad ask:
-                Send(keeper, _load.Tell(ask.Round));
-                break;
-            default:
-                throw new InvariantViolation($"a shard server handles {message.GetType().Name}");
-        }
-    }
-
-    /// <summary>Takes a newer map; what was held then goes where it belongs.</summary>
-    private void Adopt(ProcessRef keeper, ShardMap map)
-    {
-        ShardMap? before = _view.Map;
-        if (before is null || map.Epoch > before.Epoch)
-        {
-            _load.Follow(map);
-            if (before is not null && !ReferenceEquals(map.Homes, before.Homes))
-            {
-                _passed.Renew();
-            }
-
-            if (_view.Adopt(map))
-            {
-                (ProcessRef Client, KvRequest Request)[] held = [.. _held];
-                _held.Clear();
-                foreach ((ProcessRef client, KvRequest request) in held)
-                {
-                    Serve(client, request);
-                }
-            }
+            _passed.Renew();
         }
 
-        Send(keeper, new ShardingMessage.MapNoted(Map.Epoch));
-    }
-
-    /// <summary>The keeper may go on once no answer about the part can leave this server.</summary>
-    private void TellWhenFrozen()
-    {
-        if (!_view.IsAwaited)
+        (ProcessRef Client, KvRequest Request)[] held = [.. _held];
+        _held.Clear();
+        foreach ((ProcessRef client, KvRequest request) in held)
         {
-            return;
-        }
-
-        if (_front.TryDrain())
-        {
-            Send(store.Keeper, _view.Confirm());
-        }
-        else
-        {
-            _repeat.Set(MapView.DrainLimit);
+            Serve(client, request);
         }
     }
 }

@@ -38,8 +38,8 @@ internal sealed record ShardedStorePlan
 
 /// <summary>
 /// A store whose keys are spread over shards, each a replica group of its own. A server on every node takes
-/// requests and sees to it that a shard serves no key but its own; a directory node keeps the map of who has
-/// what, and hands parts over.
+/// requests and sees to it that a shard serves no key but its own; a Raft group stores the shard map, and its
+/// leader hands parts over.
 /// </summary>
 /// <remarks>Source: Adya et al., "Slicer", OSDI 2016, of a map with generations kept apart from those who
 /// serve; the hand-over freezes a part, copies it and gives it on with the next epoch, as "Redis Cluster
@@ -65,7 +65,6 @@ internal sealed class ShardedStore
         Queries = new QueryMetrics(deployment.World.Metrics, deployment.Name);
         Current = null!;
         InitialMap = null!;
-        Keeper = null!;
     }
 
     /// <summary>What was asked for.</summary>
@@ -77,8 +76,8 @@ internal sealed class ShardedStore
     /// <summary>One on each node.</summary>
     public IReadOnlyList<ProcessRef> Servers => _servers;
 
-    /// <summary>Who keeps the map.</summary>
-    public ProcessRef Keeper { get; private set; }
+    /// <summary>The Raft group that stores the map. Empty if the map cannot change.</summary>
+    public IReadOnlyList<ProcessRef> MapReplicas { get; private set; } = [];
 
     /// <summary>What the operator wants, in that order.</summary>
     public IReadOnlyList<WantedChange> Wanted => _wanted;
@@ -92,8 +91,8 @@ internal sealed class ShardedStore
     /// <summary>The map that every server is configured with at the start of a run.</summary>
     public ShardMap InitialMap { get; private set; }
 
-    /// <summary>The map that is right now, which only the lab and the keeper can know.</summary>
-    public ShardMap Current { get; set; }
+    /// <summary>The latest committed map. Only for measurements and faults; servers use their own copies.</summary>
+    public ShardMap Current { get; private set; }
 
     /// <summary>Whether parts can be handed over: they travel through the shards' logs.</summary>
     public bool CanMove => Plan.Protocol.HandsOver;
@@ -119,14 +118,7 @@ internal sealed class ShardedStore
             store.DeployShard(homes);
         }
 
-        ShardMap first = ShardMap.First(plan.Partition, shards);
-        store.InitialMap = first;
-        store.Current = first;
-        store.Keeper = deployment.World.Deploy(
-            nodes[0],
-            $"{deployment.Name}.map@{nodes[0].Name}",
-            () => new MapKeeper(store, first, shards)
-        );
+        store.DeployMap(shards);
         deployment.Truth.HomesOf = key =>
             [
                 .. store
@@ -235,11 +227,35 @@ internal sealed class ShardedStore
     public void Want(WantedChange change)
     {
         _wanted.Add(change);
-        TellKeeper(new ShardingMessage.ChangeWanted());
+        foreach (ProcessRef replica in MapReplicas)
+        {
+            replica.Tell(new ShardingMessage.ChangeWanted(), ActorRefs.NoSender);
+        }
     }
 
-    /// <summary>Lets the keeper know of something that is so, wherever its node is.</summary>
-    public void TellKeeper(ShardingMessage message) => Keeper.Tell(message, ActorRefs.NoSender);
+    /// <summary>Records a map that a replica has applied. A group of one starts over if its disk is wiped.</summary>
+    public void OnMapCommitted(ShardMap map) =>
+        Current = map.Epoch > Current.Epoch || MapReplicas.Count == 1 ? map : Current;
+
+    /// <summary>Creates the initial map and, if the map can change, the Raft group that stores it.</summary>
+    private void DeployMap(int shards)
+    {
+        Current = InitialMap = ShardMap.First(Plan.Partition, shards);
+        if (!CanMove)
+        {
+            return;
+        }
+
+        var ledger = new MapLedger(InitialMap, [.. Enumerable.Range(0, shards)], 0, Targets: [], Moving: -1);
+        int size = Math.Min(_nodes.Count, Plan.Factor < 5 ? 3 : 5);
+        IReadOnlyList<Node> homes = [.. _nodes.Take(size)];
+        MapReplicas = new StoreDeployment(
+            _deployment.World,
+            $"{_deployment.Name}.map",
+            homes,
+            _deployment.Truth
+        ).DeployReplicas((place, replicas) => new MapReplica(place, replicas, this, ledger));
+    }
 
     private int DeployShard(IReadOnlyList<Node> homes)
     {

@@ -8,17 +8,16 @@ internal abstract record ShardingMessage
 {
     private ShardingMessage() { }
 
-    /// <summary>A server that has started asks for the map.</summary>
-    /// <param name="Incarnation">Told back, so that an answer to a former life is known as one.</param>
-    public sealed record AskMap(int Incarnation) : ShardingMessage;
+    /// <summary>A restarted server's request for the map, to the keeper or to another server.</summary>
+    /// <param name="Incarnation">The server's incarnation. It ignores answers to earlier incarnations.</param>
+    /// <param name="KnownVersion">The version of the server's state, or 0 if it has none.</param>
+    public sealed record AskMap(int Incarnation, long KnownVersion) : ShardingMessage;
 
-    /// <summary>The map, and the part that is being handed over.</summary>
-    public sealed record TellMap(int Incarnation, ShardMap Map, int FrozenPart, long FrozenAt)
-        : ShardingMessage,
-            ISized
+    /// <summary>The answer to <see cref="AskMap"/>.</summary>
+    public sealed record TellMap(int Incarnation, MapState State) : ShardingMessage, ISized
     {
         /// <inheritdoc/>
-        public long PayloadBytes => Map.SizeBytes;
+        public long PayloadBytes => State.Map.SizeBytes;
     }
 
     /// <summary>The map has changed.</summary>
@@ -28,14 +27,18 @@ internal abstract record ShardingMessage
         public long PayloadBytes => Map.SizeBytes;
     }
 
-    /// <summary>A server has taken note of a map.</summary>
+    /// <summary>A server has the map of an epoch on its disk.</summary>
     public sealed record MapNoted(long Epoch) : ShardingMessage;
 
-    /// <summary>A shard's servers shall stop to serve a part until the map has an epoch.</summary>
-    public sealed record Freeze(int Part, int Shard, long Epoch) : ShardingMessage;
+    /// <summary>Tells a shard's servers to stop serving a part. Includes the map, which a server may lack.</summary>
+    public sealed record Freeze(MapState State) : ShardingMessage, ISized
+    {
+        /// <inheritdoc/>
+        public long PayloadBytes => State.Map.SizeBytes;
+    }
 
-    /// <summary>A server serves the part no more, and no answer about it is under way.</summary>
-    public sealed record Frozen(int Part, long Epoch) : ShardingMessage;
+    /// <summary>A server has the freeze of a version on its disk, and sends no more replies about the part.</summary>
+    public sealed record Frozen(long Version) : ShardingMessage;
 
     /// <summary>The keeper asks a server how much it was asked for.</summary>
     public sealed record AskLoad(long Round) : ShardingMessage;
@@ -54,9 +57,6 @@ internal abstract record ShardingMessage
 
     /// <summary>The operator wants something; it is on the list.</summary>
     public sealed record ChangeWanted : ShardingMessage;
-
-    /// <summary>A replica has joined the group of a shard, or left it.</summary>
-    public sealed record MembersAreChanged(Relocation Relocation, bool IsJoining) : ShardingMessage;
 
     /// <summary>The shard that was asked has not the key; nothing happened.</summary>
     /// <param name="Operation">The request's operation.</param>

@@ -43,6 +43,8 @@ public static class Database
                             MapKeeper.HandOverPutOff,
                             MapKeeper.RangeSplit,
                             MapKeeper.RangesJoined,
+                            MapReplica.KeeperRole + "-elected",
+                            MapReplica.KeeperRole + "-stepped-down",
                             .. StoreProtocol.All.SelectMany(protocol => protocol.Happenings),
                         ]
                 )
@@ -61,7 +63,7 @@ public static class Database
             PlacementsOf = options => [PlacementOf((DatabaseOptions)options)],
             Metrics = [.. MoveMetrics.All, .. QueryMetrics.All],
             Tables = [ShardReport.Of],
-            Roles = [.. KvStore.Kind.Roles, "server"],
+            Roles = [.. KvStore.Kind.Roles, "server", MapReplica.KeeperRole],
             AnswersQueries = options => ((DatabaseOptions)options).AnswersQueries,
             Serves = (options, function, _) => Serves((DatabaseOptions)options, function),
             PromiseOf = options => ((DatabaseOptions)options).Isolation ?? "",

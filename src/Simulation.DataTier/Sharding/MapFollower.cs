@@ -1,0 +1,169 @@
+using Simulation.Kernel;
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Storage;
+
+namespace Simulation.Components.Sharding;
+
+/// <summary>Keeps a server's copy of the shard map up to date and on the server's disk.</summary>
+/// <remarks>
+/// A part leaves a shard only after every server of that shard has confirmed the freeze, and a server confirms only
+/// what it has synced. A restarted server can therefore serve from its disk without contacting the map's Raft group.
+/// A wiped server has forgotten its confirmations and uses <see cref="MapRecovery"/>.
+/// </remarks>
+internal sealed class MapFollower
+{
+    private readonly IProcessContext _context;
+    private readonly ShardedStore _store;
+    private readonly MapView _view;
+    private readonly Action<ShardMap?> _adopted;
+    private readonly Func<bool> _tryDrain;
+    private readonly ProcessTimer _drain;
+    private DiskCell<MapState?>? _cell;
+    private MapRecovery? _recovery;
+    private long _ticket;
+    private bool _isSyncing;
+    private ProcessRef? _awaitsNote;
+    private ProcessRef? _awaitsFreeze;
+
+    /// <summary>Creates a follower. The view stays empty until <see cref="Start"/>.</summary>
+    /// <param name="context">The server.</param>
+    /// <param name="store">The sharded store.</param>
+    /// <param name="view">The view to update.</param>
+    /// <param name="adopted">Called after each update with the previous map, or null if there was none.</param>
+    /// <param name="tryDrain">Returns whether no reply about the frozen part can leave the server any more.</param>
+    public MapFollower(
+        IProcessContext context,
+        ShardedStore store,
+        MapView view,
+        Action<ShardMap?> adopted,
+        Func<bool> tryDrain
+    )
+    {
+        _context = context;
+        _store = store;
+        _view = view;
+        _adopted = adopted;
+        _tryDrain = tryDrain;
+        _drain = context.CreateTimer("drain", Acknowledge);
+    }
+
+    /// <summary>Loads the map from the disk, or from the configuration on the first start.</summary>
+    public void Start()
+    {
+        var initial = new MapState(_store.InitialMap);
+        if (!_store.CanMove)
+        {
+            Show(initial);
+            return;
+        }
+
+        bool isFirstStart = _context.Address.Incarnation == 1;
+        _cell = _context.Disk.OpenCell("shard-map", isFirstStart ? initial : null);
+        if (_cell.Value is not { } stored)
+        {
+            _recovery = new MapRecovery(_context, _store, Adopt);
+            return;
+        }
+
+        Show(stored);
+        if (!isFirstStart)
+        {
+            // The map may have changed while this node was down, and the keeper may be gone by now.
+            MapRecovery.AskPeers(_context, _store, stored.Version);
+        }
+    }
+
+    /// <summary>Handles a message about the map from the keeper or from another server.</summary>
+    public void Handle(ProcessRef source, ShardingMessage message)
+    {
+        switch (message)
+        {
+            case ShardingMessage.AskMap ask when _view.State is { } state && state.Version > ask.KnownVersion:
+                _context.Send(source, new ShardingMessage.TellMap(ask.Incarnation, state));
+                break;
+            case ShardingMessage.TellMap told when told.Incarnation != _context.Address.Incarnation:
+                break;
+            case ShardingMessage.TellMap told when _recovery is not null:
+                _recovery.Take(source, told.State);
+                break;
+            case ShardingMessage.TellMap told:
+                Adopt(told.State);
+                break;
+            case ShardingMessage.MapChanged changed when _view.State is not null:
+                Adopt(new MapState(changed.Map));
+                _awaitsNote = source;
+                Acknowledge();
+                break;
+            case ShardingMessage.Freeze freeze when freeze.State.Version >= _view.State?.Version:
+                Adopt(freeze.State);
+                _awaitsFreeze = source;
+                Acknowledge();
+                break;
+            case ShardingMessage.AskMap or ShardingMessage.MapChanged or ShardingMessage.Freeze:
+                // A wiped server cannot tell a current announcement from a delayed one. The keeper repeats them.
+                break;
+            default:
+                throw new InvariantViolation($"a shard server handles {message.GetType().Name}");
+        }
+    }
+
+    /// <summary>Handles a completed sync of the server's disk.</summary>
+    public void OnSynced(long ticket)
+    {
+        _isSyncing = ticket < _ticket;
+        Acknowledge();
+    }
+
+    /// <summary>Sends the acknowledgements that the keeper waits for, once the state is durable.</summary>
+    public void Acknowledge()
+    {
+        if (_isSyncing)
+        {
+            return;
+        }
+
+        if (_awaitsNote is not null)
+        {
+            _context.Send(_awaitsNote, new ShardingMessage.MapNoted(_view.Map!.Epoch));
+            _awaitsNote = null;
+        }
+
+        if (_awaitsFreeze is null)
+        {
+            return;
+        }
+
+        if (_tryDrain())
+        {
+            _context.Send(_awaitsFreeze, new ShardingMessage.Frozen(_view.State!.Version));
+            _awaitsFreeze = null;
+        }
+        else
+        {
+            _drain.Set(MapView.DrainLimit);
+        }
+    }
+
+    private void Adopt(MapState state)
+    {
+        if (Show(state))
+        {
+            _awaitsFreeze = null;
+            _cell!.Value = state;
+            _ticket = _context.Disk.Sync();
+            _isSyncing = true;
+        }
+    }
+
+    private bool Show(MapState state)
+    {
+        ShardMap? before = _view.Map;
+        bool isNewer = _view.TryAdopt(state);
+        if (isNewer)
+        {
+            _adopted(before);
+        }
+
+        return isNewer;
+    }
+}

@@ -1,0 +1,97 @@
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Components.Sharding;
+
+/// <summary>
+/// Fetches the shard map for a server whose disk was wiped. The keeper answers with a linearizable read. If the map's
+/// Raft group has no quorum, the other servers supply their copies.
+/// </summary>
+/// <remarks>
+/// The server may have confirmed a freeze before the wipe. The keeper counts a confirmation only for
+/// <see cref="HandOver.FreezeLimit"/>. After that time, either the hand-over was abandoned or all other servers of the
+/// shard have the freeze too, so a copy from any of them is safe.
+/// </remarks>
+internal sealed class MapRecovery
+{
+    private static readonly SimDuration AskKeeperEvery = 200.Milliseconds;
+    private static readonly SimDuration AskPeersEvery = HandOver.FreezeLimit + 1.Seconds;
+
+    private readonly IProcessContext _context;
+    private readonly ShardedStore _store;
+    private readonly Action<MapState> _adopt;
+    private readonly ProcessTimer _askKeeper;
+    private readonly ProcessTimer _askPeers;
+    private readonly List<ProcessRef> _answered = [];
+    private MapState? _newest;
+
+    /// <summary>Starts asking.</summary>
+    /// <param name="context">The server.</param>
+    /// <param name="store">The sharded store.</param>
+    /// <param name="adopt">Called with each state that is safe to serve from.</param>
+    public MapRecovery(IProcessContext context, ShardedStore store, Action<MapState> adopt)
+    {
+        _context = context;
+        _store = store;
+        _adopt = adopt;
+        _askKeeper = context.CreateTimer("ask-map", AskKeeper);
+        _askPeers = context.CreateTimer("ask-peers", AskPeersAgain);
+        _askPeers.Set(AskPeersEvery);
+        AskKeeper();
+    }
+
+    /// <summary>Asks the other servers for a state that is newer than <paramref name="knownVersion"/>.</summary>
+    public static void AskPeers(IProcessContext context, ShardedStore store, long knownVersion)
+    {
+        var ask = new ShardingMessage.AskMap(context.Address.Incarnation, knownVersion);
+        foreach (ProcessRef peer in store.Servers.Where(peer => !ReferenceEquals(peer, context.Address)))
+        {
+            context.Send(peer, ask);
+        }
+    }
+
+    /// <summary>Handles an answer from the keeper or from another server.</summary>
+    public void Take(ProcessRef source, MapState state)
+    {
+        if (!_store.IsServer(source))
+        {
+            _askKeeper.Cancel();
+            _askPeers.Cancel();
+            _adopt(state);
+            return;
+        }
+
+        _answered.Add(source);
+        _newest = _newest?.Version > state.Version ? _newest : state;
+        if (HasPeerOfEveryLocalShard(_newest.Map))
+        {
+            // The server keeps asking the keeper, whose map may be newer.
+            _askPeers.Cancel();
+            _adopt(_newest);
+        }
+    }
+
+    private bool HasPeerOfEveryLocalShard(ShardMap map) =>
+        Enumerable
+            .Range(0, _store.Groups.Count)
+            .Where(shard => _store.IsHome(map, shard, _context.Address.Node))
+            .All(shard => _store.ServersOf(map, shard).Any(_answered.Contains));
+
+    private void AskKeeper()
+    {
+        var ask = new ShardingMessage.AskMap(_context.Address.Incarnation, KnownVersion: 0);
+        foreach (ProcessRef replica in _store.MapReplicas)
+        {
+            _context.Send(replica, ask);
+        }
+
+        _askKeeper.Set(AskKeeperEvery);
+    }
+
+    private void AskPeersAgain()
+    {
+        _answered.Clear();
+        AskPeers(_context, _store, knownVersion: 0);
+        _askPeers.Set(AskPeersEvery);
+    }
+}

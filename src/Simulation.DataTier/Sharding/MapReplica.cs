@@ -1,0 +1,136 @@
+using System.Globalization;
+using Simulation.Components.Stores.Raft;
+using Simulation.Kernel.Networking;
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Components.Sharding;
+
+/// <summary>
+/// A member of the Raft group that stores the shard map, like a MongoDB config server or a TiDB placement driver.
+/// Each log entry is a whole <see cref="MapLedger"/>. The leader runs the <see cref="MapKeeper"/>.
+/// </summary>
+/// <param name="place">The replica's index in the group.</param>
+/// <param name="replicas">All replicas of the group.</param>
+/// <param name="store">The sharded store.</param>
+/// <param name="initial">The ledger before the first log entry.</param>
+internal sealed class MapReplica(
+    int place,
+    IReadOnlyList<ProcessRef> replicas,
+    ShardedStore store,
+    MapLedger initial
+) : ReplicatedProcess(place, replicas.Count, replicas, OptionsFor(store.Plan.Store.Raft))
+{
+    /// <summary>The role of the group's leader.</summary>
+    public const string KeeperRole = "map-keeper";
+
+    private MapLedger _ledger = null!;
+    private KeeperTerm? _term;
+    private MapKeeper? _keeper;
+
+    /// <inheritdoc/>
+    protected override string LeadingRole => KeeperRole;
+
+    /// <inheritdoc/>
+    protected override string FollowingRole => "";
+
+    /// <inheritdoc/>
+    public override string Describe() =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Core.State.Role} term {Term} epoch {_ledger.Map.Epoch} part {_ledger.Moving} changes {_ledger.WishesBegun}"
+        );
+
+    /// <inheritdoc/>
+    protected override void OnReplicaStart()
+    {
+        if (Place == 0 && Address.Incarnation == 1)
+        {
+            // A new cluster does not wait for an election timeout.
+            Core.TakeOver(Now);
+        }
+    }
+
+    /// <inheritdoc/>
+    protected override void OnRequest(ProcessRef source, object message)
+    {
+        if (message is not ShardingMessage.AskMap)
+        {
+            _keeper?.Handle(source, message);
+        }
+        else if (Core.IsLeader)
+        {
+            Core.Read(Now, message, source);
+        }
+    }
+
+    /// <inheritdoc/>
+    protected override void Apply(ISized command, long term)
+    {
+        _ledger = (MapLedger)command;
+        store.OnMapCommitted(_ledger.Map);
+        if (Core.IsLeader)
+        {
+            _keeper?.OnCommitted();
+        }
+    }
+
+    /// <inheritdoc/>
+    protected override ISized TakeSnapshot() => _ledger;
+
+    /// <inheritdoc/>
+    protected override void Restore(ISized? state) => _ledger = (MapLedger?)state ?? initial;
+
+    /// <inheritdoc/>
+    protected override void OnLeading()
+    {
+        store.OnMapCommitted(_ledger.Map);
+        _term = new KeeperTerm(this, ledger => Propose(ledger), IsConfirmed);
+        _keeper = new MapKeeper(_term, store, _ledger);
+        _keeper.Start();
+    }
+
+    /// <inheritdoc/>
+    protected override void OnRoleChanged(bool isLeader)
+    {
+        if (!isLeader)
+        {
+            _term?.End();
+            _keeper = null;
+        }
+    }
+
+    /// <inheritdoc/>
+    protected override void AnswerWaiting()
+    {
+        ReadRounds reads = Core.Leadership.Reads;
+        while (!Core.IsLeader && reads.TryTakeAny(out _))
+        {
+            // The servers ask again.
+        }
+
+        while (reads.TryTakeServed(LastApplied, out WaitingRead read))
+        {
+            var ask = (ShardingMessage.AskMap)read.Question;
+            Send((ProcessRef)read.Client, new ShardingMessage.TellMap(ask.Incarnation, _ledger.State));
+        }
+    }
+
+    /// <summary>
+    /// Returns the group's settings. Requests do not wait for this group, so it has slow timers that cost little when
+    /// idle. It uses the shards' timers if those are slower still, as they must be on slow networks.
+    /// </summary>
+    private static RaftOptions OptionsFor(RaftOptions shards) =>
+        new()
+        {
+            HeartbeatInterval = Longer(250.Milliseconds, shards.HeartbeatInterval),
+            ElectionTimeoutMin = Longer(1.Seconds, shards.ElectionTimeoutMin),
+            ElectionTimeoutMax = Longer(1500.Milliseconds, shards.ElectionTimeoutMax),
+            SnapshotAfter = 256,
+            SnapshotKeep = 16,
+        };
+
+    private static SimDuration Longer(SimDuration one, SimDuration other) => one > other ? one : other;
+
+    private bool IsConfirmed() => Core.Leadership.Reads.IsLeased(Now, Options.ElectionTimeoutMax);
+}
