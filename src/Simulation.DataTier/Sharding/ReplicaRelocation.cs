@@ -139,7 +139,9 @@ internal sealed class ReplicaRelocation(
     private void ChangeGroup(Relocation relocation, bool isJoining)
     {
         ProcessRef server = store.Servers[isJoining ? relocation.Joins : relocation.Leaves];
-        _awaited = new MemberWish(Group.Add(server.Node), isJoining);
+        int place = Group.Add(server.Node);
+        server.Embed(Group.Replicas[place]);
+        _awaited = new MemberWish(place, isJoining);
         Repeat();
     }
 }

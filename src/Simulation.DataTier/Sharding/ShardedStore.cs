@@ -271,6 +271,11 @@ internal sealed class ShardedStore
             Plan.Store
         );
         _deployment.Truth.HomesOf = homesOf;
+        foreach (ProcessRef replica in replicas)
+        {
+            ServerOn(replica.Node)!.Embed(replica);
+        }
+
         var metrics = new ShardMetrics(_deployment.World.Metrics, _deployment.Name, shard);
         _groups.Add(
             new ShardGroup(

@@ -53,6 +53,12 @@ public sealed class Network
     public void Send(ProcessRef source, ProcessRef target, object message, long sizeBytes)
     {
         CountSent(source, target, message, sizeBytes);
+        if (source.SharesHostWith(target))
+        {
+            target.DeliverAfter(SimDuration.Zero, message, source);
+            return;
+        }
+
         SimDuration extra = SimDuration.Zero;
         if (_rules.Length > 0 && !PassesRules(new Packet(source, target, message, sizeBytes), out extra))
         {

@@ -19,6 +19,7 @@ public sealed class ProcessRef : MessageTarget, IHappening
     private readonly World _world;
     private ActorCell? _cell;
     private Process? _living;
+    private ProcessRef? _host;
     private Func<Process>? _create;
     private ActorPath? _path;
     private Disk? _disk;
@@ -72,6 +73,21 @@ public sealed class ProcessRef : MessageTarget, IHappening
             NodeState.Up => Living?.Describe() ?? "",
             _ => throw new InvariantViolation("every state has a case"),
         };
+
+    /// <summary>
+    /// Makes another process on the same node a part of this one, like a storage engine inside a database server.
+    /// Messages among this process and its parts, or from one of them to itself, are function calls. They take no
+    /// time, pay no <see cref="Node.MessageCost"/>, and are not affected by the network or its faults.
+    /// </summary>
+    public void Embed(ProcessRef part)
+    {
+        Invariant.That(ReferenceEquals(part.Node, Node));
+        _host ??= this;
+        part._host = _host;
+    }
+
+    /// <summary>Returns whether messages to another process are function calls. See <see cref="Embed"/>.</summary>
+    internal bool SharesHostWith(ProcessRef other) => _host is not null && ReferenceEquals(_host, other._host);
 
     /// <summary>The incarnation that lives now; null while the node is down or before the boot.</summary>
     internal Process? Living => _living;
@@ -261,7 +277,7 @@ public sealed class ProcessRef : MessageTarget, IHappening
             return;
         }
 
-        if (HasMessageCost && !IsQueued(message!, source, tag))
+        if (HasMessageCost && !SharesHostWith(source) && !IsQueued(message!, source, tag))
         {
             return;
         }
