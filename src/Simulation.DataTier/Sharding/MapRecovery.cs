@@ -73,7 +73,9 @@ internal sealed class MapRecovery
 
     private bool HasPeerOfEveryLocalShard(ShardMap map) =>
         Enumerable
-            .Range(0, _store.Groups.Count)
+            .Range(0, map.PartCount)
+            .Select(map.OwnerOf)
+            .Distinct()
             .Where(shard => _store.IsHome(map, shard, _context.Address.Node))
             .All(shard => _store.ServersOf(map, shard).Any(_answered.Contains));
 

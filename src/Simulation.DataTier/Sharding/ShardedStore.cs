@@ -1,6 +1,7 @@
 using System.Globalization;
 using Akka.Actor;
 using Simulation.Components.Calls;
+using Simulation.Components.Placement;
 using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
@@ -248,7 +249,7 @@ internal sealed class ShardedStore
 
         var ledger = new MapLedger(InitialMap, [.. Enumerable.Range(0, shards)], 0, Targets: [], Moving: -1);
         int size = Math.Min(_nodes.Count, Plan.Factor < 5 ? 3 : 5);
-        IReadOnlyList<Node> homes = [.. _nodes.Take(size)];
+        Node[] homes = ReplicaPlacement.Choose(_nodes, size, new PlacementOptions());
         MapReplicas = new StoreDeployment(
             _deployment.World,
             $"{_deployment.Name}.map",

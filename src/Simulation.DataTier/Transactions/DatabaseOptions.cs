@@ -85,7 +85,13 @@ public sealed partial record DatabaseOptions : IValidatedOptions, IPresetOptions
     public IReadOnlyList<string> RunsOn { get; init; } = [];
 
     /// <summary>How many parts its keys are spread over.</summary>
-    [Option("How many shards its keys are spread over.", Min = "1", Max = "1024")]
+    [Option(
+        "The number of shards. With raft shards and no isolation, a Raft group on three of the nodes (five if "
+            + "replication.factor is at least 5) stores the shard map. If that group has no quorum, resharding stops "
+            + "and servers keep serving from their own copies. Any other database has a fixed map on every node.",
+        Min = "1",
+        Max = "1024"
+    )]
     public int Shards { get; init; } = 1;
 
     /// <summary>How many replicas a shard has.</summary>

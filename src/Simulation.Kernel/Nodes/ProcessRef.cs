@@ -87,7 +87,8 @@ public sealed class ProcessRef : MessageTarget, IHappening
     }
 
     /// <summary>Returns whether messages to another process are function calls. See <see cref="Embed"/>.</summary>
-    internal bool SharesHostWith(ProcessRef other) => _host is not null && ReferenceEquals(_host, other._host);
+    internal bool SharesHostWith(ProcessRef other) =>
+        _host is not null && ReferenceEquals(_host, other._host);
 
     /// <summary>The incarnation that lives now; null while the node is down or before the boot.</summary>
     internal Process? Living => _living;

@@ -23,7 +23,8 @@ public sealed record TopologyOptions : IValidatedOptions
     /// <summary>What a message costs.</summary>
     [Option(
         "How long a node's processor works for each message that it takes, one at a time, so that load "
-            + "makes queues; 0s: processors are never the limit."
+            + "makes queues; 0s: processors are never the limit. In a database without isolation, a node's server "
+            + "and its shard replicas are one process, and calls between them are free."
     )]
     public SimDuration MessageCost { get; init; }
 

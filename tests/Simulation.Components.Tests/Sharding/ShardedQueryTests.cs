@@ -65,7 +65,8 @@ public sealed class ShardedQueryTests
     [InlineData("hash")]
     public void An_asynchronous_index_is_stale_for_a_while_and_the_checker_says_so(string by)
     {
-        RunResult result = Run(Asynchronous, by);
+        // The index lags by about one commit, so slower disks let more queries fall into the gap.
+        RunResult result = Run(Asynchronous + "\n    disk: {fsync: 3ms}", by);
 
         Assert.Equal("linearizable", result.Workloads[0].Observed);
         Assert.Empty(result.Workloads[0].LostWrites);
