@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Runtime.CompilerServices;
 
 namespace Simulation.Kernel.Tracing;
@@ -32,7 +33,7 @@ internal sealed class MessageCodes
     {
         if (!_all.TryGetValue(type, out ulong code))
         {
-            code = Trace.Hash(type.FullName!);
+            code = Trace.Hash(type.GetCustomAttribute<TraceNameAttribute>()?.FullName ?? type.FullName!);
             _all.Add(type, code);
         }
 
