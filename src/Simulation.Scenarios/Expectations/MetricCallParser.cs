@@ -102,7 +102,7 @@ internal static class MetricCallParser
         MetricDefinition? metric = vocabulary.Metric(name.Text);
         if (metric is null)
         {
-            cursor.ReportName(name, $"no metric '{name.Text}'", Names(vocabulary).Concat(openers));
+            cursor.ReportUnknownMetric(name, Names(vocabulary).Concat(openers));
         }
 
         return metric;

@@ -13,6 +13,9 @@ public sealed record ExpressionProblem(int Offset, int Length, string Message, s
     /// The sort of mistake, from which a problem code follows; a mistake of grammar unless said.
     /// </summary>
     public ExpressionProblemKind Kind { get; init; }
+
+    /// <summary>Whether the name that does not exist is that of a metric, which has its own problem code.</summary>
+    internal bool IsUnknownMetric { get; init; }
 }
 
 /// <summary>Sorts of mistakes in expressions.</summary>

@@ -94,4 +94,11 @@ internal sealed class TokenCursor(string text)
     /// <summary>Notes a name that does not exist.</summary>
     public void ReportName(ExpressionToken token, string message, IEnumerable<string> candidates) =>
         Report(token, message, Suggestion.DidYouMean(token.Text, candidates), ExpressionProblemKind.Name);
+
+    /// <summary>Reports a metric that does not exist.</summary>
+    public void ReportUnknownMetric(ExpressionToken token, IEnumerable<string> candidates)
+    {
+        ReportName(token, $"no metric '{token.Text}'", candidates);
+        _problems[^1] = _problems[^1] with { IsUnknownMetric = true };
+    }
 }

@@ -183,9 +183,7 @@ internal sealed class ExpectationBinder
         {
             string code = problem.Kind switch
             {
-                ExpressionProblemKind.Name
-                    when problem.Message.Contains("metric", StringComparison.Ordinal) =>
-                    ProblemCode.UnknownMetric,
+                ExpressionProblemKind.Name when problem.IsUnknownMetric => ProblemCode.UnknownMetric,
                 ExpressionProblemKind.Name => ProblemCode.UnknownName,
                 ExpressionProblemKind.Unit => ProblemCode.Quantity,
                 _ => ProblemCode.Expectation,
