@@ -25,7 +25,7 @@ internal sealed class StoredSweeps(ILaboratory laboratory, string root) : ISwept
             ? null
             : new SweptTrial(
                 plan.DrawOf(trial),
-                plan.Cells[plan.Brief.CellOf(trial)],
+                plan.LabelOf(trial),
                 $"simlab run {plan.Again(trial)}{_out}"
             );
 }

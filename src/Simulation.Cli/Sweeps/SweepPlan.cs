@@ -2,19 +2,20 @@ using System.Security.Cryptography;
 using System.Text;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
 
 namespace Simulation.Cli.Sweeps;
 
 /// <summary>The trials of a sweep: every matrix cell under every seed, the cells of a seed one after another.</summary>
 /// <param name="Name">The scenario's name.</param>
-/// <param name="Cells">The labels of the matrix cells.</param>
+/// <param name="Cells">The matrix values of each cell.</param>
 /// <param name="Seeds">The seeds.</param>
 /// <param name="Brief">All that it takes to run a trial.</param>
 /// <param name="Options">What the user set, as words of a command line.</param>
 internal sealed record SweepPlan(
     string Name,
-    IReadOnlyList<string> Cells,
+    IReadOnlyList<IReadOnlyList<CellValue>> Cells,
     SeedRange Seeds,
     SweepBrief Brief,
     IReadOnlyList<string> Options
@@ -41,13 +42,16 @@ internal sealed record SweepPlan(
     public string DrawOf(int trial) =>
         new TrialDraw(Brief.CellOf(trial), Brief.SeedOf(trial), Brief.MutationsOf(trial)).ToString();
 
+    /// <summary>Returns the label of a trial's cell, such as <c>protocol=raft cut=20s</c>.</summary>
+    public string LabelOf(int trial) => string.Join(' ', SettingsOf(trial));
+
     /// <summary>
     /// The command that makes a trial again, without its verb, such as <c>swarm.yaml --seed 17 --swarm</c>.
     /// </summary>
     public string Again(int trial)
     {
         string mutations = TrialDraw.Write(Brief.MutationsOf(trial));
-        string[] sets = Cells[Brief.CellOf(trial)].Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        string[] sets = SettingsOf(trial);
         IEnumerable<string> words =
         [
             ShellWord.Quote(Brief.File),
@@ -69,7 +73,7 @@ internal sealed record SweepPlan(
         bool isGuided
     )
     {
-        string[] cells = Labels(scenario, seeds.First);
+        IReadOnlyList<CellValue>[] cells = CellsOf(scenario);
         var brief = new SweepBrief(
             OwnProgram.Version,
             source.Path,
@@ -104,7 +108,7 @@ internal sealed record SweepPlan(
             ? null
             : new SweepPlan(
                 scenario.Name,
-                Labels(scenario, brief.FirstSeed),
+                CellsOf(scenario),
                 new SeedRange(brief.FirstSeed, brief.FirstSeed),
                 brief,
                 OptionsOf(brief)
@@ -117,6 +121,9 @@ internal sealed record SweepPlan(
             .. (brief.Extensions ?? []).Select(file => "--extension=" + file),
         ];
 
-    private static string[] Labels(LoadedScenario scenario, ulong seed) =>
-        [.. scenario.Runs.Select(run => run.Label[..^$"seed={seed}".Length].Trim())];
+    private static IReadOnlyList<CellValue>[] CellsOf(LoadedScenario scenario) =>
+        [.. scenario.Runs.Select(run => run.Cell)];
+
+    private string[] SettingsOf(int trial) =>
+        [.. Cells[Brief.CellOf(trial)].Select(value => $"{value.Key}={value.Value}")];
 }

@@ -51,7 +51,7 @@ internal sealed class SweepSummary
         foreach (FailureGroup group in Groups)
         {
             TrialResult trial = group.Cheapest;
-            string cell = _plan.Cells[_plan.Brief.CellOf(trial.Trial)];
+            string cell = _plan.LabelOf(trial.Trial);
             string where = cell.Length == 0 ? "" : $", {cell}";
             yield return "";
             yield return $"  {Word(group.Verdict)}  {Figures.Some(group.Count, "trial")}  {group.Signature}";
@@ -96,7 +96,7 @@ internal sealed class SweepSummary
                 Groups.Select(group =>
                     (object?)
                         new JsonMap()
-                            .With("cell", _plan.Cells[_plan.Brief.CellOf(group.Cheapest.Trial)])
+                            .With("cell", _plan.LabelOf(group.Cheapest.Trial))
                             .With("count", group.Count)
                             .With(
                                 "mutations",

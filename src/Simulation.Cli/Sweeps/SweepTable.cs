@@ -21,7 +21,7 @@ internal static class SweepTable
             text.AppendJoin(
                     ',',
                     plan.Brief.SeedOf(result.Trial),
-                    CsvText.Cell(plan.Cells[plan.Brief.CellOf(result.Trial)]),
+                    CsvText.Cell(plan.LabelOf(result.Trial)),
                     result.Verdict.ToString().ToLowerInvariant(),
                     result.RunId,
                     result.Fingerprint,

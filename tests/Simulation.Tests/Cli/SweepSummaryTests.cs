@@ -9,7 +9,9 @@ public sealed class SweepSummaryTests
 {
     private static readonly SweepPlan Plan = new(
         "tiny",
-        [""],
+        [
+            [],
+        ],
         new SeedRange(1, 3),
         new SweepBrief("1.0", "tiny.yaml", [], null, [], FirstSeed: 1, Cells: 1),
         []

@@ -9,7 +9,10 @@ public sealed class SweepTalliesTests
 {
     private static readonly SweepPlan Plan = new(
         "sample",
-        ["level=a", "level=b"],
+        [
+            [new("level", "a")],
+            [new("level", "b")],
+        ],
         new SeedRange(1, 3),
         new SweepBrief("1", "sample.yaml", [], null, [], 1, 2) { IsSwarm = true },
         []
