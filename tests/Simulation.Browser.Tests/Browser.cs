@@ -25,38 +25,32 @@ public sealed class Browser : IAsyncLifetime
     private IPlaywright? _playwright;
     private IBrowser? _browser;
 
-    /// <summary>Where the browser is; null where there is none.</summary>
-    public static string? Path { get; } = Array.Find(Places, File.Exists);
-
-    private string Page => System.IO.Path.Combine(_folder, "report.html");
+    private string Page => Path.Combine(_folder, "report.html");
 
     /// <inheritdoc/>
     public async ValueTask InitializeAsync()
     {
-        if (Path is null)
-        {
-            return;
-        }
+        string? program = Array.Find(Places, File.Exists);
+        Assert.True(program is not null, "Chromium is not installed: run .ci/run install");
 
         await File.WriteAllTextAsync(Page, HtmlReport.Write(MakeReport()));
         // A busy machine is no fault of the page.
         Assertions.SetDefaultExpectTimeout((float)Patience.TotalMilliseconds);
         _playwright = await Playwright.CreateAsync();
         _browser = await _playwright.Chromium.LaunchAsync(
-            new BrowserTypeLaunchOptions { ExecutablePath = Path, Args = ["--no-sandbox"] }
+            new BrowserTypeLaunchOptions { ExecutablePath = program, Args = ["--no-sandbox"] }
         );
     }
 
-    /// <summary>Opens the report from disk; skips the test where there is no browser.</summary>
+    /// <summary>Opens the report from disk.</summary>
     /// <param name="isDark">What the reader's system prefers.</param>
     public Task<OpenReport> OpenAsync(bool isDark = false) => OpenAsync("file://" + Page, isDark);
 
-    /// <summary>Opens an address; skips the test where there is no browser.</summary>
+    /// <summary>Opens an address.</summary>
     /// <param name="address">The address.</param>
     /// <param name="isDark">What the reader's system prefers.</param>
     public async Task<OpenReport> OpenAsync(string address, bool isDark = false)
     {
-        Assert.SkipWhen(Path is null, "no chromium here: 'apt-get install chromium' brings one");
         IPage page = await _browser!.NewPageAsync(
             new BrowserNewPageOptions { ColorScheme = isDark ? ColorScheme.Dark : ColorScheme.Light }
         );
@@ -71,7 +65,7 @@ public sealed class Browser : IAsyncLifetime
         List<IReadOnlyList<SpaceTimeDiagram>> diagrams = [];
         foreach (ScenarioCell cell in TestScenario.LoadFile("hello-partition.yaml"))
         {
-            string path = System.IO.Path.Combine(_folder, $"events-{runs.Count}.gz");
+            string path = Path.Combine(_folder, $"events-{runs.Count}.gz");
             using (EventsJsonl events = new(path))
             {
                 runs.Add(ScenarioRunner.Run(cell, new RunOptions { Sink = events }));

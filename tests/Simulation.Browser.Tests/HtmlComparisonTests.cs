@@ -8,7 +8,7 @@ namespace Simulation.Browser.Tests;
 
 public sealed class HtmlComparisonTests(Browser browser) : IClassFixture<Browser>
 {
-    [Fact]
+    [SlowFact]
     public async Task It_opens_from_disk_without_a_complaint_and_draws_every_interval()
     {
         OpenReport page = await OpenAsync();
@@ -31,7 +31,7 @@ public sealed class HtmlComparisonTests(Browser browser) : IClassFixture<Browser
         );
     }
 
-    [Fact]
+    [SlowFact]
     public async Task No_two_words_of_a_picture_overlap()
     {
         OpenReport page = await OpenAsync();
@@ -50,7 +50,7 @@ public sealed class HtmlComparisonTests(Browser browser) : IClassFixture<Browser
         Assert.Equal(0, overlaps);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task The_fingerprints_open_with_the_keyboard_and_the_theme_can_be_switched()
     {
         OpenReport page = await OpenAsync(isDark: true);
@@ -69,7 +69,7 @@ public sealed class HtmlComparisonTests(Browser browser) : IClassFixture<Browser
         );
     }
 
-    [Fact]
+    [SlowFact]
     public async Task On_a_narrow_screen_nothing_makes_the_page_wider_than_it()
     {
         OpenReport page = await OpenAsync();

@@ -4,7 +4,7 @@ namespace Simulation.Browser.Tests;
 
 public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
 {
-    [Fact]
+    [SlowFact]
     public async Task The_map_of_the_design_that_broke_a_model_is_open()
     {
         OpenReport report = await browser.OpenAsync();
@@ -16,7 +16,7 @@ public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal(["Map of models: multi-leader"], open);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task It_opens_from_disk_without_a_complaint_and_asks_for_nothing_else()
     {
         OpenReport report = await browser.OpenAsync();
@@ -30,7 +30,7 @@ public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
         );
     }
 
-    [Fact]
+    [SlowFact]
     public async Task Every_chart_is_drawn_and_has_a_line_for_each_design()
     {
         OpenReport report = await browser.OpenAsync();
@@ -51,7 +51,7 @@ public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal(3, designs);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task Hovering_over_a_chart_tells_the_numbers_of_that_moment_in_all_charts()
     {
         OpenReport report = await browser.OpenAsync();
@@ -65,7 +65,7 @@ public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
         Assert.NotEqual(before, await last.Locator(".u-legend").InnerTextAsync());
     }
 
-    [Fact]
+    [SlowFact]
     public async Task The_arrow_keys_move_the_cursor_and_plus_zooms_in()
     {
         OpenReport report = await browser.OpenAsync();
@@ -87,7 +87,7 @@ public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
         Assert.Empty(report.Complaints);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task It_follows_the_readers_theme_and_can_be_switched()
     {
         OpenReport report = await browser.OpenAsync(isDark: true);
@@ -100,7 +100,7 @@ public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal(("rgb(13, 17, 23)", "rgb(255, 255, 255)"), (dark, light));
     }
 
-    [Fact]
+    [SlowFact]
     public async Task On_a_narrow_screen_nothing_makes_the_page_wider_than_it()
     {
         OpenReport report = await browser.OpenAsync();

@@ -5,7 +5,7 @@ namespace Simulation.Browser.Tests;
 
 public sealed class ServerTests(Browser browser) : IClassFixture<Browser>
 {
-    [Fact]
+    [SlowFact]
     public async Task Two_runs_are_ticked_and_compared_without_a_complaint()
     {
         await using ServedRuns runs = await ServedRuns.StartAsync();
@@ -28,7 +28,7 @@ public sealed class ServerTests(Browser browser) : IClassFixture<Browser>
         );
     }
 
-    [Fact]
+    [SlowFact]
     public async Task A_new_run_shows_up_by_itself_and_ticks_stay()
     {
         await using ServedRuns runs = await ServedRuns.StartAsync();
@@ -44,7 +44,7 @@ public sealed class ServerTests(Browser browser) : IClassFixture<Browser>
         Assert.Empty(open.Complaints);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task A_filter_acts_while_one_types_and_stays_in_the_address()
     {
         await using ServedRuns runs = await ServedRuns.StartAsync();
@@ -59,7 +59,7 @@ public sealed class ServerTests(Browser browser) : IClassFixture<Browser>
         Assert.Empty(open.Complaints);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task A_run_is_stepped_through_with_the_keys()
     {
         await using ServedRuns runs = await ServedRuns.StartAsync();
@@ -82,7 +82,7 @@ public sealed class ServerTests(Browser browser) : IClassFixture<Browser>
         Assert.Empty(open.Complaints);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task Stepping_begins_where_it_went_wrong_when_that_is_asked_for()
     {
         await using ServedRuns runs = await ServedRuns.StartAsync();
@@ -100,7 +100,7 @@ public sealed class ServerTests(Browser browser) : IClassFixture<Browser>
         Assert.Empty(open.Complaints);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task A_stored_report_draws_its_charts_in_its_own_world()
     {
         await using ServedRuns runs = await ServedRuns.StartAsync();
@@ -113,7 +113,7 @@ public sealed class ServerTests(Browser browser) : IClassFixture<Browser>
         Assert.Empty(open.Complaints);
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("")]
     [InlineData("compare")]
     [InlineData("step")]

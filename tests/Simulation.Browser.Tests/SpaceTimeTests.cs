@@ -4,7 +4,7 @@ namespace Simulation.Browser.Tests;
 
 public sealed class SpaceTimeTests(Browser browser) : IClassFixture<Browser>
 {
-    [Fact]
+    [SlowFact]
     public async Task Arrow_keys_step_through_the_events_and_say_what_each_is()
     {
         OpenReport report = await browser.OpenAsync();
@@ -26,7 +26,7 @@ public sealed class SpaceTimeTests(Browser browser) : IClassFixture<Browser>
         Assert.Empty(report.Complaints);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task The_buttons_step_too_and_keep_the_event_in_sight()
     {
         OpenReport report = await browser.OpenAsync();
@@ -45,7 +45,7 @@ public sealed class SpaceTimeTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal(1, await figure.Locator(".mark.on").CountAsync());
     }
 
-    [Fact]
+    [SlowFact]
     public async Task On_a_narrow_screen_the_first_operation_at_fault_is_in_sight()
     {
         OpenReport report = await browser.OpenAsync();
@@ -65,7 +65,7 @@ public sealed class SpaceTimeTests(Browser browser) : IClassFixture<Browser>
         Assert.True(isInSight);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task Pointing_near_a_line_says_which_message_it_is()
     {
         OpenReport report = await browser.OpenAsync();
@@ -83,7 +83,7 @@ public sealed class SpaceTimeTests(Browser browser) : IClassFixture<Browser>
         Assert.Empty(report.Complaints);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task No_two_names_of_columns_and_no_two_times_overlap()
     {
         OpenReport report = await browser.OpenAsync();

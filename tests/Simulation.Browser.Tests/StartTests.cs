@@ -6,10 +6,9 @@ namespace Simulation.Browser.Tests;
 
 public sealed class StartTests(Browser browser) : IClassFixture<Browser>
 {
-    [Fact]
+    [SlowFact]
     public async Task A_scenario_is_changed_checked_and_run_and_its_report_opens()
     {
-        Assert.SkipWhen(Browser.Path is null, "no chromium here: 'apt-get install chromium' brings one");
         await using ServingProcess lab = new();
         await lab.ServeAsync();
         OpenReport open = await browser.OpenAsync(lab.Address);
@@ -58,10 +57,9 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
         await Expect(text).ToHaveValueAsync(new Regex("\nseed: 8"));
     }
 
-    [Fact]
+    [SlowFact]
     public async Task What_may_stand_at_the_caret_is_offered_and_taken()
     {
-        Assert.SkipWhen(Browser.Path is null, "no chromium here: 'apt-get install chromium' brings one");
         await using ServingProcess lab = new();
         await lab.ServeAsync();
         OpenReport open = await browser.OpenAsync(lab.Address + "new#hello-partition");
@@ -86,10 +84,9 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
         Assert.Empty(open.Complaints);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task A_server_that_is_to_be_looked_at_only_offers_no_run()
     {
-        Assert.SkipWhen(Browser.Path is null, "no chromium here: 'apt-get install chromium' brings one");
         await using ServingProcess lab = new();
         await lab.ServeAsync("--read-only");
         OpenReport open = await browser.OpenAsync(lab.Address);

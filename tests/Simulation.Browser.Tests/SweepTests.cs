@@ -5,10 +5,9 @@ namespace Simulation.Browser.Tests;
 
 public sealed class SweepTests(Browser browser) : IClassFixture<Browser>
 {
-    [Fact]
+    [SlowFact]
     public async Task A_sweep_shows_its_cause_with_what_repeats_it_and_links_to_it_once_it_is_stored()
     {
-        Assert.SkipWhen(Browser.Path is null, "no chromium here: 'apt-get install chromium' brings one");
         await using ServingProcess lab = new();
         await lab.SimlabAsync("sweep", "hello-partition", "--seeds", "6..7");
         await lab.ServeAsync();

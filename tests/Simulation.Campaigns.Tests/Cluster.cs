@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using System.Net.NetworkInformation;
 using System.Net.Sockets;
 
 namespace Simulation.Campaigns.Tests;
@@ -7,21 +8,48 @@ namespace Simulation.Campaigns.Tests;
 /// <summary>The processes of a test that work for one campaign, and a folder for what they leave.</summary>
 internal sealed class Cluster : IDisposable
 {
+    /// <summary>
+    /// A port stays unbound until the test's process starts. This range lies below the ephemeral ports and those
+    /// of <c>simlab real</c>, so that neither can take the port in the meantime.
+    /// </summary>
+    private const int FirstPort = 10_000;
+    private const int PortCount = 2_000;
+
     /// <summary>Costs nothing where all is well, and a machine that has too much to do is no failure.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+
+    private static int _lastPort = Random.Shared.Next(PortCount);
 
     private readonly List<LabProcess> _processes = [];
 
     /// <summary>A folder that goes with the cluster.</summary>
     public string Folder { get; } = Directory.CreateTempSubdirectory("simlab-cluster-").FullName;
 
-    /// <summary>A port of this machine that nobody uses.</summary>
+    /// <summary>Returns a loopback port that is free and that no other test was given. Skips ports in use.</summary>
     public static int FreePort()
     {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
+        for (int attempt = 1; ; attempt++)
+        {
+            int port = FirstPort + (Interlocked.Increment(ref _lastPort) % PortCount);
+            try
+            {
+                using var listener = new TcpListener(IPAddress.Loopback, port);
+                listener.Start();
+                return port;
+            }
+            catch (SocketException) when (attempt < PortCount)
+            {
+                // Another program has this port.
+            }
+        }
     }
+
+    /// <summary>Returns whether a process listens at an address, without connecting to it.</summary>
+    public static bool IsListening(string address) =>
+        IPGlobalProperties
+            .GetIPGlobalProperties()
+            .GetActiveTcpListeners()
+            .Any(listener => listener.Port == IPEndPoint.Parse(address).Port);
 
     /// <summary>An address on this machine that nobody uses.</summary>
     public static string FreeAddress() => $"127.0.0.1:{FreePort()}";

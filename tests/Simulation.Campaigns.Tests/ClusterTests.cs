@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
-using Microsoft.Data.Sqlite;
 
 namespace Simulation.Campaigns.Tests;
 
@@ -15,28 +14,22 @@ public sealed class ClusterTests : IDisposable
 
     private string Hurt => Path.Combine(_cluster.Folder, "hurt");
 
-    [Fact]
+    [SlowFact]
     public void Workers_that_die_or_freeze_and_a_coordinator_that_is_killed_cost_no_result_and_double_none()
     {
         string file = Path.Combine(_cluster.Folder, "campaigns.db");
 
-        HurtAll(file, Recorded, () => { });
-
-        IReadOnlyList<int> Recorded()
-        {
-            using SqliteConnection connection = new($"Data Source={file};Pooling=False");
-            return RecordedTrials.In(connection);
-        }
+        HurtAll(file, Journal.In(_cluster.Folder).Recorded, () => { });
     }
 
-    [Fact]
+    [SlowFact]
     public void A_database_that_is_away_besides_costs_no_result_and_doubles_none()
     {
-        using PostgresServer server = Database();
+        using var server = PostgresServer.Create();
 
         HurtAll(
             server.Place,
-            server.Recorded,
+            server.Journal.Recorded,
             () =>
             {
                 server.Stop();
@@ -46,16 +39,16 @@ public sealed class ClusterTests : IDisposable
         );
     }
 
-    [Fact]
+    [SlowFact]
     public void A_stand_by_goes_on_when_the_sweep_is_killed_and_the_database_was_away()
     {
-        using PostgresServer server = Database();
+        using var server = PostgresServer.Create();
         (string at, string standBy) = (Cluster.FreeAddress(), Cluster.FreeAddress());
         LabProcess first = Sweep(Undisturbed.Seeds, "--listen", at, "--store", server.Place);
-        Thread.Sleep(TimeSpan.FromSeconds(3));
+        Cluster.WaitFor(() => Cluster.IsListening(at), "the sweep does not listen");
         _cluster.AddCoordinator(at, standBy, server.Place);
         _cluster.AddWorkers(1, at, standBy);
-        Cluster.WaitFor(() => server.Recorded().Count > 5, "no result is recorded");
+        Cluster.WaitFor(() => server.Journal.Recorded().Count > 5, "no result is recorded");
 
         first.Kill();
         server.Stop();
@@ -67,7 +60,7 @@ public sealed class ClusterTests : IDisposable
         AssertWhole(second);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_trial_that_was_lost_with_three_workers_is_done_by_the_fourth()
     {
         TinyScenario.In(_cluster.Folder, duration: "600s", rate: "200/s");
@@ -76,7 +69,7 @@ public sealed class ClusterTests : IDisposable
         for (int lost = 0; lost < 3; lost++)
         {
             LabProcess worker = _cluster.AddWorkers(1, at)[0];
-            Thread.Sleep(TimeSpan.FromSeconds(2));
+            Cluster.WaitFor(() => Journal.In(Hurt).Leases() > lost, "the worker does not get the trial");
             worker.Kill();
         }
 
@@ -87,7 +80,7 @@ public sealed class ClusterTests : IDisposable
         Assert.Contains(" 0 unknown", said);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_sweep_whose_store_is_away_says_so()
     {
         LabProcess sweep = Sweep("1..2", "--store", $"postgres://lab@{Cluster.FreeAddress()}/lab");
@@ -98,7 +91,7 @@ public sealed class ClusterTests : IDisposable
         Assert.Contains("cannot write to postgres://lab@127.0.0.1:", sweep.Told);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_sweep_whose_members_do_not_come_says_how_many_did()
     {
         LabProcess sweep = Sweep(
@@ -117,7 +110,7 @@ public sealed class ClusterTests : IDisposable
         Assert.Contains("1 of 3 members are in the cluster after 1 s", sweep.Told);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_port_that_is_taken_is_named()
     {
         using var other = new TcpListener(IPAddress.Loopback, 0);
@@ -130,7 +123,7 @@ public sealed class ClusterTests : IDisposable
         Assert.Contains($"cannot listen at {other.LocalEndpoint}: ", sweep.Told);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_worker_whose_address_is_that_of_something_else_says_so()
     {
         using var other = new TcpListener(IPAddress.Loopback, 0);
@@ -145,7 +138,7 @@ public sealed class ClusterTests : IDisposable
         Assert.Contains("something listens at 127.0.0.1:", worker.Told);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_worker_that_nobody_answers_says_so()
     {
         LabProcess worker = _cluster.Add(
@@ -160,17 +153,6 @@ public sealed class ClusterTests : IDisposable
     }
 
     public void Dispose() => _cluster.Dispose();
-
-    private static PostgresServer Database()
-    {
-        PostgresServer? server = PostgresServer.Create(Cluster.FreePort());
-        if (server is null)
-        {
-            Assert.Skip("no PostgreSQL on this machine: /usr/lib/postgresql is empty");
-        }
-
-        return server;
-    }
 
     /// <summary>
     /// 2,000 trials on three workers, of which two are killed and one freezes for half a minute, while the

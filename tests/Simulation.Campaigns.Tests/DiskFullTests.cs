@@ -11,7 +11,7 @@ public sealed class DiskFullTests : IDisposable
 
     public DiskFullTests() => _disk = Directory.CreateDirectory(Path.Combine(_folder, "disk")).FullName;
 
-    [Fact]
+    [SlowFact]
     public void A_full_disk_is_said_leaves_nothing_half_written_and_the_sweep_goes_on_when_there_is_room()
     {
         MakeDisk();
@@ -34,7 +34,7 @@ public sealed class DiskFullTests : IDisposable
         Assert.Equal(Undisturbed.Table(), SweepTable.Of(_disk));
     }
 
-    [Fact]
+    [SlowFact]
     public void A_sweep_that_begins_on_a_full_disk_says_so_at_once()
     {
         MakeDisk();

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Microsoft.Data.Sqlite;
 using Simulation.Testing;
 
 namespace Simulation.Campaigns.Tests;
@@ -11,7 +10,7 @@ public sealed class FirewallTests : IDisposable
 
     private readonly string _folder = Directory.CreateTempSubdirectory("simlab-firewall-").FullName;
 
-    [Fact]
+    [SlowFact]
     public async Task Workers_that_reach_only_the_sweep_and_are_killed_one_by_one_cost_no_result_and_double_none()
     {
         string secret = Path.Combine(_folder, "lab.secret");
@@ -47,10 +46,7 @@ public sealed class FirewallTests : IDisposable
 
         Assert.True(script.ExitCode == 0, $"exit {script.ExitCode}: {said}\n{await wrong}");
         Assert.Contains("\"unknown\":0}", said);
-        using SqliteConnection store = new(
-            $"Data Source={Path.Combine(_folder, "campaigns.db")};Pooling=False"
-        );
-        Assert.Equal(Enumerable.Range(0, 2_000), RecordedTrials.In(store).Order());
+        Assert.Equal(Enumerable.Range(0, 2_000), Journal.In(_folder).Recorded().Order());
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);

@@ -22,8 +22,8 @@ internal sealed class PostgresServer : IDisposable
     /// <summary>Where it is reached, as <c>--store</c> takes it.</summary>
     public string Place => $"postgres://postgres@127.0.0.1:{_port}/postgres";
 
-    /// <summary>Makes a server and starts it; null where this machine has none.</summary>
-    public static PostgresServer? Create(int port)
+    /// <summary>Creates and starts a server. Fails the test if PostgreSQL is not installed.</summary>
+    public static PostgresServer Create()
     {
         string? programs = Directory.Exists(Installed)
             ? Directory
@@ -31,12 +31,13 @@ internal sealed class PostgresServer : IDisposable
                 .Select(version => Path.Combine(version, "bin"))
                 .FirstOrDefault(bin => File.Exists(Path.Combine(bin, "initdb")))
             : null;
-        if (programs is null)
-        {
-            return null;
-        }
+        Assert.True(programs is not null, "PostgreSQL is not installed: run .ci/run install");
 
-        PostgresServer server = new(programs, Directory.CreateTempSubdirectory("simlab-pg-").FullName, port);
+        PostgresServer server = new(
+            programs,
+            Directory.CreateTempSubdirectory("simlab-pg-").FullName,
+            Cluster.FreePort()
+        );
         if (Environment.IsPrivilegedProcess)
         {
             // The server refuses to run as root.
@@ -62,14 +63,9 @@ internal sealed class PostgresServer : IDisposable
             "start"
         );
 
-    /// <summary>The trials that were recorded, as often as they were; none before there is a journal.</summary>
-    public IReadOnlyList<int> Recorded()
-    {
-        using NpgsqlConnection connection = new(
-            $"Host=127.0.0.1;Port={_port};Username=postgres;Pooling=false"
-        );
-        return RecordedTrials.In(connection);
-    }
+    /// <summary>The campaign journal in its database.</summary>
+    public Journal Journal =>
+        new(() => new NpgsqlConnection($"Host=127.0.0.1;Port={_port};Username=postgres;Pooling=false"));
 
     /// <summary>Stops it and breaks every connection.</summary>
     public void Stop() => Do("pg_ctl", "-D", _folder, "-w", "-m", "fast", "stop");

@@ -17,7 +17,7 @@ public sealed class RecoveryTests : IDisposable
 
     private string Store => Path.Combine(_folder, "campaigns.db");
 
-    [Fact]
+    [SlowFact]
     public async Task A_campaign_goes_on_from_its_snapshot_and_the_events_behind_it()
     {
         await RunAsync(until: () => Count("SELECT count(*) FROM snapshot") > 0);
@@ -33,7 +33,7 @@ public sealed class RecoveryTests : IDisposable
         Assert.Empty(results.Contradicted);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task A_campaign_that_is_begun_anew_knows_nothing_of_its_snapshots()
     {
         await RunAsync(until: () => Count("SELECT count(*) FROM snapshot") > 0);
@@ -51,7 +51,7 @@ public sealed class RecoveryTests : IDisposable
     /// After a split two coordinators may have written in turn, each knowing what the other had written: the index of
     /// the journal sees to that. Akka's replay filter, left on, would drop what the elder wrote last.
     /// </summary>
-    [Fact]
+    [SlowFact]
     public async Task Events_of_two_writers_in_turn_are_all_known_again()
     {
         await RunAsync(until: () => Count("SELECT count(*) FROM journal") > 60);

@@ -10,7 +10,7 @@ public sealed class RefusalTests : IDisposable
 
     public RefusalTests() => _scenario = TinyScenario.In(_cluster.Folder);
 
-    [Theory]
+    [SlowTheory]
     [InlineData(
         "one secret of a test",
         "another secret of it",
@@ -45,7 +45,7 @@ public sealed class RefusalTests : IDisposable
         Assert.Contains("127.0.0.1 may not join: ", sweep.Told);
     }
 
-    [Fact]
+    [SlowFact]
     public void Who_has_the_secret_works()
     {
         string at = Cluster.FreeAddress();
@@ -59,7 +59,7 @@ public sealed class RefusalTests : IDisposable
         Assert.Contains("5 of 5 trials: 5 held, 0 failed, 0 unknown", said);
     }
 
-    [Fact]
+    [SlowFact]
     public void Coordinators_that_have_the_secret_let_each_other_in()
     {
         string at = Cluster.FreeAddress();
@@ -77,7 +77,7 @@ public sealed class RefusalTests : IDisposable
         Assert.Contains($"joined {at}", other.Told);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_certificate_of_the_same_authority_opens_the_door_and_that_of_another_does_not()
     {
         string at = Cluster.FreeAddress();
@@ -99,7 +99,7 @@ public sealed class RefusalTests : IDisposable
     /// <summary>
     /// Damaged from the first byte it is no database, behind its head no table is known, behind a page none is whole.
     /// </summary>
-    [Theory]
+    [SlowTheory]
     [InlineData(0, "--restart")]
     [InlineData(100, "--restart")]
     [InlineData(4_096, "--restart")]
@@ -126,7 +126,7 @@ public sealed class RefusalTests : IDisposable
         Assert.Equal(bytes, File.ReadAllBytes(store));
     }
 
-    [Fact]
+    [SlowFact]
     public void A_sweep_that_was_cut_short_tells_machines_the_exit_code_of_its_process()
     {
         LabProcess sweep = Sweep("1..100000", "--time-limit", "1s", "-o", "json");
@@ -135,12 +135,11 @@ public sealed class RefusalTests : IDisposable
 
         Assert.Contains($"\"exit\":{exit},", said);
 
-        // The folder of the first tells when the second has begun, and listens to signals.
+        // Delete the first sweep's results, so that any recorded result belongs to the second sweep.
         string folder = Path.Combine(_cluster.Folder, "out");
         Directory.Delete(folder, recursive: true);
         LabProcess interrupted = Sweep("1..100001", "-o", "json");
-        Cluster.WaitFor(() => Directory.Exists(folder), "it does not begin");
-        Thread.Sleep(TimeSpan.FromSeconds(2));
+        Cluster.WaitFor(() => Journal.In(folder).Recorded().Count > 0, "no result is recorded");
         interrupted.Signal("TERM");
         (said, exit) = interrupted.Finish();
 
@@ -148,14 +147,10 @@ public sealed class RefusalTests : IDisposable
         Assert.Contains("\"exit\":130,", said);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_database_without_tls_is_not_used_where_the_place_requires_it()
     {
-        using PostgresServer? server = PostgresServer.Create(Cluster.FreePort());
-        if (server is null)
-        {
-            Assert.Skip("no PostgreSQL on this machine: /usr/lib/postgresql is empty");
-        }
+        using var server = PostgresServer.Create();
 
         LabProcess plain = Sweep("1..2", "--store", server.Place + "?sslmode=disable");
         LabProcess safe = Sweep("1..2", "--store", server.Place + "?sslmode=require");

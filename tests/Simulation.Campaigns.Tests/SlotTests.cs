@@ -8,7 +8,7 @@ public sealed class SlotTests : IDisposable
 {
     private readonly Cluster _cluster = new();
 
-    [Theory]
+    [SlowTheory]
     [InlineData("hello-partition")]
     [InlineData("stale-set-race")]
     [InlineData("negative/raft-local-reads")]
@@ -25,7 +25,7 @@ public sealed class SlotTests : IDisposable
         Assert.Equal(processes, threads);
     }
 
-    [Fact]
+    [SlowFact]
     public void Trials_that_await_run_in_processes_and_no_others_do()
     {
         string other = Directory.CreateDirectory(Folder("other")).FullName;
@@ -33,12 +33,19 @@ public sealed class SlotTests : IDisposable
         LabProcess plain = Start(TinyScenario.In(_cluster.Folder, duration: "60s"), "plain");
 
         awaiting.AwaitSlots(2);
-        Thread.Sleep(TimeSpan.FromSeconds(1));
 
+        Cluster.WaitFor(
+            () =>
+            {
+                Assert.Empty(plain.Slots());
+                return Journal.In(Folder("plain")).Recorded().Count > 0;
+            },
+            "no result is recorded"
+        );
         Assert.Empty(plain.Slots());
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("INT")]
     [InlineData("TERM")]
     [InlineData("KILL")]
@@ -48,7 +55,7 @@ public sealed class SlotTests : IDisposable
         string scenario = TinyScenario.In(_cluster.Folder, duration: "120s");
         LabProcess sweep = Start(scenario, "ended", "--isolate");
         IReadOnlyList<Process> slots = sweep.AwaitSlots(2);
-        Thread.Sleep(TimeSpan.FromSeconds(1));
+        Cluster.WaitFor(() => Journal.In(Folder("ended")).Recorded().Count > 0, "no result is recorded");
 
         sweep.Signal(signal);
         (_, int exit) = sweep.Finish();
@@ -63,20 +70,25 @@ public sealed class SlotTests : IDisposable
         Assert.Equal(Undisturbed.Table("1..60", "120s"), Table(scenario, "ended", "1..60"));
     }
 
-    [Fact]
+    [SlowFact]
     public void A_slot_of_a_sweep_that_is_killed_ends_in_the_middle_of_its_trial()
     {
         string scenario = TinyScenario.In(_cluster.Folder, duration: "3000s", rate: "500/s");
         LabProcess sweep = Start(scenario, "ended", "--isolate");
         IReadOnlyList<Process> slots = sweep.AwaitSlots(2);
-        Thread.Sleep(TimeSpan.FromSeconds(2));
+
+        // A slot that has used more CPU time than its start takes is inside its trial.
+        Cluster.WaitFor(
+            () => slots.All(slot => slot.TotalProcessorTime > TimeSpan.FromSeconds(2)),
+            "the slots do not begin their trials"
+        );
 
         sweep.KillAlone();
 
         Cluster.WaitFor(() => slots.All(slot => slot.HasExited), "a slot is left behind");
     }
 
-    [Fact]
+    [SlowFact]
     public void A_worker_that_joins_again_has_no_more_slots_than_before()
     {
         string scenario = TinyScenario.In(_cluster.Folder, duration: "60s");
@@ -97,7 +109,7 @@ public sealed class SlotTests : IDisposable
         Cluster.WaitFor(() => after.All(slot => slot.HasExited), "a slot is left behind");
     }
 
-    [Fact]
+    [SlowFact]
     public void A_trial_that_ends_its_process_twice_is_set_aside_and_listed()
     {
         string scenario = TinyScenario.In(_cluster.Folder, duration: "600s", rate: "200/s");
@@ -120,7 +132,7 @@ public sealed class SlotTests : IDisposable
         Assert.Contains("unknown  1 trial  the process of the trial ended", said);
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData()]
     [InlineData("--isolate")]
     public void A_trial_that_needs_too_much_memory_is_unknown_and_the_others_go_on(params string[] more)
@@ -137,7 +149,7 @@ public sealed class SlotTests : IDisposable
         Assert.Contains("unknown  2 trials  the trial needs more than 64 MiB of memory", said);
     }
 
-    [Fact]
+    [SlowFact]
     public void Machines_read_a_line_of_progress_each_second_and_the_summary_as_the_last()
     {
         string scenario = TinyScenario.In(_cluster.Folder, duration: "60s");

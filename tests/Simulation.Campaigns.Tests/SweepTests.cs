@@ -11,7 +11,7 @@ public sealed class SweepTests : IDisposable
 
     private static string Scenario => Repository.PathOf("scenarios", "negative", "raft-local-reads.yaml");
 
-    [Fact]
+    [SlowFact]
     public void A_sweep_that_was_killed_goes_on_and_ends_with_what_an_undisturbed_one_has()
     {
         string undisturbed = Sweep("undisturbed", "--jobs", "2");
@@ -19,8 +19,10 @@ public sealed class SweepTests : IDisposable
 
         for (int time = 0; time < 2; time++)
         {
+            // On a fast machine the first sweep may record all 40 results before it is killed.
+            int wanted = Math.Min(Journal.In(killed).Recorded().Count + 1, 40);
             using LabProcess sweep = LabProcess.Sweep(Scenario, Seeds, killed, "--jobs", "2");
-            Thread.Sleep(TimeSpan.FromSeconds(5));
+            Cluster.WaitFor(() => Journal.In(killed).Recorded().Count >= wanted, "no result is recorded");
             sweep.Kill();
         }
 
@@ -30,7 +32,7 @@ public sealed class SweepTests : IDisposable
         Assert.Equal(undisturbed, resumed);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_slot_that_is_killed_costs_no_result()
     {
         string undisturbed = Sweep("undisturbed", "--jobs", "1");
@@ -42,13 +44,7 @@ public sealed class SweepTests : IDisposable
             "--jobs",
             "2"
         );
-        IReadOnlyList<Process> slots = [];
-        var watch = Stopwatch.StartNew();
-        while (slots.Count < 2 && watch.Elapsed < TimeSpan.FromSeconds(30))
-        {
-            Thread.Sleep(50);
-            slots = sweep.Slots();
-        }
+        IReadOnlyList<Process> slots = sweep.AwaitSlots(2);
 
         // Each slot once: a trial that loses its process twice is set aside.
         foreach (Process slot in slots)
@@ -58,11 +54,10 @@ public sealed class SweepTests : IDisposable
 
         sweep.Finish();
 
-        Assert.Equal(2, slots.Count);
         Assert.Equal(undisturbed, Table("hit"));
     }
 
-    [Fact]
+    [SlowFact]
     public void A_trial_that_takes_too_long_is_unknown_and_the_others_go_on()
     {
         using LabProcess sweep = LabProcess.Sweep(

@@ -65,7 +65,7 @@ work() {
 switches=("$@")
 pids=()
 for program in ip nft; do
-    command -v "$program" >/dev/null || skip "there is no '$program' on this machine: install iproute2 and nftables"
+    command -v "$program" >/dev/null || { echo "'$program' is not installed: run .ci/run install" >&2; exit 1; }
 done
 trap clean EXIT
 { ip netns add "$name-switch" && ip -n "$name-switch" link add switch0 type bridge &&

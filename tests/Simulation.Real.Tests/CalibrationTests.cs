@@ -8,7 +8,7 @@ namespace Simulation.Real.Tests;
 
 public sealed class CalibrationTests
 {
-    [Fact]
+    [SlowFact]
     public async Task What_was_measured_stands_in_a_scenario_that_can_be_run()
     {
         Server.Program(RealLanguage.Postgres);
@@ -74,7 +74,7 @@ public sealed class CalibrationTests
     }
 
     /// <summary>A simulated store that is told the limit of a real one bears as much, and no more.</summary>
-    [Fact]
+    [SlowFact]
     public async Task Only_who_asks_for_it_has_the_limit_found()
     {
         Server.Program(RealLanguage.Redis);

@@ -18,7 +18,7 @@ public sealed class ConsentTests
         """;
 
     /// <summary>The names lead to loopback, so that a lab without its locks would be counted and hurt nobody.</summary>
-    [Theory]
+    [SlowTheory]
     [InlineData("db.localhost", "", "--no-report")]
     [InlineData("db.localhost", "consent: db.localhost may lose its data,", "--no-report")]
     [InlineData("db.localhost", "", "--allow-remote=db.localhost")]
@@ -40,7 +40,7 @@ public sealed class ConsentTests
         Assert.Equal(0, listener.Count);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_file_that_names_no_real_system_makes_the_lab_ask_nobody()
     {
         using CountingListener listener = new();
@@ -53,7 +53,7 @@ public sealed class ConsentTests
         Assert.Equal(0, listener.Count);
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("redis")]
     [InlineData("etcd")]
     [InlineData("http")]
@@ -71,7 +71,7 @@ public sealed class ConsentTests
         Assert.Single(server.Heard);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task The_third_lock_of_PostgreSQL_only_reads()
     {
         using TestFolder folder = new();

@@ -21,7 +21,7 @@ public sealed class ContainerTests
         real: {db: {speaks: redis, nodes: {n1: {container: cache}}}}
         """;
 
-    [Theory]
+    [SlowTheory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_container_is_paused_and_killed_and_left_as_it_was(bool isLabKilled)
@@ -53,7 +53,7 @@ public sealed class ContainerTests
         Assert.Equal(0, (await owner.Ask("DBSIZE")).Value.AsNumber);
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("simlab_allowed", "team", "--label simlab_allowed=yes", 2)]
     [InlineData("false", "true", "without --rm", 2)]
     [InlineData("unix:///stand-in.sock", "ssh://me@engine.localhost", "--allow-remote engine.localhost", 1)]

@@ -69,7 +69,7 @@ public sealed class CustomAdapterTests
         """;
 
     /// <summary>This Redis keeps nothing on disk, and is still starting when the final reads begin.</summary>
-    [Fact]
+    [SlowFact]
     public void Load_faults_and_final_reads_go_through_the_user_s_class()
     {
         Server.Program(RealLanguage.Redis);
@@ -79,7 +79,7 @@ public sealed class CustomAdapterTests
         Assert.Empty(report.Unheld);
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("InlineClient", "Inline", "it has Simulation.Real.Tests.InlineClient")]
     [InlineData("target: db", "target: db, kind: set", "cannot be asked of what speaks custom")]
     [InlineData("crash", "blackhole", "InlineClient.IsAllowed looks for")]

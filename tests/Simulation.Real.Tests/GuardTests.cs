@@ -25,7 +25,7 @@ public sealed class GuardTests
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
     /// <summary>From the first look at the scenario over the making of the server to the load and its faults.</summary>
-    [Theory]
+    [SlowTheory]
     [InlineData(700, false)]
     [InlineData(1_400, true)]
     [InlineData(2_600, false)]
@@ -53,7 +53,7 @@ public sealed class GuardTests
     }
 
     /// <summary>Of a system that was there before only what the run made is taken away, and all of that.</summary>
-    [Fact]
+    [SlowFact]
     public async Task A_system_of_somebody_else_is_left_as_it_was()
     {
         using TestFolder folder = new();
@@ -82,7 +82,7 @@ public sealed class GuardTests
         owner.Ask("DBSIZE").GetAwaiter().GetResult().Value.AsNumber;
 
     /// <summary>Somebody kills the one who was to take all away: then the lab does it.</summary>
-    [Fact]
+    [SlowFact]
     public async Task All_heals_when_the_guard_is_killed()
     {
         using TestFolder folder = new();

@@ -15,10 +15,10 @@ public sealed class InterruptionTests
         components: {store: {kind: kv-store, protocol: raft, runs-on: [n1]}}
         workload: [{name: users, target: store, clients: {here: 5}, rate: 50/s, keys: {count: 5}}]
         expect: [{that: history(users) is linearizable}]
-        real: {store: {speaks: redis, nodes: {n1: {start: redis-server}}}}
+        real: {store: {speaks: redis, settings: [appendonly=yes], nodes: {n1: {start: redis-server}}}}
         """;
 
-    [Fact]
+    [SlowFact]
     public void Before_the_first_question_nothing_is_kept()
     {
         Server.Program(RealLanguage.Redis);
@@ -32,7 +32,7 @@ public sealed class InterruptionTests
         Assert.Equal(["scenario.yaml"], folder.Left);
     }
 
-    [Fact]
+    [SlowFact]
     public void What_was_measured_is_kept_and_nothing_is_said_of_the_rest()
     {
         Server.Program(RealLanguage.Redis);
@@ -40,8 +40,7 @@ public sealed class InterruptionTests
         string results = Path.Combine(folder.Path, "results");
         using Lab lab = Lab.Start(Scenario, folder, "--out", results);
 
-        Assert.True(SpinWait.SpinUntil(() => folder.Left.Contains("results"), TimeSpan.FromSeconds(90)));
-        Thread.Sleep(TimeSpan.FromSeconds(5));
+        Assert.True(SpinWait.SpinUntil(() => WritesLogged(folder) > 120, TimeSpan.FromSeconds(90)));
         lab.Interrupt();
         RealReport report = lab.Finish();
 
@@ -52,5 +51,21 @@ public sealed class InterruptionTests
         string[] histories = Directory.GetFiles(results, "history.jsonl", SearchOption.AllDirectories);
         Assert.Contains(histories, file => file.Contains("-real-") && File.ReadLines(file).Count() > 100);
         Assert.Equal(["results", "scenario.yaml"], folder.Left.Order());
+    }
+
+    /// <summary>Counts the commands in the append-only file of the Redis server that the run started.</summary>
+    private static int WritesLogged(TestFolder folder)
+    {
+        try
+        {
+            return Directory
+                .EnumerateFiles(folder.Path, "*.incr.aof", SearchOption.AllDirectories)
+                .Sum(file => File.ReadLines(file).Count(line => line.StartsWith('*')));
+        }
+        catch (IOException)
+        {
+            // The run creates and deletes folders while it starts.
+            return 0;
+        }
     }
 }

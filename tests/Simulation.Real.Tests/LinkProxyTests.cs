@@ -29,7 +29,7 @@ public sealed class LinkProxyTests : IDisposable
         _echo.Dispose();
     }
 
-    [Fact]
+    [SlowFact]
     public async Task Bytes_wait_while_it_is_cut_and_none_is_missing()
     {
         using TcpClient client = await Connect();
@@ -45,7 +45,7 @@ public sealed class LinkProxyTests : IDisposable
     }
 
     /// <summary>As measured on a network that drops all for so long: see <see cref="Resending"/>.</summary>
-    [Theory]
+    [SlowTheory]
     [InlineData(false, 300, 390)]
     [InlineData(true, 300, 990)]
     public async Task After_a_cut_it_goes_on_when_TCP_sends_again(bool isNew, int cutMs, int leastMs)
@@ -64,7 +64,7 @@ public sealed class LinkProxyTests : IDisposable
         Assert.True(Stopwatch.GetElapsedTime(begun) >= TimeSpan.FromMilliseconds(leastMs));
     }
 
-    [Fact]
+    [SlowFact]
     public async Task Connections_end_at_once_while_it_refuses()
     {
         using TcpClient client = await Connect();
@@ -81,7 +81,7 @@ public sealed class LinkProxyTests : IDisposable
         Assert.Equal(3, await Ask(next, 3).WaitAsync(Patience, Called));
     }
 
-    [Fact]
+    [SlowFact]
     public async Task All_is_late_by_what_was_said()
     {
         using TcpClient client = await Connect();
@@ -93,7 +93,7 @@ public sealed class LinkProxyTests : IDisposable
         Assert.True(Stopwatch.GetElapsedTime(begun) >= TimeSpan.FromMilliseconds(180));
     }
 
-    [Fact]
+    [SlowFact]
     public async Task Connections_share_the_bandwidth()
     {
         using TcpClient one = await Connect();

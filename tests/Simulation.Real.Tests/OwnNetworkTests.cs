@@ -59,7 +59,7 @@ public sealed class OwnNetworkTests
 
     public OwnNetworkTests() => Assert.SkipWhen(OwnNetwork.Obstacle is not null, "no network namespaces");
 
-    [Fact]
+    [SlowFact]
     public void Packets_between_members_are_dropped_delayed_and_rejected()
     {
         Server.Program(RealLanguage.Http);
@@ -74,7 +74,7 @@ public sealed class OwnNetworkTests
     }
 
     /// <summary>The new primary commits nothing until the old one has become its standby.</summary>
-    [Fact]
+    [SlowFact]
     public void A_primary_that_was_cut_off_is_replaced_and_comes_back_as_a_standby()
     {
         Server.Program(RealLanguage.Postgres);

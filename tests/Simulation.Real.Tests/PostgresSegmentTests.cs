@@ -28,7 +28,7 @@ public sealed class PostgresSegmentTests
         Server.Program(RealLanguage.Postgres);
     }
 
-    [Fact]
+    [SlowFact]
     public void None_stays_after_a_crash_a_wipe_and_the_end_of_the_run()
     {
         using TestFolder folder = new();
@@ -40,7 +40,7 @@ public sealed class PostgresSegmentTests
         Assert.Empty(made.Intersect(Existing()));
     }
 
-    [Fact]
+    [SlowFact]
     public void None_stays_when_the_lab_is_killed()
     {
         using TestFolder folder = new();
@@ -54,7 +54,7 @@ public sealed class PostgresSegmentTests
     }
 
     /// <summary>After a power cut an old pid file may name what another server has now.</summary>
-    [Theory]
+    [SlowTheory]
     [InlineData("1", "{key} {id}")]
     [InlineData("{creator}", "1 {id}")]
     [InlineData("{creator}", "{key}")]

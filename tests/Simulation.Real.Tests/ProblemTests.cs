@@ -7,7 +7,7 @@ namespace Simulation.Real.Tests;
 /// <summary>All that is wrong is told at once, at its line, before anything is started.</summary>
 public sealed class ProblemTests
 {
-    [Fact]
+    [SlowFact]
     public void Every_problem_has_its_place_and_says_what_would_be_right()
     {
         RealReport report = Lab.Run(
@@ -59,7 +59,7 @@ public sealed class ProblemTests
         Assert.Contains("apt-get install etcd-server", report.Told);
     }
 
-    [Fact]
+    [SlowFact]
     public void What_cannot_be_killed_can_be_cut_off()
     {
         using TcpListener own = new(IPAddress.Loopback, 0);
@@ -83,7 +83,7 @@ public sealed class ProblemTests
         Assert.False(own.Pending());
     }
 
-    [Fact]
+    [SlowFact]
     public void A_misspelt_program_is_told_its_name_where_this_machine_has_it()
     {
         Server.Program(RealLanguage.Postgres);

@@ -7,7 +7,7 @@ namespace Simulation.Real.Tests;
 /// <summary>Queues and their consumers on RabbitMQ.</summary>
 public sealed class RabbitTests
 {
-    [Fact]
+    [SlowFact]
     public void A_killed_consumer_s_messages_come_again_and_nothing_confirmed_is_lost()
     {
         Server.Program(RealLanguage.Rabbitmq);
@@ -31,7 +31,7 @@ public sealed class RabbitTests
     }
 
     /// <summary>Followers whose failure detector has not polled yet would wait for a minute.</summary>
-    [Fact]
+    [SlowFact]
     public void A_leader_whose_machine_dies_as_the_load_begins_is_replaced()
     {
         Server.Program(RealLanguage.Rabbitmq);
@@ -51,7 +51,7 @@ public sealed class RabbitTests
         Assert.Empty(report.Unheld);
     }
 
-    [Fact]
+    [SlowFact]
     public void RabbitMQ_takes_no_store_s_place()
     {
         RealReport report = Lab.Run(

@@ -20,7 +20,7 @@ public sealed class RealSystemTests
     private const string Store = "kind: kv-store, protocol: raft, runs-on: [n1]";
 
     /// <summary>Each load has a server of its own, and all of them share one run.</summary>
-    [Theory]
+    [SlowTheory]
     [InlineData(RealLanguage.Postgres, "cas-register; counter; set")]
     [InlineData(RealLanguage.Postgres, "queue, drain: 1s; unique-ids; queue, drain: 1s, value: 1KB")]
     [InlineData(
@@ -42,7 +42,7 @@ public sealed class RealSystemTests
     }
 
     /// <summary>Redis does not recognize a repeated request, and counts it again.</summary>
-    [Fact]
+    [SlowFact]
     public void Faults_of_clients_make_them_ask_twice()
     {
         const string Faults = """
@@ -59,7 +59,7 @@ public sealed class RealSystemTests
         Assert.Equal(["history(users0)", "history(users1)"], report.Unheld.Select(one => one.Split(' ')[0]));
     }
 
-    [Fact]
+    [SlowFact]
     public void A_killed_server_is_back_and_keeps_its_word()
     {
         string text = Text(RealLanguage.Postgres, "cas-register")
@@ -72,7 +72,7 @@ public sealed class RealSystemTests
         Assert.InRange(Succeeded(report.Runs[1]), 100, 380);
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData(RealLanguage.Postgres)]
     [InlineData(RealLanguage.Redis)]
     public void A_wiped_server_is_back_and_has_forgotten_all(RealLanguage speaks)
@@ -91,7 +91,7 @@ public sealed class RealSystemTests
     }
 
     /// <summary>What clients ask depends on the seed and the faults alone, also where these change it.</summary>
-    [Fact]
+    [SlowFact]
     public void A_rush_is_the_same_in_both_worlds()
     {
         const string Faults = """
@@ -112,7 +112,7 @@ public sealed class RealSystemTests
     }
 
     /// <summary>Neither could judge what it read without what the other wrote.</summary>
-    [Fact]
+    [SlowFact]
     public void Workloads_of_one_system_have_one_history()
     {
         string text = Text(RealLanguage.Redis, "cas-register")
@@ -129,7 +129,7 @@ public sealed class RealSystemTests
         Assert.Equal(LoadOf(report.Runs[0]), LoadOf(report.Runs[1]));
     }
 
-    [Fact]
+    [SlowFact]
     public void A_database_keeps_transactions_apart_as_it_says()
     {
         static string Database(string kind, string isolation) =>
@@ -149,7 +149,7 @@ public sealed class RealSystemTests
     }
 
     /// <summary>The planted fault: a server that says "written" before it is.</summary>
-    [Fact]
+    [SlowFact]
     public void A_server_that_forgets_is_found_out()
     {
         string text = File.ReadAllText(

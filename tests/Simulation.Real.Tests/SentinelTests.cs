@@ -10,7 +10,7 @@ public sealed class SentinelTests
 
     /// <summary>Clients beside a primary that is cut off go on writing, in vain: 25 a second in the 8 s of the cut,
     /// and in the 3 s after it in which nobody has made a replica of it. A dead one takes no writes.</summary>
-    [Theory]
+    [SlowTheory]
     [InlineData(Cut, 200, 275)]
     [InlineData("inject: leader-kill", 0, 5)]
     public void Clients_follow_the_primary_that_Sentinels_name(string fault, int lostMin, int lostMax)

@@ -18,7 +18,7 @@ internal sealed class Server : IAsyncDisposable
     /// <summary>All that it wrote into its log.</summary>
     public string Log => _server.LastLines;
 
-    /// <summary>Skips the test where this machine lacks the program.</summary>
+    /// <summary>Returns the path of the server program. Fails the test if it is not installed.</summary>
     public static string Program(RealLanguage language)
     {
         string name = language switch
@@ -30,8 +30,8 @@ internal sealed class Server : IAsyncDisposable
             _ => "python3",
         };
         string? found = ServerProgram.Of(language).Find(name);
-        Assert.SkipWhen(found is null, $"this machine has no {name}");
-        return found!;
+        Assert.True(found is not null, $"{name} is not installed: run .ci/run install");
+        return found;
     }
 
     public static async Task<Server> Start(RealLanguage language, TestFolder folder, params string[] settings)

@@ -24,7 +24,7 @@ public sealed class SizedTextTests
         Assert.Equal(number, SizedText.NumberOf(text));
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData(RealLanguage.Redis)]
     [InlineData(RealLanguage.Postgres)]
     public async Task A_server_gets_all_of_it(RealLanguage speaks)

@@ -27,4 +27,11 @@ internal static class TestScale
 
         return IsFull ? full : (full + 9) / 10;
     }
+
+    /// <summary>
+    /// Asserts that randomly generated cases covered an outcome often enough. Only the slow tier checks this,
+    /// because a tenth of the cases would miss a rare outcome by chance.
+    /// </summary>
+    public static void AssertEnoughCases(bool isEnough, string message = "too few cases had this outcome") =>
+        Assert.True(isEnough || !IsFull, message);
 }

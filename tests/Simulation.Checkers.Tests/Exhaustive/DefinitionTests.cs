@@ -20,7 +20,7 @@ public sealed class DefinitionTests
 
     private static readonly ulong FirstSeed = (ulong)Setting("SIMLAB_TINY_SEED", 0);
 
-    [Theory]
+    [ScaledTheory]
     [InlineData("register", FailedCas.DidNotHappen)]
     [InlineData("cas-register", FailedCas.DidNotHappen)]
     [InlineData("cas-register", FailedCas.ObservedDifference)]
@@ -34,25 +34,25 @@ public sealed class DefinitionTests
     [InlineData("priority-queue", FailedCas.DidNotHappen)]
     public void Operations_get_the_verdicts_of_the_definitions(string kind, FailedCas failedCas) =>
         Compare(
-            usual: 700,
+            usual: TestScale.Iterations(700),
             seed => TinyOperations.Draw(kind, seed, failedCas),
             history => Expected(kind, history),
-            least: 20
+            least: TestScale.Iterations(20)
         );
 
-    [Theory]
+    [ScaledTheory]
     [InlineData(false)]
     [InlineData(true)]
     public void Transactions_get_the_verdicts_of_the_definitions(bool holdsLists) =>
         Compare(
-            usual: 700,
+            usual: TestScale.Iterations(700),
             seed => TinyTransactions.Draw(holdsLists, seed),
             history =>
                 ByTransactions.Zip(
                     TransactionJudge.Judge(history, holdsLists, ByTransactions),
                     (model, holds) => (model, (bool?)holds)
                 ),
-            least: 20
+            least: TestScale.Iterations(20)
         );
 
     /// <summary>

@@ -64,7 +64,7 @@ public sealed class LongHistoryTests
         Assert.True(Assert.IsType<Operation[]>(recorder.ToHistory().Operations).SequenceEqual(expected));
     }
 
-    [Fact]
+    [SlowFact]
     public void Its_text_is_that_of_a_history_in_memory()
     {
         (HistoryRecorder recorder, Operation[] expected) = Record();

@@ -11,7 +11,7 @@ namespace Simulation.Tests.Checkers.Histories;
 /// <summary>Files that somebody cut, edited or mixed up: each has a problem with its place, or can be judged.</summary>
 public sealed class MutatedFileTests
 {
-    private const int Samples = 1_000;
+    private static int Samples => TestScale.Iterations(1_000);
 
     private static readonly string[] Scraps =
     [
@@ -37,7 +37,7 @@ public sealed class MutatedFileTests
         "{:type :invoke, :f :add, :process 1, :value 1}\n{:type :ok, :f :add, :process 1, :value 1}\n",
     ];
 
-    [Fact]
+    [ScaledFact]
     public void A_mutated_file_has_a_problem_with_its_place_or_can_be_judged()
     {
         int judged = 0;
@@ -68,7 +68,7 @@ public sealed class MutatedFileTests
             print: seed => Mutate(new RandomStream(seed))
         );
 
-        Assert.True(judged > Samples / 20, $"only {judged} could be judged");
+        TestScale.AssertEnoughCases(judged > Samples / 20, $"only {judged} could be judged");
     }
 
     private static string Mutate(RandomStream draws)

@@ -8,20 +8,20 @@ namespace Simulation.Tests.Checkers.Linearizability;
 
 public sealed class OracleTests
 {
-    private const int Samples = 20_000;
+    private static int Samples => TestScale.Iterations(20_000);
 
-    [Fact]
+    [ScaledFact]
     public void The_judge_agrees_with_every_order_tried_on_cas_registers() =>
         Compare(RandomHistories.CasRegister);
 
-    [Fact]
+    [ScaledFact]
     public void The_judge_agrees_with_every_order_tried_on_unique_values() =>
         Compare(RandomHistories.UniqueRegister);
 
-    [Fact]
+    [ScaledFact]
     public void The_judge_agrees_with_every_order_tried_on_texts() => Compare(RandomHistories.Text);
 
-    [Fact]
+    [ScaledFact]
     public void The_frontier_alone_agrees_with_every_order_tried()
     {
         Gen.OneOf(RandomHistories.CasRegister, RandomHistories.UniqueRegister, RandomHistories.Text)
@@ -46,7 +46,7 @@ public sealed class OracleTests
             );
     }
 
-    [Fact]
+    [ScaledFact]
     public void The_depth_first_search_alone_agrees_with_every_order_tried()
     {
         Gen.OneOf(RandomHistories.CasRegister, RandomHistories.UniqueRegister, RandomHistories.Text)
@@ -71,7 +71,7 @@ public sealed class OracleTests
             );
     }
 
-    [Fact]
+    [ScaledFact]
     public void The_zone_check_agrees_with_the_search_where_it_applies()
     {
         int applied = 0;
@@ -93,10 +93,13 @@ public sealed class OracleTests
             threads: 1
         );
 
-        Assert.True(applied > Samples / 10, $"the zone check applied to {applied} histories only");
+        TestScale.AssertEnoughCases(
+            applied > Samples / 10,
+            $"the zone check applied to {applied} histories only"
+        );
     }
 
-    [Fact]
+    [ScaledFact]
     public void Every_counterexample_is_broken_by_itself()
     {
         int broken = 0;
@@ -124,7 +127,7 @@ public sealed class OracleTests
                 threads: 1
             );
 
-        Assert.True(broken > Samples / 10, $"only {broken} histories were broken");
+        TestScale.AssertEnoughCases(broken > Samples / 10, $"only {broken} histories were broken");
     }
 
     private static ObjectHistory Object(History history) =>
@@ -148,7 +151,7 @@ public sealed class OracleTests
             iter: Samples,
             threads: 1
         );
-        Assert.True(
+        TestScale.AssertEnoughCases(
             accepted > Samples / 20 && rejected > Samples / 20,
             $"{accepted} accepted, {rejected} rejected"
         );

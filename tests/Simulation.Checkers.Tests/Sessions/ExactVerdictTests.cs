@@ -10,7 +10,7 @@ namespace Simulation.Tests.Checkers.Sessions;
 
 public sealed class ExactVerdictTests
 {
-    private const int Samples = 4_000;
+    private static int Samples => TestScale.Iterations(4_000);
 
     private static readonly Gen<History> Registers = Gen.Select(
             Gen.Int[0, 2],
@@ -75,7 +75,7 @@ public sealed class ExactVerdictTests
         Assert.Empty(wrong);
     }
 
-    [Theory]
+    [ScaledTheory]
     [InlineData("read-your-writes")]
     [InlineData("monotonic-reads")]
     [InlineData("monotonic-writes")]
@@ -88,7 +88,7 @@ public sealed class ExactVerdictTests
     public void The_judge_agrees_with_every_order_tried(string model) => Compare(Registers, model);
 
     /// <summary>The models whose views ask nothing of who read from whom.</summary>
-    [Theory]
+    [ScaledTheory]
     [InlineData("read-your-writes")]
     [InlineData("monotonic-reads")]
     [InlineData("monotonic-writes")]
@@ -120,13 +120,13 @@ public sealed class ExactVerdictTests
             threads: 1
         );
 
-        Assert.True(
+        TestScale.AssertEnoughCases(
             accepted > Samples / 40 && rejected > Samples / 40,
             $"{accepted} accepted, {rejected} rejected"
         );
     }
 
-    [Fact]
+    [ScaledFact]
     public void What_the_table_says_is_implied_is_so()
     {
         ConsistencyModel[] models =
@@ -158,7 +158,7 @@ public sealed class ExactVerdictTests
                 iter: 3 * Samples,
                 threads: 1
             );
-        Assert.True(atomic > Samples / 20, $"only {atomic} histories were linearizable");
+        TestScale.AssertEnoughCases(atomic > Samples / 20, $"only {atomic} histories were linearizable");
     }
 
     /// <summary>Each write brings a value of its own; each read returns one of those, or nil.</summary>

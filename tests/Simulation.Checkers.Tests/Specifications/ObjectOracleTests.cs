@@ -9,9 +9,9 @@ namespace Simulation.Tests.Checkers.Specifications;
 
 public sealed class ObjectOracleTests
 {
-    private const int Samples = 3_000;
+    private static int Samples => TestScale.Iterations(3_000);
 
-    [Theory]
+    [ScaledTheory]
     [InlineData("queue", true)]
     [InlineData("queue", false)]
     [InlineData("stack", true)]
@@ -51,13 +51,13 @@ public sealed class ObjectOracleTests
                 threads: 1
             );
 
-        Assert.True(
+        TestScale.AssertEnoughCases(
             accepted > Samples / 40 && rejected > Samples / 40,
             $"{accepted} accepted, {rejected} rejected"
         );
     }
 
-    [Theory]
+    [ScaledTheory]
     [InlineData("queue")]
     [InlineData("stack")]
     [InlineData("priority-queue")]
@@ -92,12 +92,12 @@ public sealed class ObjectOracleTests
                             && (searched == true || IsBrokenBy(finding, one, specification))
                         );
                 },
-                iter: 12_000,
+                iter: TestScale.Iterations(12_000),
                 threads: 1,
                 print: Show
             );
 
-        Assert.True(applied > 6_000 && broken > 600, $"{applied} applied, {broken} broken");
+        TestScale.AssertEnoughCases(applied > 6_000 && broken > 600, $"{applied} applied, {broken} broken");
     }
 
     [Theory]

@@ -9,7 +9,7 @@ namespace Simulation.Tests.Checkers.Staleness;
 
 public sealed class AtomicityTests
 {
-    private const int Samples = 1_500;
+    private static int Samples => TestScale.Iterations(1_500);
 
     private static readonly History TwoBehind = HistoryLanguage.Parse(
         """
@@ -78,7 +78,7 @@ public sealed class AtomicityTests
         );
     }
 
-    [Fact]
+    [ScaledFact]
     public void The_smallest_bounds_are_those_of_every_order_tried()
     {
         int stale = 0;
@@ -104,7 +104,7 @@ public sealed class AtomicityTests
             threads: 1
         );
 
-        Assert.True(stale > Samples / 20, $"only {stale} histories were stale");
+        TestScale.AssertEnoughCases(stale > Samples / 20, $"only {stale} histories were stale");
     }
 
     private static string Pick((bool IsWrite, int Pick, int, int)[] steps, int pick)

@@ -9,7 +9,7 @@ namespace Simulation.Tests.Checkers.Transactions;
 /// <summary>Models with an axiom switched are other models, most of which have names of their own.</summary>
 public sealed class AxiomSwitchTests
 {
-    private const int Samples = 500;
+    private static int Samples => TestScale.Iterations(500);
 
     public static TheoryData<string, string, string> Twins { get; } =
         new()
@@ -31,7 +31,7 @@ public sealed class AxiomSwitchTests
             { "strong-read-committed", "-real-time", "strong-session-read-committed" },
         };
 
-    [Theory]
+    [ScaledTheory]
     [MemberData(nameof(Twins))]
     public void A_model_of_registers_with_an_axiom_switched_is_its_twin(
         string model,
@@ -39,7 +39,7 @@ public sealed class AxiomSwitchTests
         string twin
     ) => Compare(RandomRegisterHistories.Any, model, switches, twin);
 
-    [Theory]
+    [ScaledTheory]
     [MemberData(nameof(Twins))]
     public void A_model_of_lists_with_an_axiom_switched_is_its_twin(
         string model,

@@ -14,7 +14,7 @@ public sealed class ElementRunsTests
         [.. Enumerable.Range(1, 9).Select(number => Value.Of(number < 4 ? number : -number))],
     ];
 
-    [Fact]
+    [ScaledFact]
     public void Each_list_is_given_back_as_it_was_read_whatever_memory_it_shares() =>
         Gen.Select(Gen.Int[0, 1], Gen.Int[0, 2], Gen.Int[0, 9])
             .Array[1, 12]
@@ -39,7 +39,7 @@ public sealed class ElementRunsTests
                         );
                     }
                 },
-                iter: 2_000,
+                iter: TestScale.Iterations(2_000),
                 threads: 1
             );
 }

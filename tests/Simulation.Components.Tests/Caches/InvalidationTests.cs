@@ -170,11 +170,13 @@ public sealed class InvalidationTests
         near.Invalidate("k");
         near.Keep("k", Value.Of(1), before, SimTime.Zero, SimTime.Zero);
         near.Keep("other", Value.Of(2), before, SimTime.Zero, SimTime.Zero);
+
+        Assert.Null(near.Find("k", SimTime.Zero));
+
         long between = near.Moment;
         near.Clear();
         near.Keep("third", Value.Of(3), between, SimTime.Zero, SimTime.Zero);
 
-        Assert.Null(near.Find("k", SimTime.Zero));
         Assert.Null(near.Find("third", SimTime.Zero));
         Assert.Equal(0, near.Count);
     }

@@ -37,7 +37,7 @@ public sealed class BroadcastTests
           - {that: lost_writes == 0}
         """;
 
-    [Theory]
+    [SlowTheory]
     [InlineData("overlay: grid")]
     [InlineData("overlay: line")]
     [InlineData("overlay: tree, tree-degree: 2")]
@@ -52,7 +52,7 @@ public sealed class BroadcastTests
         );
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("overlay: line, acknowledged: false")]
     [InlineData("spread: rumor, interval: 50ms, stop-after: 1")]
     public void What_nobody_repeats_is_missed_by_some_and_the_judges_say_so(string spread)

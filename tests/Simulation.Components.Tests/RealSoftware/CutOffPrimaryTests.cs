@@ -41,7 +41,7 @@ public sealed class CutOffPrimaryTests
 
     // Redis 7.0, down-after 5 s, cut off for 25 s, 100 writes a second beside it. Sentinels leave it alone for 10 s
     // more: 3525 (3515 to 3539) acknowledged writes lost. With min-replicas-max-lag 10 s, twice its down-after: 1077.
-    [Theory]
+    [SlowTheory]
     [InlineData("off", "25s", 3_350, 3_700)]
     [InlineData("10s", "25s", 950, 1_130)]
     [InlineData("off", "15s", 2_350, 2_650)]

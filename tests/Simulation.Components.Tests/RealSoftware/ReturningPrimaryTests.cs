@@ -95,7 +95,7 @@ public sealed class ReturningPrimaryTests
         Assert.All(runs, run => Assert.Equal(0, Measured.Count(run, PrimaryBackupStore.Resumed)));
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("mode: sync")]
     [InlineData("mode: sync, witnesses: [n3]")]
     public void Where_writes_wait_for_all_nothing_is_lost_however_often_nodes_come_back(string settings)

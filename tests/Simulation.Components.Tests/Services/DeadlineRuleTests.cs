@@ -57,7 +57,7 @@ public sealed class DeadlineRuleTests
             """
         );
 
-    [Fact]
+    [SlowFact]
     public void A_cancelled_write_is_lost_and_never_refused() =>
         AssertHeld(
             """

@@ -10,7 +10,7 @@ public sealed class WithoutFaultsTests
     /// <summary>All protocols of the catalogue.</summary>
     public static TheoryData<string> Protocols { get; } = [.. StoreProtocol.All.Select(one => one.Name)];
 
-    [Theory]
+    [SlowTheory]
     [MemberData(nameof(Protocols))]
     public void Nearly_all_writes_last_and_nobody_waits_long(string protocol)
     {

@@ -42,7 +42,7 @@ public sealed class DatabaseFaultsTests
             var runs = new TheoryData<string, int>();
             foreach (string name in (string[])[.. Prefixed, .. Loose])
             {
-                for (int seed = 1; seed <= 3; seed++)
+                for (int seed = 1; seed <= TestScale.Iterations(3); seed++)
                 {
                     runs.Add(name, seed);
                 }
@@ -52,7 +52,7 @@ public sealed class DatabaseFaultsTests
         }
     }
 
-    [Theory]
+    [ScaledTheory]
     [MemberData(nameof(Runs))]
     public void Whatever_breaks_a_transaction_is_done_once_and_whole_or_not_at_all(string name, int seed)
     {

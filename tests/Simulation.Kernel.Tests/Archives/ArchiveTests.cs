@@ -88,7 +88,7 @@ public sealed class ArchiveTests
         }
     }
 
-    [Fact]
+    [ScaledFact]
     public void Numbers_and_texts_come_back_in_their_order() =>
         Gen.Select(Gen.Long, Gen.ULong, AnyText)
             .Array[0, 40]
@@ -111,7 +111,7 @@ public sealed class ArchiveTests
                         Assert.Equal(text, reader.Text());
                     }
                 },
-                iter: 1000,
+                iter: TestScale.Iterations(1000),
                 threads: 1
             );
 

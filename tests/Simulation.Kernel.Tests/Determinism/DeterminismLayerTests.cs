@@ -2,27 +2,21 @@ namespace Simulation.Tests.Kernel.Determinism;
 
 public sealed class DeterminismLayerTests
 {
-    [Theory]
-    [InlineData("ask-and-pipe-to", "2s answered nobody")]
+    [Fact]
+    public Task Two_processes_run_ask_and_pipe_to_in_the_same_order() =>
+        AssertRepeatable("ask-and-pipe-to", "2s answered nobody");
+
+    [SlowTheory]
     [InlineData("task-run", "done ran 9")]
     [InlineData("children", "1s ended child-7")]
     [InlineData("polly", "called ok 34")]
     [InlineData("guarded-services", "circuit-opened")]
     [InlineData("connection-storm", "40s arrived 0 violations")]
     [InlineData("slot-storm", "40s lived 0 violations")]
-    public async Task Two_processes_do_the_same_in_the_same_order(string probe, string happening)
-    {
-        ProbeRun first = await ProbeRun.Of(probe);
+    public Task Two_processes_do_the_same_in_the_same_order(string probe, string happening) =>
+        AssertRepeatable(probe, happening);
 
-        ProbeRun second = await ProbeRun.Of(probe);
-
-        Assert.Contains(happening, first.Output, StringComparison.Ordinal);
-        Assert.Equal(first.Output, second.Output);
-        Assert.Empty(first.Offences);
-        Assert.Empty(first.Problems);
-    }
-
-    [Fact]
+    [SlowFact]
     public async Task Another_seed_gives_another_fingerprint()
     {
         ProbeRun first = await ProbeRun.Of("polly", seed: 1);
@@ -32,7 +26,7 @@ public sealed class DeterminismLayerTests
         Assert.NotEqual(first.Fingerprint, second.Fingerprint);
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("foreign-thread", "foreign thread: queued String to probe@n1")]
     [InlineData("real-timer", "real timer: 1 were started on the machine's clock")]
     [InlineData("stray-pool-item", "stray pool item: 1 ran on the real thread pool")]
@@ -43,5 +37,17 @@ public sealed class DeterminismLayerTests
 
         string caught = Assert.Single(run.Offences);
         Assert.StartsWith(offence, caught, StringComparison.Ordinal);
+    }
+
+    private static async Task AssertRepeatable(string probe, string happening)
+    {
+        ProbeRun first = await ProbeRun.Of(probe);
+
+        ProbeRun second = await ProbeRun.Of(probe);
+
+        Assert.Contains(happening, first.Output, StringComparison.Ordinal);
+        Assert.Equal(first.Output, second.Output);
+        Assert.Empty(first.Offences);
+        Assert.Empty(first.Problems);
     }
 }

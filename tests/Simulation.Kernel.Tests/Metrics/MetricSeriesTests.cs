@@ -102,7 +102,7 @@ public sealed class MetricSeriesTests
                 threads: 1
             );
 
-    [Fact]
+    [ScaledFact]
     public void Samples_are_found_by_their_time()
     {
         using var test = new TestWorld();
@@ -118,7 +118,7 @@ public sealed class MetricSeriesTests
         Assert.True(latency.IsTime);
     }
 
-    [Fact]
+    [ScaledFact]
     public void Packed_samples_come_back_as_they_were_for_every_window() =>
         Gen.Select(
                 Gen.Select(Gen.OneOf(Gen.Int[0, 2], Gen.Int[0, int.MaxValue]), Gen.Long).Array[0, 400],
@@ -147,7 +147,7 @@ public sealed class MetricSeriesTests
                         log.In(start, end)
                     );
                 },
-                iter: 1000,
+                iter: TestScale.Iterations(1000),
                 threads: 1
             );
 

@@ -60,7 +60,7 @@ public sealed class GroupPromiseTests
         );
 
     /// <summary>The second broker leads the partition of transactions.</summary>
-    [Theory]
+    [SlowTheory]
     [InlineData("{id: f1, at: 15s, for: 15s, inject: crash, nodes: [n1]}")]
     [InlineData("{id: f1, at: 15s, for: 15s, inject: crash, nodes: [n2]}")]
     [InlineData("{id: f1, at: 15s, for: 15s, inject: pause, nodes: [n2]}")]

@@ -5,7 +5,7 @@ namespace Simulation.Tests.Components.Logs;
 /// <summary>Seeds of the swarms that reach corners which few others reach.</summary>
 public sealed class HardSeedTests
 {
-    [Theory]
+    [SlowTheory]
     [InlineData(18, "range")] // A batch that was given up arrives late, and the one behind it with it.
     [InlineData(65, "server")] // The same, and the one behind it runs out of time.
     [InlineData(56, "server")] // A new owner asks for offsets while those of a transaction are replicated.

@@ -18,7 +18,7 @@ public sealed class QueueFaultTests
         get
         {
             var cases = new TheoryData<BrokerMode, ulong>();
-            for (ulong seed = 1; seed <= 8; seed++)
+            for (ulong seed = 1; seed <= (ulong)TestScale.Iterations(8); seed++)
             {
                 cases.Add(BrokerMode.QuorumQueue, seed);
                 cases.Add(BrokerMode.ClassicQueue, seed);
@@ -28,7 +28,7 @@ public sealed class QueueFaultTests
         }
     }
 
-    [Theory]
+    [ScaledTheory]
     [MemberData(nameof(Cases))]
     public void Whatever_fails_what_was_confirmed_comes_out(BrokerMode mode, ulong seed)
     {

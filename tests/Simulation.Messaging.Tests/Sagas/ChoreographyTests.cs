@@ -12,7 +12,7 @@ public sealed class ChoreographyTests
     private const string Broker =
         "kind: message-broker, runs-on: [h1, h2, h3], partitions: 3, replicas: 3, min-in-sync: 2";
 
-    [Theory]
+    [SlowTheory]
     [InlineData("outbox: {poll: 1s}", Judgement.Held)]
     [InlineData("outbox: {poll: 1s, seen: off}", Judgement.Failed)]
     [InlineData("outbox: off", Judgement.Failed)]

@@ -5,7 +5,7 @@ namespace Simulation.Tests.Components.Pipelines;
 
 public sealed class PipelineSwarmTests
 {
-    [Theory]
+    [SlowTheory]
     [InlineData("11")] // Checkpoints time out while a reader's clock is wrong.
     [InlineData("56")] // A producer's question about leaders is lost while old leaders keep refusing.
     [InlineData("189")] // The store's leader is a member that joined after its callers started.

@@ -104,7 +104,7 @@ public sealed class ImportTests
     public void Every_project_has_its_arrows_stated()
     {
         IEnumerable<string> found = Directory
-            .GetDirectories(Path.Combine(Repository.Root, "src"))
+            .GetDirectories(Path.Combine(Repository.Root, "src"), "Simulation.*")
             .Select(folder => Path.GetFileName(folder)!);
 
         Assert.Equal(Arrows.Select(arrow => arrow.Project).Order(), found.Order());

@@ -10,7 +10,7 @@ internal static class LabAssemblies
     public static IReadOnlyList<Assembly> All { get; } =
     [
         .. Directory
-            .GetDirectories(Repository.PathOf("src"))
+            .GetDirectories(Repository.PathOf("src"), "Simulation.*")
             .Select(folder => Path.GetFileName(folder))
             .Select(project => Assembly.Load(project == "Simulation.Cli" ? "simlab" : project)),
     ];

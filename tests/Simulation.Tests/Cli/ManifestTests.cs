@@ -53,7 +53,7 @@ public sealed class ManifestTests : IDisposable
         _error.Dispose();
     }
 
-    [Theory]
+    [SlowTheory]
     [MemberData(nameof(Rows))]
     public void Every_row_of_the_manifest_gets_its_verdict(string file, string kind, string verdict)
     {

@@ -40,7 +40,7 @@ public sealed class PrintedCommandTests(PrintedCommandTests.UsersFolder folder)
         }
     }
 
-    [Theory]
+    [SlowTheory]
     [MemberData(nameof(Printed))]
     public void A_printed_command_works_where_it_is_printed(string line)
     {

@@ -11,7 +11,7 @@ public sealed class RunProcessTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    [Fact]
+    [SlowFact]
     public void The_same_bytes_come_of_however_many_runs_at_once()
     {
         string file = Scenario("{length: [1s, 2s, 3s]}");
@@ -24,7 +24,7 @@ public sealed class RunProcessTests : IDisposable
         Assert.Null(FolderDifference.Describe(At("one", "small", "latest"), At("all", "small", "latest")));
     }
 
-    [Fact]
+    [SlowFact]
     public void Standard_output_is_UTF_8_in_any_locale()
     {
         (_, byte[] output) = Simlab("run", Scenario("{length: [1s]}"), "--no-report", "-o", "json");
@@ -33,7 +33,7 @@ public sealed class RunProcessTests : IDisposable
         Assert.Contains("größe", text, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task A_polite_kill_keeps_what_is_finished()
     {
         CancellationToken cancel = TestContext.Current.CancellationToken;

@@ -14,7 +14,7 @@ public sealed class ServeCommandTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    [Fact]
+    [SlowFact]
     public async Task It_serves_until_it_is_interrupted()
     {
         using Process simlab = Start("--port", "0", "--out", _folder);
@@ -33,7 +33,7 @@ public sealed class ServeCommandTests : IDisposable
         Assert.Equal("", await simlab.StandardError.ReadToEndAsync(Cancel));
     }
 
-    [Fact]
+    [SlowFact]
     public async Task Whoever_lets_others_look_is_told_what_that_means()
     {
         using Process simlab = Start("--listen", "0.0.0.0", "--port", "0", "--out", _folder);
@@ -44,7 +44,7 @@ public sealed class ServeCommandTests : IDisposable
         Assert.Contains("no password and no encryption", warning, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task A_port_that_is_taken_is_told_with_another()
     {
         using TcpListener taken = new(IPAddress.Loopback, 0);
@@ -60,7 +60,7 @@ public sealed class ServeCommandTests : IDisposable
         );
     }
 
-    [Fact]
+    [SlowFact]
     public async Task A_folder_that_is_missing_is_told_with_what_makes_it()
     {
         string missing = Path.Combine(_folder, "nothing");
@@ -75,7 +75,7 @@ public sealed class ServeCommandTests : IDisposable
         );
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("--listen evil.example", "an address in digits")]
     [InlineData("--listen 10.0.0.5:80", "the port is --port")]
     [InlineData("--port 65536", "from 0 to 65535")]

@@ -5,7 +5,7 @@ namespace Simulation.Tests.Cli;
 /// <summary>The built program in a process of its own, as a shell sees it.</summary>
 public sealed class SimlabProcessTests
 {
-    [Theory]
+    [SlowTheory]
     [InlineData("list faults", 0, "partition", "")]
     [InlineData("explain LAB103", 0, "unit", "")]
     [InlineData("--version", 0, "", "")]
@@ -28,7 +28,7 @@ public sealed class SimlabProcessTests
         Assert.DoesNotContain("   at ", error, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_name_gives_the_terminal_no_orders()
     {
         string file = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName() + ".yaml");

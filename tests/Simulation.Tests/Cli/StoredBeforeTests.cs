@@ -24,7 +24,7 @@ public sealed class StoredBeforeTests : IDisposable
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
-    [Theory]
+    [SlowTheory]
     [InlineData("list runs", "2 runs, exit 1")]
     [InlineData("report 6dfed5", "# Who loses what when the link is cut?")]
     [InlineData("report cc0075 --format json", "\"simlab-report-1\"")]
@@ -39,7 +39,7 @@ public sealed class StoredBeforeTests : IDisposable
         Assert.Contains(said, output, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SlowFact]
     public void The_result_of_a_later_version_is_refused_by_its_name()
     {
         Edit(Path.Combine(Report, "result.json"), "simlab-report-1", "simlab-report-2");
@@ -52,7 +52,7 @@ public sealed class StoredBeforeTests : IDisposable
         Assert.Contains("'simlab-report-2', of another version", list, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("replay cc0075")]
     [InlineData("report cc0075")]
     [InlineData("export cc0075 --to csv --file -")]
@@ -70,7 +70,7 @@ public sealed class StoredBeforeTests : IDisposable
         Assert.Contains("'simlab-report-2', of another version", error, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SlowFact]
     public void An_export_says_when_it_is_not_of_the_run_that_was_judged()
     {
         string folder = Path.Combine(Report, "runs", $"{Raft}-raft-seed-7");

@@ -32,7 +32,7 @@ public sealed class DatabaseScenarioTests
             "strict-serializable",
         ];
 
-    [Theory]
+    [SlowTheory]
     [MemberData(nameof(Planted))]
     public void What_is_planted_in_a_database_is_caught_with_a_reason(
         string file,

@@ -33,7 +33,7 @@ public sealed class ScenarioFileTests
     [Fact]
     public void Crash_and_recover_holds() => AssertHolds(TestScenario.LoadFile("crash-and-recover.yaml")[0]);
 
-    [Theory]
+    [SlowTheory]
     [InlineData("raft", "linearizable")]
     [InlineData("quorum", "at least causal + causal-convergence")]
     [InlineData("primary-backup", "pram")]
@@ -49,7 +49,7 @@ public sealed class ScenarioFileTests
         Assert.Equal(observed, Assert.Single(result.Workloads).Observed);
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("linearizable")]
     [InlineData("sequential")]
     [InlineData("bounded-staleness")]

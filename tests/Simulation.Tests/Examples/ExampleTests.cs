@@ -30,7 +30,7 @@ public sealed class ExampleTests
         Assert.Contains($"```csharp\n{shown}```\n", guide, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [SlowTheory]
     [MemberData(nameof(Files))]
     public void An_example_needs_nothing_of_the_lab_but_its_lowest_layers(string file)
     {

@@ -34,7 +34,7 @@ public sealed class ExtensionTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    [Fact]
+    [SlowFact]
     public void A_scenario_names_it_from_its_own_folder_and_the_run_is_made_again_from_any()
     {
         string assembly = Copied();
@@ -59,7 +59,7 @@ public sealed class ExtensionTests : IDisposable
         Assert.DoesNotContain(Path.GetFileName(run), rebuilt, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("note-book  ", "list", "components")]
     [InlineData("The node that keeps the notes.", "explain", "note-book")]
     [InlineData("\"const\": \"note-book\"", "schema")]
@@ -73,7 +73,7 @@ public sealed class ExtensionTests : IDisposable
         Assert.Contains(told, output, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SlowFact]
     public void Validate_says_what_it_loads()
     {
         (int exit, _, string error) = Simlab("validate", Written(Rest), "--extension", Trial);
@@ -85,7 +85,7 @@ public sealed class ExtensionTests : IDisposable
         );
     }
 
-    [Fact]
+    [SlowFact]
     public void All_that_cannot_be_used_is_told_at_once_where_it_is_named()
     {
         File.WriteAllText(Path.Combine(_folder, "words.dll"), "words");
@@ -131,7 +131,7 @@ public sealed class ExtensionTests : IDisposable
         Assert.All(expected, line => Assert.Contains(line, error, StringComparison.Ordinal));
     }
 
-    [Fact]
+    [SlowFact]
     public void A_history_of_somewhere_else_is_judged_by_its_model()
     {
         string history = Written(
@@ -154,7 +154,7 @@ public sealed class ExtensionTests : IDisposable
         Assert.Contains("kept-notes", why, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_sweep_runs_it_and_says_how_to_see_a_trial_again()
     {
         string file = Written(Rest.Replace("> 10", "> 1000", StringComparison.Ordinal));
@@ -209,7 +209,7 @@ public sealed class ExtensionTests : IDisposable
         Assert.NotNull(brief.Source(0).ExtensionsRefused);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_word_that_is_mistyped_is_told_beside_an_assembly_that_is_missing()
     {
         string file = Written(
@@ -228,7 +228,7 @@ public sealed class ExtensionTests : IDisposable
         Assert.DoesNotContain("note-book", error, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SlowFact]
     public void What_throws_in_a_run_is_not_blamed_on_the_lab()
     {
         WriteThrowing("My", isOnlyDeployed: true);
@@ -250,7 +250,7 @@ public sealed class ExtensionTests : IDisposable
         Assert.StartsWith($"simlab: a bug in {_folder}/My.dll: no ink\n", error, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("run", "--no-extensions")]
     public void Who_may_not_load_it_refuses_the_scenario_in_words(string command, string option)
     {

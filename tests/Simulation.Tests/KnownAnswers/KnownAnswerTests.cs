@@ -90,7 +90,7 @@ public sealed class KnownAnswerTests
         Assert.False(new ValidationTable([(row, [])]).IsMet);
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("CACHE")]
     [InlineData("HASH")]
     [InlineData("QUEUE")]

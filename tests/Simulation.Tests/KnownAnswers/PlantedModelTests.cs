@@ -133,7 +133,7 @@ public sealed class PlantedModelTests
             answer => !answer.IsMet
         );
 
-    [Fact]
+    [SlowFact]
     public void Solid_state_disks_do_not_pass_for_spinning_ones()
     {
         var wrong = new PartialQuorum("DISK", StalenessInTime.SolidState, 1, 1, 0.66, 10.99)

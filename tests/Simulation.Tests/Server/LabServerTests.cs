@@ -141,7 +141,7 @@ public sealed class LabServerTests
         }
     }
 
-    [Theory]
+    [SlowTheory]
     [InlineData("way=onward&from=0&count=2", "0 1")]
     [InlineData("way=onward&from=48&count=9", "48 49")]
     [InlineData("way=before&from=3&count=2", "1 2")]

@@ -7,7 +7,7 @@ public sealed class LiveFeedTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    [Fact]
+    [SlowFact]
     public async Task Listeners_hear_of_campaigns_while_another_writes_to_the_store()
     {
         await using ServedFolder folder = await ServedFolder.WithAsync();
@@ -29,7 +29,7 @@ public sealed class LiveFeedTests
         Assert.Contains("\"failed\": 1", second, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SlowFact]
     public async Task Listeners_hear_of_a_new_run()
     {
         await using ServedFolder folder = await ServedFolder.WithAsync("linearizable");

@@ -6,14 +6,14 @@ namespace Simulation.Tests.Checkers.Specials.Logs;
 
 public sealed class LogOracleTests
 {
-    private const int Samples = 10_000;
+    private static int Samples => TestScale.Iterations(10_000);
 
-    [Fact]
+    [ScaledFact]
     public void The_checker_counts_what_the_definitions_say()
     {
         int[] found = new int[Enum.GetValues<LogFault>().Length];
         int faultless = 0;
-        for (ulong seed = 0; seed < Samples; seed++)
+        for (ulong seed = 0; seed < (ulong)Samples; seed++)
         {
             string text = new RandomLog(seed).Draw();
             History history = LogLanguage.Parse(text);

@@ -29,7 +29,7 @@ public sealed class CycleSearchTests
             .Array[0, 10]
     );
 
-    [Fact]
+    [ScaledFact]
     public void The_cycle_found_is_forbidden_and_none_is_shorter()
     {
         int cyclic = 0;
@@ -62,14 +62,14 @@ public sealed class CycleSearchTests
                     cyclic += cycle.Count > 0 ? 1 : 0;
                 }
             },
-            iter: 5_000,
+            iter: TestScale.Iterations(5_000),
             threads: 1
         );
 
-        Assert.True(cyclic > 5_000, $"only {cyclic} cycles");
+        TestScale.AssertEnoughCases(cyclic > 5_000, $"only {cyclic} cycles");
     }
 
-    [Fact]
+    [ScaledFact]
     public void Real_time_agrees_with_a_graph_exactly_when_its_edges_would_close_no_cycle()
     {
         int[] found = new int[3];
@@ -91,12 +91,12 @@ public sealed class CycleSearchTests
                     Assert.Equal(isAcyclic, RealtimeAgreement.Holds(log, isPresent, without));
                     found[(isAcyclic ? 1 : 0) + (CyclicCore.Of(log, without).IsEmpty ? 1 : 0)]++;
                 },
-                iter: 20_000,
+                iter: TestScale.Iterations(20_000),
                 threads: 1
             );
 
         // Cycles of their own, cycles by real time alone, and none.
-        Assert.All(found, count => Assert.True(count > 1_000));
+        Assert.All(found, count => TestScale.AssertEnoughCases(count > 1_000));
     }
 
     private static bool IsForbidden(IReadOnlyList<DependencyEdge> cycle, CycleRule rule)

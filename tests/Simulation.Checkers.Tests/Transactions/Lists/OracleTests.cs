@@ -7,7 +7,7 @@ namespace Simulation.Tests.Checkers.Transactions.Lists;
 
 public sealed class OracleTests
 {
-    private const int Samples = 3_000;
+    private static int Samples => TestScale.Iterations(3_000);
 
     private static readonly string[] Models =
     [
@@ -29,7 +29,7 @@ public sealed class OracleTests
         ),
     ];
 
-    [Fact]
+    [ScaledFact]
     public void The_judge_agrees_with_every_order_tried_by_the_axioms()
     {
         int[] held = new int[Models.Length];
@@ -70,11 +70,11 @@ public sealed class OracleTests
             print: Show
         );
 
-        Assert.All(held, count => Assert.True(count > Samples / 20));
-        Assert.All(violated[..^1], count => Assert.True(count > Samples / 50));
+        Assert.All(held, count => TestScale.AssertEnoughCases(count > Samples / 20));
+        Assert.All(violated[..^1], count => TestScale.AssertEnoughCases(count > Samples / 50));
     }
 
-    [Fact]
+    [ScaledFact]
     public void What_a_model_implies_holds_wherever_it_holds() =>
         RandomListHistories.Small.Sample(
             history =>

@@ -11,7 +11,7 @@ namespace Simulation.Tests.Checkers.Transactions.Lists;
 
 public sealed class UnreadOrderTests
 {
-    [Theory]
+    [ScaledTheory]
     [InlineData("parallel-snapshot-isolation")]
     [InlineData("consistent-view")]
     [InlineData("monotonic-view")]
@@ -40,7 +40,7 @@ public sealed class UnreadOrderTests
                 held += found == true ? 1 : 0;
                 broken += found == false ? 1 : 0;
             },
-            iter: 4_000,
+            iter: TestScale.Iterations(4_000),
             threads: 1,
             print: history =>
                 string.Join(
@@ -49,7 +49,7 @@ public sealed class UnreadOrderTests
                 )
         );
 
-        Assert.True(held > 400 && broken > 10, $"{held} held, {broken} broken");
+        TestScale.AssertEnoughCases(held > 400 && broken > 10, $"{held} held, {broken} broken");
     }
 
     [Fact]

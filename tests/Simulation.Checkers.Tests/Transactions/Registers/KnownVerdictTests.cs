@@ -6,7 +6,7 @@ namespace Simulation.Tests.Checkers.Transactions.Registers;
 
 public sealed class KnownVerdictTests
 {
-    [Theory]
+    [SlowTheory]
     [InlineData("awdit/", 12)]
     [InlineData("polysi/", 5)]
     public void Every_file_gets_the_verdicts_of_its_publishers(string folder, int count)

@@ -6,27 +6,27 @@ namespace Simulation.Tests.Checkers.Transactions.Registers;
 
 public sealed class OracleTests
 {
-    private const int Samples = 4_000;
+    private static int Samples => TestScale.Iterations(4_000);
 
-    [Theory]
+    [ScaledTheory]
     [InlineData("serializable", "none")]
     [InlineData("strong-session-serializable", "session")]
     [InlineData("strict-serializable", "realtime")]
     public void The_judge_agrees_with_every_serial_order_tried(string model, string order) =>
         Compare(model, history => RegisterOracle.IsSerializable(history, order));
 
-    [Theory]
+    [ScaledTheory]
     [InlineData("snapshot-isolation", "none")]
     [InlineData("strong-session-snapshot-isolation", "session")]
     [InlineData("strong-snapshot-isolation", "realtime")]
     public void The_judge_agrees_with_every_interleaving_of_snapshots_tried(string model, string order) =>
         Compare(model, history => RegisterOracle.IsSnapshotIsolated(history, order));
 
-    [Fact]
+    [ScaledFact]
     public void The_judge_agrees_with_every_interleaving_of_snapshots_without_conflicts() =>
         Compare("prefix", RegisterOracle.IsPrefixConsistent);
 
-    [Theory]
+    [ScaledTheory]
     [InlineData("read-committed-BE")]
     [InlineData("read-atomic-BE")]
     [InlineData("transactional-causal")]
@@ -36,14 +36,14 @@ public sealed class OracleTests
     public void The_judge_agrees_with_the_axioms_of_visibility(string model) =>
         Compare(model, history => VisibilityOracle.Holds(history, model));
 
-    [Theory]
+    [ScaledTheory]
     [InlineData("parallel-snapshot-isolation")]
     [InlineData("update-atomic")]
     [InlineData("cursor-stability")]
     public void The_judge_agrees_with_every_order_of_versions_tried(string model) =>
         Compare(model, history => VersionOracle.Holds(history, model));
 
-    [Fact]
+    [ScaledFact]
     public void Every_counterexample_of_serializability_is_broken_by_itself() =>
         RandomRegisterHistories.Any.Sample(
             history =>
@@ -82,7 +82,7 @@ public sealed class OracleTests
             threads: 1,
             print: Show
         );
-        Assert.True(
+        TestScale.AssertEnoughCases(
             accepted > Samples / 50 && rejected > Samples / 50,
             $"{accepted} accepted, {rejected} rejected"
         );

@@ -12,7 +12,7 @@ namespace Simulation.Tests.Checkers.Transactions.Truth;
 
 public sealed class TruthTests
 {
-    private const int Samples = 1_500;
+    private static int Samples => TestScale.Iterations(1_500);
     private const int OrdersMax = 80;
 
     private static readonly ConsistencyModel[] Models =
@@ -22,11 +22,11 @@ public sealed class TruthTests
 
     private static readonly ConsistencyModel Uncommitted = ConsistencyModels.Find("read-uncommitted")!;
 
-    [Fact]
+    [ScaledFact]
     public void What_clients_see_to_be_broken_no_order_of_register_versions_explains() =>
         Compare(RandomRegisterHistories.Any);
 
-    [Fact]
+    [ScaledFact]
     public void What_clients_see_to_be_broken_no_order_of_list_versions_explains() =>
         Compare(RandomListHistories.Small);
 
@@ -133,7 +133,7 @@ public sealed class TruthTests
             print: Show
         );
 
-        Assert.True(held > Samples && broken > Samples, $"{held} held, {broken} broken");
+        TestScale.AssertEnoughCases(held > Samples && broken > Samples, $"{held} held, {broken} broken");
     }
 
     /// <summary>Whether one of the orders of versions that a history may have had satisfies each model.</summary>

@@ -105,7 +105,7 @@ public sealed class RpcTests
             "api.arrivals{replica=api@s2} > 500"
         );
 
-    [Theory]
+    [SlowTheory]
     [InlineData("own")]
     [InlineData("inherit")]
     public void A_cancelled_write_is_lost_and_never_refused(string deadline)

@@ -58,10 +58,10 @@ public sealed class MembershipWorldTests
         Assert.Contains(world.Nodes[3], world.World.Roles.NodesIn(RaftStore.ReplicaRole));
     }
 
-    [Fact]
+    [ScaledFact]
     public void Changes_among_crashes_cuts_and_loss_leave_a_group_linearizable()
     {
-        for (ulong seed = 1; seed <= 12; seed++)
+        for (ulong seed = 1; seed <= (ulong)TestScale.Iterations(12); seed++)
         {
             using var world = new RaftWorld(seed, Small, size: 7, isRough: true, founders: 3);
             var chance = new RandomStream(seed);

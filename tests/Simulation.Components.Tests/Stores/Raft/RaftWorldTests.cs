@@ -143,7 +143,7 @@ public sealed class RaftWorldTests
         AssertTruthIsAChain(world.Truth);
     }
 
-    [Theory]
+    [ScaledTheory]
     [InlineData(RaftReads.ReadIndex, false)]
     [InlineData(RaftReads.ReadIndex, true)]
     [InlineData(RaftReads.Lease, false)]
@@ -152,7 +152,7 @@ public sealed class RaftWorldTests
         bool batching
     )
     {
-        for (ulong seed = 1; seed <= 6; seed++)
+        for (ulong seed = 1; seed <= (ulong)TestScale.Iterations(6); seed++)
         {
             RaftOptions options = Small with { Reads = reads, Batching = batching };
             using var world = new RaftWorld(seed, options, isRough: true);

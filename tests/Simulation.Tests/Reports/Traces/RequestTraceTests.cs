@@ -35,7 +35,7 @@ public sealed class RequestTraceTests
 
     private static Lazy<RunResult> All { get; } = new(() => Run("100%"));
 
-    [Fact]
+    [SlowFact]
     public void Every_part_lies_in_what_it_is_a_part_of_and_is_done_by_whom_that_asked()
     {
         SpanOutcome[] spans = [.. All.Value.Spans];
@@ -55,7 +55,7 @@ public sealed class RequestTraceTests
         Assert.Contains(spans, span => span.Queued.Nanoseconds > 0);
     }
 
-    [Fact]
+    [SlowFact]
     public void Every_request_that_came_in_has_a_tree_and_its_slowest_is_the_longest()
     {
         IReadOnlyList<RequestTrace> traces = RequestTrace.Of(All.Value);
@@ -67,7 +67,7 @@ public sealed class RequestTraceTests
         Assert.True(slowest.Length.Nanoseconds > 150_000_000);
     }
 
-    [Fact]
+    [SlowFact]
     public void A_tree_is_drawn_to_scale()
     {
         IReadOnlyList<string> lines = RequestTrace.Slowest(All.Value)!.ToLines();
@@ -79,7 +79,7 @@ public sealed class RequestTraceTests
         Assert.StartsWith("    asks backend@", lines[2], StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SlowFact]
     public void To_follow_requests_changes_nothing_in_the_run()
     {
         RunResult none = Run("0%");
@@ -92,7 +92,7 @@ public sealed class RequestTraceTests
         Assert.InRange(RequestTrace.Of(some).Count, all * 7 / 100, all * 13 / 100);
     }
 
-    [Fact]
+    [SlowFact]
     public void The_files_tell_of_every_part()
     {
         string[] lines = TracesJsonl.Write(All.Value).Split('\n', StringSplitOptions.RemoveEmptyEntries);

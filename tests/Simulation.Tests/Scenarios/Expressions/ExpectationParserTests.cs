@@ -211,7 +211,7 @@ public sealed class ExpectationParserTests
         Assert.All(parsed.Problems, problem => Assert.Equal(ExpressionProblemKind.Name, problem.Kind));
     }
 
-    [Fact]
+    [ScaledFact]
     public void A_text_gives_an_expectation_or_problems_inside_it_and_never_throws()
     {
         string[] words =
@@ -259,7 +259,7 @@ public sealed class ExpectationParserTests
                 Assert.NotEqual(parsed.Expectation is null, parsed.Problems.Count == 0);
                 Assert.All(parsed.Problems, problem => Assert.InRange(problem.Offset, 0, sample.Length));
             },
-            iter: 5_000
+            iter: TestScale.Iterations(5_000)
         );
     }
 

@@ -18,7 +18,7 @@ public sealed class MutationTests
         AnyOf([.. Letters])
     );
 
-    [Fact]
+    [ScaledFact]
     public void A_changed_file_gives_cells_or_problems_and_nothing_else() =>
         Gen.Select(AnyFile, AnyChange.Array[1, 3])
             .Sample(
@@ -30,11 +30,11 @@ public sealed class MutationTests
 
                     return result.Cells.Count > 0 || result.Problems.Count > 0;
                 },
-                iter: 2_000,
+                iter: TestScale.Iterations(2_000),
                 threads: 1
             );
 
-    [Fact]
+    [ScaledFact]
     public void A_changed_sentence_is_an_expectation_or_has_problems() =>
         Gen.Select(AnyOf(Sentences), AnyChange.Array[1, 4])
             .Sample(
@@ -49,7 +49,7 @@ public sealed class MutationTests
                             problem.Length >= 1 && problem.Offset <= text.Length
                         );
                 },
-                iter: 20_000,
+                iter: TestScale.Iterations(20_000),
                 threads: 1
             );
 

@@ -41,7 +41,7 @@ public sealed class SwarmMutationTests
                 .Order(StringComparer.Ordinal),
         ];
 
-    [Fact]
+    [SlowFact]
     public void What_mutations_make_of_a_draw_can_always_be_run()
     {
         var texts = new HashSet<string>(StringComparer.Ordinal);
@@ -108,7 +108,7 @@ public sealed class SwarmMutationTests
         );
     }
 
-    [Theory]
+    [SlowTheory]
     [MemberData(nameof(Shipped))]
     public void Every_shipped_scenario_can_be_swept_with_every_fault_that_a_swarm_knows(string file)
     {

@@ -12,7 +12,7 @@ public sealed class ResolvedYamlWriterTests
         8
     ];
 
-    [Fact]
+    [ScaledFact]
     public void What_is_written_reads_back_as_the_same_nodes()
     {
         Gen<YamlNode> scalars = Texts.Select(text => (YamlNode)new YamlScalar(default, text, false));
@@ -33,7 +33,7 @@ public sealed class ResolvedYamlWriterTests
                 Assert.Equal(Show(root), Show(read!));
                 Assert.Equal(text, ResolvedYamlWriter.Write(read!));
             },
-            iter: 5_000
+            iter: TestScale.Iterations(5_000)
         );
     }
 

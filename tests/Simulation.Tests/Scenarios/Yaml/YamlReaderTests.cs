@@ -124,7 +124,7 @@ public sealed class YamlReaderTests
         Assert.Equal(column ?? problem.Where.Column, problem.Where.Column);
     }
 
-    [Fact]
+    [ScaledFact]
     public void No_change_of_a_valid_text_makes_the_reader_throw()
     {
         Gen<(int At, int Cut, string Insert)> edits = Gen.Select(
@@ -142,7 +142,7 @@ public sealed class YamlReaderTests
                 YamlNode? root = YamlReader.Read("a.yaml", text, problems);
                 Assert.True(root is not null || problems.HasErrors);
             },
-            iter: 20_000
+            iter: TestScale.Iterations(20_000)
         );
     }
 
