@@ -1,0 +1,193 @@
+using System.IO.Enumeration;
+using System.Text.Json;
+using Simulation.Components;
+using Simulation.Reports;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Running;
+using Simulation.Testing;
+using Simulation.Tests.Cli;
+
+namespace Simulation.Tests.Contracts;
+
+/// <summary>
+/// The bundled scenarios give the results recorded in <c>tests/data/fingerprints.tsv</c>. After a deliberate change
+/// of behaviour, run <c>.ci/run update-fingerprints</c> and explain the change in the commit.
+/// </summary>
+public sealed class FingerprintTests
+{
+    private static readonly bool IsUpdating = Environment.GetEnvironmentVariable("GOLDEN") == "update";
+
+    /// <summary>Every run of every scenario, with its row. The row is null if the file lacks it.</summary>
+    private static readonly Lazy<(string Scenario, ScenarioCell Cell, PinnedRun? Row)[]> Runs = new(LoadRuns);
+
+    public static TheoryData<string> ComponentKinds =>
+        [.. LabCatalog.Kinds.Components.Select(kind => kind.Name)];
+
+    /// <summary>The scenarios that match a pattern in <c>SIMLAB_SCENARIOS</c>, or all if it is empty.</summary>
+    public static TheoryData<string> SelectedScenarios =>
+        [
+            .. (Environment.GetEnvironmentVariable("SIMLAB_SCENARIOS") ?? "")
+                .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                .DefaultIfEmpty("*")
+                .SelectMany(Matching)
+                .Distinct(),
+        ];
+
+    [Fact]
+    public void The_file_has_one_row_for_each_run_of_each_scenario() =>
+        Assert.Equal(
+            Runs.Value.Select(run => (run.Scenario, PinnedRun.CellOf(run.Cell.Cell), run.Cell.Seed)),
+            FingerprintFile.Read().Select(row => (row.Scenario, row.Cell, row.Seed))
+        );
+
+    [Theory]
+    [MemberData(nameof(ComponentKinds))]
+    public void The_shortest_run_of_each_component_kind_has_its_recorded_fingerprint(string kind)
+    {
+        // A run that needs the thread pool to itself is not reproducible inside the test process.
+        (string scenario, ScenarioCell cell, PinnedRun? row) = Runs
+            .Value.Where(run => run.Row is not null && run.Cell.Isolation == Isolation.None)
+            .Where(run => run.Cell.Components.Any(component => component.Kind.Name == kind))
+            .OrderBy(run => run.Row!.Events)
+            .FirstOrDefault();
+        Assert.True(row is not null, $"no row of fingerprints.tsv has a component of kind '{kind}'");
+
+        RunResult result = TestScenario.RunAsAsked(cell);
+
+        Assert.Equal(
+            row,
+            new PinnedRun(
+                scenario,
+                PinnedRun.CellOf(result.Cell),
+                result.Seed,
+                PinnedRun.VerdictOf(Verdicts.Exit([result])),
+                result.EventCount,
+                $"{result.Fingerprint:x16}"
+            )
+        );
+    }
+
+    [SlowTheory]
+    [MemberData(nameof(SelectedScenarios))]
+    public void Every_run_has_its_recorded_verdict_and_fingerprint(string scenario)
+    {
+        PinnedRun[] recorded = [.. FingerprintFile.Read().Where(row => row.Scenario == scenario)];
+
+        (ExitCode exit, JsonElement[] runs) = RunInOwnProcess(scenario);
+
+        // The verdicts are checked before an update, so that an update cannot accept a changed verdict.
+        ExitCode expected = FailsOnPurpose(scenario) ? ExitCode.Failed : ExitCode.Held;
+        Assert.True(
+            exit == expected,
+            $"{scenario} ends as {exit}, not {expected}\n{UnmetExpectations(runs)}"
+        );
+        PinnedRun[] actual = [.. runs.Select(run => RowOf(scenario, run))];
+        string[] flipped =
+        [
+            .. from before in recorded
+            join now in actual on (before.Cell, before.Seed) equals (now.Cell, now.Seed)
+            where before.Verdict != now.Verdict
+            select $"{scenario} {now.Cell} seed {now.Seed} was {before.Verdict} and is now {now.Verdict}",
+        ];
+        Assert.True(
+            flipped.Length == 0,
+            $"{string.Join('\n', flipped)}\nIf that is intended, edit the verdict in fingerprints.tsv by hand."
+        );
+        if (IsUpdating)
+        {
+            FingerprintFile.Replace(scenario, actual);
+        }
+        else
+        {
+            Assert.Equal(recorded, actual);
+        }
+    }
+
+    private static bool FailsOnPurpose(string scenario) =>
+        scenario == "hello-partition" || scenario.StartsWith("negative/", StringComparison.Ordinal);
+
+    private static string[] Matching(string pattern)
+    {
+        string[] names =
+        [
+            .. FingerprintFile.Scenarios.Where(name => FileSystemName.MatchesSimpleExpression(pattern, name)),
+        ];
+        return names.Length > 0
+            ? names
+            : throw new ArgumentException(
+                $"no scenario matches '{pattern}'; name it like negative/causal-reversal"
+            );
+    }
+
+    private static (string, ScenarioCell, PinnedRun?)[] LoadRuns()
+    {
+        var rows = FingerprintFile.Read().ToDictionary(row => (row.Scenario, row.Cell, row.Seed));
+        return
+        [
+            .. from scenario in FingerprintFile.Scenarios
+            from cell in TestScenario.LoadFile(scenario + ".yaml")
+            select (
+                scenario,
+                cell,
+                rows.GetValueOrDefault((scenario, PinnedRun.CellOf(cell.Cell), cell.Seed))
+            ),
+        ];
+    }
+
+    /// <summary>
+    /// Returns whether the check also writes the full report, which shows that the report can be written and that
+    /// tracing does not change the run. CI already writes the kept reports, and the validation runs are too long.
+    /// </summary>
+    private static bool WritesReport(string scenario) =>
+        !IsUpdating
+        && !scenario.StartsWith("validation/", StringComparison.Ordinal)
+        && !Directory.Exists(Repository.PathOf("results", "reports", scenario));
+
+    private static (ExitCode Exit, JsonElement[] Runs) RunInOwnProcess(string scenario)
+    {
+        DirectoryInfo folder = Directory.CreateTempSubdirectory("simlab-fingerprints-");
+        try
+        {
+            string file = Repository.PathOf("scenarios", scenario + ".yaml");
+            (int exit, string output, string error) = SimlabProcessTests.Simlab([
+                "run",
+                file,
+                "--output=json",
+                WritesReport(scenario) ? $"--out={folder.FullName}" : "--no-report",
+            ]);
+            Assert.True(output.StartsWith('{'), $"{scenario} exits with {exit}: {error}");
+            return ((ExitCode)exit, [.. JsonElement.Parse(output).GetProperty("runs").EnumerateArray()]);
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    private static PinnedRun RowOf(string scenario, JsonElement run) =>
+        new(
+            scenario,
+            CellOf(run),
+            run.GetProperty("seed").GetUInt64(),
+            PinnedRun.VerdictOf((ExitCode)run.GetProperty("exit").GetInt32()),
+            run.GetProperty("events").GetInt64(),
+            run.GetProperty("fingerprint").GetString()!
+        );
+
+    private static string CellOf(JsonElement run) =>
+        PinnedRun.CellOf(
+            run.GetProperty("cell")
+                .EnumerateObject()
+                .Select(value => new CellValue(value.Name, value.Value.GetString()!))
+        );
+
+    private static string UnmetExpectations(JsonElement[] runs) =>
+        string.Join(
+            '\n',
+            from run in runs
+            from expectation in run.GetProperty("expectations").EnumerateArray()
+            where expectation.GetProperty("judgement").GetString() != "held"
+            select $"{CellOf(run)} seed {run.GetProperty("seed")}: {expectation.GetProperty("that")}: "
+                + expectation.GetProperty("because")
+        );
+}
