@@ -59,7 +59,7 @@ expect:
     when: {store: linearizable}
   - that: p50(latency, workload=visitors, region=us) > 60ms
     when: {store: linearizable}
-  - that: availability(workload=visitors, region=us) < 5%
+  - that: availability(workload=visitors, region=us) < 10%    # only reads whose timeout outlasts the cut
     when: {store: linearizable}
     during: cable-cut
   - that: history(visitors) is consistent-prefix

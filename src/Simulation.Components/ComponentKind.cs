@@ -217,6 +217,9 @@ public sealed record Component(
     /// <summary>Whether a replica should be there now; an autoscaler starts and stops some.</summary>
     internal Func<ProcessRef, bool> IsThere { get; init; } = _ => true;
 
+    /// <summary>Whether services reach it through a database driver, which avoids dead and distant replicas.</summary>
+    internal bool IsDataStore { get; init; }
+
     /// <summary>Whether its replicas answer shallow health checks.</summary>
     internal bool AnswersProbes { get; init; }
 

@@ -1,4 +1,5 @@
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
 
 namespace Simulation.Components.Calls;
@@ -7,18 +8,28 @@ namespace Simulation.Components.Calls;
 internal static class CandidateOrder
 {
     /// <summary>
-    /// The nearest first: same zone, same region, same cloud, elsewhere. Clients begin at different ones of
-    /// equally near replicas, by their number.
+    /// Returns the replicas nearest first: the client's zone, its region, and then other regions by link latency, with
+    /// the client's cloud first among equals. Clients start at different ones of equally near replicas, by their number.
     /// </summary>
     public static ProcessRef[] ByNearness(Place client, int number, IReadOnlyList<ProcessRef> replicas)
     {
         var ordered = new List<ProcessRef>(replicas.Count);
-        for (int distance = 0; distance <= 3; distance++)
+        var ranks = new Dictionary<Place, (SimDuration Latency, int Distance)>();
+        foreach (ProcessRef replica in replicas)
         {
-            ProcessRef[] ring =
-            [
-                .. replicas.Where(replica => Distance(client, replica.Node.Place) == distance),
-            ];
+            Place place = replica.Node.Place;
+            if (!ranks.ContainsKey(place))
+            {
+                int distance = Distance(client, place);
+                SimDuration latency =
+                    distance <= 1 ? SimDuration.Zero : replica.World.Topology.TypicalLatency(client, place);
+                ranks.Add(place, (latency, distance));
+            }
+        }
+
+        foreach ((SimDuration, int) rank in ranks.Values.Distinct().Order())
+        {
+            ProcessRef[] ring = [.. replicas.Where(replica => ranks[replica.Node.Place] == rank)];
             for (int step = 0; step < ring.Length; step++)
             {
                 ordered.Add(ring[(number + step) % ring.Length]);

@@ -21,15 +21,18 @@ internal sealed class KvCaller(
 )
 {
     private static readonly SimDuration RedirectBackOff = 20.Milliseconds;
-    private static readonly SimDuration Avoidance = 5.Seconds;
 
     private readonly Dictionary<int, KvCall> _byOperation = [];
     private readonly Dictionary<ProcessTimer, KvCall> _byTimer = [];
     private readonly Stack<KvCall> _idle = new();
     private readonly Queue<KvCall> _unresolved = new();
     private readonly Route _route = route ?? Route.ToAny;
-    private ReplicaChoice _choice = new(replicas, Avoidance);
-    private int _version;
+    private readonly ReplicaSelector _selector = new(
+        line,
+        line.Address.Index,
+        replicas,
+        route ?? Route.ToAny
+    );
 
     /// <summary>How many calls wait for their end.</summary>
     public int OpenCount => _byOperation.Count;
@@ -63,7 +66,7 @@ internal sealed class KvCaller(
 
         if (_route.IsFresh)
         {
-            Ask(call, First());
+            Ask(call, _selector.First(call));
             return;
         }
 
@@ -80,7 +83,6 @@ internal sealed class KvCaller(
             return false;
         }
 
-        Follow();
         AskUnresolved();
         return true;
     }
@@ -101,7 +103,7 @@ internal sealed class KvCaller(
 
         if (reply.Status == KvStatus.Redirect || reply.IsDraining)
         {
-            Follow(call, source, reply.Target);
+            Follow(call, source, reply);
             return false;
         }
 
@@ -116,10 +118,7 @@ internal sealed class KvCaller(
             return false;
         }
 
-        if (call.Redirects > 0)
-        {
-            _choice.Prefer(source);
-        }
+        _selector.OnServed(call, source);
 
         // What one replica refuses another may still do that was asked before and has not answered.
         call.Answer();
@@ -152,18 +151,13 @@ internal sealed class KvCaller(
 
         if (call.IsWaiting)
         {
-            _route.Avoid(call.Asked!);
-            _choice.Avoid(call.Asked!, line.Now);
+            _selector.OnTimeout(call);
         }
 
-        switch (call.Expire(line.Now))
+        if (call.Expire(line.Now) != CallStep.GiveUp)
         {
-            case CallStep.AskAnother:
-                Ask(call, _route.Pick(instead: call.Asked) ?? _choice.After(call.Asked!));
-                return false;
-            case CallStep.AskAgain:
-                Ask(call, First());
-                return false;
+            Ask(call, call.Asked is null ? _selector.First(call) : _selector.Next(call));
+            return false;
         }
 
         // Nobody will say any more whether an unanswered attempt took effect.
@@ -188,24 +182,8 @@ internal sealed class KvCaller(
                 && ReferenceEquals(_byOperation.GetValueOrDefault(call.Request!.Operation), call)
             )
             {
-                Ask(call, First());
+                Ask(call, _selector.First(call));
             }
-        }
-    }
-
-    private ProcessRef First()
-    {
-        Follow();
-        return _route.Pick() ?? _choice.First(line.Now);
-    }
-
-    /// <summary>Chooses anew where others are named than before.</summary>
-    private void Follow()
-    {
-        if (_route.Version != _version)
-        {
-            _version = _route.Version;
-            _choice = new ReplicaChoice([.. replicas.Where(_route.Named!.Contains)], Avoidance);
         }
     }
 
@@ -216,9 +194,19 @@ internal sealed class KvCaller(
         call.Timer.Set(wait);
     }
 
-    private void Follow(KvCall call, ProcessRef source, ProcessRef? target)
+    private void Follow(KvCall call, ProcessRef source, KvReply reply)
     {
         call.Deny("no primary is known");
+        ProcessRef? target = null;
+        if (reply.IsDraining)
+        {
+            _selector.OnDraining(source);
+        }
+        else
+        {
+            target = _selector.Redirect(call, source, reply.Target, reply.Hint);
+        }
+
         switch (call.Redirect(source, target, replicas.Length))
         {
             // A member that has joined since can be reached only by its name: to go there is no circle.
@@ -228,7 +216,6 @@ internal sealed class KvCaller(
                 Ask(call, target!);
                 break;
             case CallStep.Pause:
-                _choice.Prefer(_choice.After(source));
                 call.Timer.Set(call.Pause(line.Now, RedirectBackOff));
                 break;
         }
@@ -244,8 +231,10 @@ internal sealed class KvCaller(
         return end;
     }
 
-    private sealed class KvCall(ProcessTimer timer) : OpenCall<ProcessRef>
+    private sealed class KvCall(ProcessTimer timer) : RoutedCall
     {
+        public override KvRequest? KeyRequest => Request;
+
         public ProcessTimer Timer => timer;
 
         public KvRequest? Request { get; set; }
@@ -259,17 +248,3 @@ internal sealed class KvCaller(
 /// <param name="Reply">The answer, never a redirect; null when nobody knows what became of it.</param>
 /// <param name="State">What the caller gave along.</param>
 internal readonly record struct KvCallEnd(KvRequest Request, KvReply? Reply, object? State);
-
-/// <summary>What a process lends to those that call for it.</summary>
-/// <param name="Send">Sends a message.</param>
-/// <param name="CreateTimer">Makes a timer of the process.</param>
-/// <param name="Clock">The process's node's clock.</param>
-internal sealed record CallLine(
-    Action<ProcessRef, object> Send,
-    Func<string, ProcessTimer> CreateTimer,
-    NodeClock Clock
-)
-{
-    /// <summary>The node's time.</summary>
-    public SimTime Now => Clock.Now;
-}

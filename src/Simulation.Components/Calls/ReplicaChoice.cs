@@ -4,54 +4,117 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Calls;
 
 /// <summary>
-/// Which replica a client asks first: the nearest one, unless it was sent to another (a primary, say), or the
-/// one it asked kept silent; from a silent one it stays away for a while.
+/// A client's view of one replica group. A request goes to the nearest healthy replica, unless a redirect has shown that
+/// its kind of request needs the leader. Reads and writes have separate leaders, because many protocols serve reads on
+/// any replica, and chain replication serves them on the tail.
 /// </summary>
-/// <param name="candidates">The nearest first; at least one.</param>
-/// <param name="avoidance">How long silence is remembered.</param>
-internal sealed class ReplicaChoice(ProcessRef[] candidates, SimDuration avoidance)
+/// <param name="candidates">The replicas, nearest first; at least one.</param>
+/// <param name="hosts">The health of the client's hosts.</param>
+internal sealed class ReplicaChoice(ProcessRef[] candidates, HostMonitor hosts)
 {
-    private int _preferred;
-    private SimTime _returnAt = SimTime.MaxValue;
+    private static readonly SimDuration ConfirmInterval = 1.Seconds;
 
-    /// <summary>Whom to ask first now.</summary>
-    public ProcessRef First(SimTime now)
+    private ProcessRef? _readLeader;
+    private ProcessRef? _writeLeader;
+    private SimTime _nextConfirm;
+    private ProcessRef[]? _nearestRegion;
+
+    /// <summary>Returns the replica for the first attempt of a request.</summary>
+    public ProcessRef First(bool isRead) => Leader(isRead) ?? From(0);
+
+    /// <summary>Returns the leader for reads or writes, or null if none is needed, known or healthy.</summary>
+    public ProcessRef? Leader(bool isRead) =>
+        (isRead ? _readLeader : _writeLeader) is { } leader
+        && hosts.Check(leader) is HostHealth.Up or HostHealth.Unconfirmed
+            ? leader
+            : null;
+
+    /// <summary>Returns the first healthy replica from an index on, wrapping around.</summary>
+    public ProcessRef From(int index) => Healthiest(index % candidates.Length, HostHealth.Up);
+
+    /// <summary>Returns the next live replica after one that could not serve a request.</summary>
+    /// <remarks>An ejected replica takes its turn, because it may be the leader.</remarks>
+    public ProcessRef After(ProcessRef asked) =>
+        Healthiest(Array.IndexOf(candidates, asked) + 1, HostHealth.Ejected);
+
+    /// <summary>Returns the healthiest replicas for a load balancer to pick from.</summary>
+    /// <param name="isLocal">Whether to keep only those in the nearest region that has any.</param>
+    public IReadOnlyList<ProcessRef> Eligible(bool isLocal)
     {
-        if (now >= _returnAt)
+        if (hosts.AreAllUp)
         {
-            _preferred = 0;
-            _returnAt = SimTime.MaxValue;
+            return isLocal ? _nearestRegion ??= InRegionOfFirst(candidates) : candidates;
         }
 
-        return candidates[_preferred];
+        HostHealth best = candidates.Min(hosts.Check);
+        ProcessRef[] healthiest = Array.FindAll(candidates, replica => hosts.Check(replica) == best);
+        return isLocal ? InRegionOfFirst(healthiest) : healthiest;
     }
 
-    /// <summary>How many there are to choose from.</summary>
-    public int Count => candidates.Length;
+    /// <summary>Records the replica that served a request after other replicas had redirected it.</summary>
+    public void SetLeader(bool isRead, ProcessRef leader) =>
+        (isRead ? ref _readLeader : ref _writeLeader) = leader;
 
-    /// <summary>One of them, by its nearness.</summary>
-    public ProcessRef At(int place) => candidates[place];
-
-    /// <summary>Whom to ask after one who could not help.</summary>
-    public ProcessRef After(ProcessRef asked) => candidates[(PlaceOf(asked) + 1) % candidates.Length];
-
-    /// <summary>A replica took an operation that another one had passed on to it.</summary>
-    public void Prefer(ProcessRef replica)
+    /// <summary>Stops treating a replica as the leader for reads or writes.</summary>
+    public void ForgetLeader(bool isRead, ProcessRef replica)
     {
-        _preferred = PlaceOf(replica);
-        _returnAt = SimTime.MaxValue;
-    }
-
-    /// <summary>A replica did not answer.</summary>
-    public void Avoid(ProcessRef replica, SimTime now)
-    {
-        int place = PlaceOf(replica);
-        if (place == _preferred)
+        ref ProcessRef? leader = ref isRead ? ref _readLeader : ref _writeLeader;
+        if (ReferenceEquals(leader, replica))
         {
-            _preferred = (place + 1) % candidates.Length;
-            _returnAt = now + avoidance;
+            leader = null;
         }
     }
 
-    private int PlaceOf(ProcessRef replica) => Math.Max(0, Array.IndexOf(candidates, replica));
+    /// <summary>
+    /// Records a timeout. The other replicas are probed too, so that the loss of a whole zone or cloud costs one
+    /// timeout instead of one per replica.
+    /// </summary>
+    public void OnTimeout(ProcessRef replica)
+    {
+        ForgetLeader(isRead: true, replica);
+        ForgetLeader(isRead: false, replica);
+        if (candidates is [var only] && ReferenceEquals(only, replica))
+        {
+            return;
+        }
+
+        hosts.OnTimeout(replica);
+        if (hosts.Now >= _nextConfirm)
+        {
+            _nextConfirm = hosts.Now + ConfirmInterval;
+            foreach (ProcessRef candidate in candidates)
+            {
+                hosts.Confirm(candidate);
+            }
+        }
+    }
+
+    private static ProcessRef[] InRegionOfFirst(ProcessRef[] replicas) =>
+        Array.FindAll(
+            replicas,
+            replica =>
+                string.Equals(
+                    replica.Node.Place.Region,
+                    replicas[0].Node.Place.Region,
+                    StringComparison.Ordinal
+                )
+        );
+
+    /// <summary>Returns the first replica from an index on that is healthy enough, or else the healthiest.</summary>
+    private ProcessRef Healthiest(int start, HostHealth enough)
+    {
+        ProcessRef best = candidates[start % candidates.Length];
+        HostHealth bestHealth = hosts.Check(best);
+        for (int step = 1; step < candidates.Length && bestHealth > enough; step++)
+        {
+            ProcessRef candidate = candidates[(start + step) % candidates.Length];
+            HostHealth health = hosts.Check(candidate);
+            if (health < bestHealth)
+            {
+                (best, bestHealth) = (candidate, health);
+            }
+        }
+
+        return best;
+    }
 }

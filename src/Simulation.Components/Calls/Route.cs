@@ -1,3 +1,4 @@
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 
@@ -11,12 +12,6 @@ internal class Route
 {
     /// <summary>Any replica takes any request.</summary>
     public static Route ToAny { get; } = new();
-
-    /// <summary>One replica serves at a time, and it pays to stay with the one that did.</summary>
-    public static Route ToPrimary { get; } = new() { HasPrimary = true };
-
-    /// <summary>Whether one replica serves at a time.</summary>
-    public bool HasPrimary { get; private init; }
 
     /// <summary>Whether it can be said now whom to ask; else <see cref="Ask"/> finds out.</summary>
     public virtual bool IsFresh => true;
@@ -37,8 +32,8 @@ internal class Route
     /// <summary>The request in what was sent.</summary>
     public virtual object Unwrap(object message) => message;
 
-    /// <summary>Among whom to choose where a request decides that; null where it does not.</summary>
-    public virtual ReplicaChoice? ChoiceFor(object? request) => null;
+    /// <summary>Whether <see cref="Pick"/> chooses the replica of every call, so that the client probes no hosts.</summary>
+    public virtual bool PicksPerCall => false;
 
     /// <summary>Whom to ask where that is decided anew for each call; null where a caller stays with one it
     /// knows.</summary>
@@ -71,8 +66,14 @@ internal class Route
 internal sealed record RouteClient(ProcessRef Address, int Number, CallLine Line, RandomStream Random);
 
 /// <summary>A message that tells a client where to go.</summary>
-internal interface IDirections
+internal interface IDirections;
+
+/// <summary>The reply to a request that went to the wrong shard and had no effect there.</summary>
+internal interface IShardRedirect : IDirections
 {
-    /// <summary>The operation that went to the wrong replica and did nothing there; null where none did.</summary>
-    int? Misled { get; }
+    /// <summary>The request's operation.</summary>
+    int Operation { get; }
+
+    /// <summary>The server's shard map.</summary>
+    IShardDirectory Directory { get; }
 }

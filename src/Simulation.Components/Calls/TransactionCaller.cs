@@ -18,7 +18,7 @@ internal sealed class TransactionCaller(CallLine line, ProcessRef[] coordinators
     private readonly Dictionary<int, TransactionCall> _byOperation = [];
     private readonly Dictionary<ProcessTimer, TransactionCall> _byTimer = [];
     private readonly Stack<TransactionCall> _idle = new();
-    private readonly ReplicaChoice _choice = new(coordinators, avoidance: 5.Seconds);
+    private readonly ReplicaChoice _choice = new(coordinators, line.Hosts);
 
     /// <summary>How many there are to ask.</summary>
     public int CoordinatorCount => coordinators.Length;
@@ -58,7 +58,7 @@ internal sealed class TransactionCaller(CallLine line, ProcessRef[] coordinators
             return;
         }
 
-        Ask(call, coordinator ?? _choice.First(line.Now));
+        Ask(call, coordinator ?? _choice.First(isRead: false));
     }
 
     /// <summary>The coordinator after another one, for a second try.</summary>
@@ -79,6 +79,7 @@ internal sealed class TransactionCaller(CallLine line, ProcessRef[] coordinators
         bool isAsked = ReferenceEquals(source, call.Asked);
         if (reply.Status == TransactionStatus.Done)
         {
+            line.Hosts.OnServed(source);
             end = End(call, TransactionStatus.Done, source, reply.Results, null) with
             {
                 Position = reply.Position,
@@ -122,11 +123,11 @@ internal sealed class TransactionCaller(CallLine line, ProcessRef[] coordinators
 
         if (call.Asked is null)
         {
-            end = End(call, TransactionStatus.Aborted, _choice.First(line.Now), [], "its time was over");
+            end = End(call, TransactionStatus.Aborted, _choice.First(isRead: false), [], "its time was over");
             return true;
         }
 
-        _choice.Avoid(call.Asked, line.Now);
+        _choice.OnTimeout(call.Asked);
         if (call.Expire(line.Now) != CallStep.GiveUp)
         {
             Ask(call, call.Request.FirstStep == 0 ? _choice.After(call.Asked!) : call.Asked!);

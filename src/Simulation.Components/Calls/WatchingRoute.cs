@@ -26,6 +26,9 @@ internal sealed class WatchingRoute(World world, Endpoints endpoints, RouteClien
     public override IReadOnlyList<ProcessRef> Named => Seen().Serving;
 
     /// <inheritdoc/>
+    public override bool PicksPerCall => true;
+
+    /// <inheritdoc/>
     public override int Version => Seen().Version;
 
     /// <inheritdoc/>

@@ -193,6 +193,9 @@ public sealed record KvReply(
     /// </summary>
     internal int? Client { get; init; }
 
+    /// <summary>Why the replica did not serve the request; null for a redirect to the leader and for other replies.</summary>
+    internal RedirectHint? Hint { get; init; }
+
     /// <summary>Whether it did not happen only because the replica is about to stop.</summary>
     internal bool IsDraining =>
         Status == KvStatus.Refused && string.Equals(Reason, Draining, StringComparison.Ordinal);
@@ -223,4 +226,19 @@ public sealed record KvReply(
     /// <summary>Another replica may take it.</summary>
     public static KvReply Redirect(int operation, ProcessRef? target) =>
         new(operation, KvStatus.Redirect, default, target, null);
+
+    /// <summary>Returns a redirect from a replica that normally serves such a request.</summary>
+    internal static KvReply RedirectOnce(int operation, ProcessRef? target) =>
+        new(operation, KvStatus.Redirect, default, target, null) { Hint = RedirectHint.Temporary };
+
+    /// <summary>Returns the redirect that stands for a refused connection.</summary>
+    internal static KvReply Unreachable(int operation) =>
+        new(operation, KvStatus.Redirect, default, null, null) { Hint = RedirectHint.Unreachable };
+
+    /// <summary>Returns the failure that stands for a refused connection, for a caller that need not try another host.</summary>
+    internal static KvReply ConnectionRefused(int operation) =>
+        new(operation, KvStatus.Refused, default, null, "refused on the way")
+        {
+            Hint = RedirectHint.Unreachable,
+        };
 }

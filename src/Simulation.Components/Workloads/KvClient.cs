@@ -135,13 +135,13 @@ internal sealed class KvClient(Workload workload, int number)
                 Deny(open, isDequeue ? Functions.QueueEmpty : Functions.CasMismatch);
                 break;
             case KvStatus.Refused when reply.IsDraining:
-                Follow(open, source, null, KvReply.Draining, isLeaving: true);
+                Leave(open, source);
                 break;
             case KvStatus.Refused:
                 DenyOnce(open, reply.Reason ?? "refused");
                 break;
             case KvStatus.Redirect:
-                Follow(open, source, reply.Target);
+                Follow(open, source, reply.Target, reply.Hint);
                 break;
             case KvStatus.Unknown:
                 Doubt(open, source, reply.Reason!);

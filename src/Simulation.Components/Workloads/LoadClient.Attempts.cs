@@ -1,4 +1,5 @@
 using Simulation.Components.Calls;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
@@ -24,29 +25,22 @@ internal abstract partial class LoadClient<TOpen>
         open.Timer.Set(wait);
     }
 
-    /// <summary>It did not happen at a replica; another may take it.</summary>
+    /// <summary>Follows a redirect from a replica at which the attempt had no effect.</summary>
     /// <param name="open">The operation.</param>
     /// <param name="source">The replica.</param>
-    /// <param name="target">Who may take it; null when nobody is known.</param>
-    /// <param name="reason">Why it did not happen.</param>
-    /// <param name="isLeaving">Whether the replica is not to be asked for a while.</param>
+    /// <param name="target">The replica that the redirect names; null for none.</param>
+    /// <param name="hint">The cause; null if the operation needs the leader.</param>
+    /// <param name="reason">The error to record if no other replica serves the operation.</param>
     protected void Follow(
         TOpen open,
         ProcessRef source,
         ProcessRef? target,
-        string reason = "no primary is known",
-        bool isLeaving = false
+        RedirectHint? hint = null,
+        string reason = "no primary is known"
     )
     {
         open.Deny(reason);
-        if (isLeaving && open.IsUnderWay(source))
-        {
-            // Who steps in for it is not preferred to it once it is back.
-            _destination.Avoid(source, Now, open.Choice);
-            Pause(open, Plan.RedirectBackOff);
-            return;
-        }
-
+        target = _selector.Redirect(open, source, target, hint);
         switch (open.Redirect(source, target, workload.Replicas.Count))
         {
             case CallStep.AskNamed:
@@ -58,20 +52,20 @@ internal abstract partial class LoadClient<TOpen>
         }
     }
 
-    /// <summary>A replica said that it was not the one to ask; the route knows better now.</summary>
-    private void TurnTo(ProcessRef source, int? misled)
+    /// <summary>Moves an operation away from a replica that is shutting down.</summary>
+    protected void Leave(TOpen open, ProcessRef source)
     {
-        if (misled is { } operation && OpenUnder(operation) is { } open)
+        open.Deny(KvReply.Draining);
+        if (open.IsUnderWay(source))
         {
-            ReplicaChoice choice = open.Choice!;
-            ProcessRef target = choice.First(Now);
-            Follow(open, source, ReferenceEquals(target, source) ? choice.After(source) : target);
+            _selector.OnDraining(source);
+            Pause(open, Plan.RedirectBackOff);
         }
     }
 
     /// <summary>An attempt was turned back on the way: it did nothing there, and another replica may take it.</summary>
     protected void TurnBack(TOpen open, ProcessRef target) =>
-        Follow(open, target, null, "refused on the way");
+        Follow(open, target, null, RedirectHint.Unreachable, "refused on the way");
 
     /// <summary>Makes another attempt after a pause, when the plan grants one.</summary>
     private bool Retry(TOpen open)

@@ -1,5 +1,6 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Services.Policies;
+using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
@@ -20,7 +21,7 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     private readonly Dictionary<ProcessTimer, TOpen> _byTimer = [];
     private readonly Stack<TOpen> _idle = new();
     private readonly Queue<TOpen> _unresolved = new();
-    private Destination _destination = null!;
+    private ReplicaSelector _selector = null!;
     private RandomStream _jitter = null!;
     private readonly IdleConnections _connections = new(workload.Plan.Transport);
     private RetryBudget? _budget;
@@ -34,7 +35,7 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     protected WorkloadPlan Plan => workload.Plan;
 
     /// <summary>What the client knows of where to go.</summary>
-    protected Route Route => _destination.Route;
+    protected Route Route { get; private set; } = null!;
 
     /// <inheritdoc/>
     public override string Describe() => $"{_byOperation.Count} open";
@@ -43,9 +44,11 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     protected override void OnStart()
     {
         TakeRole("client");
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         var client = new RouteClient(Address, number, line, Random.Split("dns"));
-        _destination = new Destination(workload.Replicas, client, workload.RouteOf(client));
+        Route = workload.RouteOf(client);
+        ProcessRef[] nearest = CandidateOrder.ByNearness(Address.Node.Place, number, workload.Replicas);
+        _selector = new ReplicaSelector(line, number, nearest, Route);
         _jitter = World.Random.Split($"workload/{Plan.Name}/jitter/{number}");
         _budget = Plan.Retry?.Budget is { } share ? new RetryBudget(share) : null;
         _meters = new ClientMeters(World, Address);
@@ -61,10 +64,13 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
         {
             OnReply(source, message);
         }
-        else if (_destination.TryTake(source, directions))
+        else if (Route.TryTake(source, directions))
         {
             AskUnresolved();
-            TurnTo(source, directions.Misled);
+            if (directions is IShardRedirect moved && OpenUnder(moved.Operation) is { } open)
+            {
+                Follow(open, source, null, new RedirectHint(RedirectCause.WrongShard, moved.Directory));
+            }
         }
     }
 
@@ -121,11 +127,7 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     /// <summary>It took effect; the answer came from <paramref name="source"/>.</summary>
     protected void Succeed(TOpen open, ProcessRef source, Value result)
     {
-        if (open.Redirects > 0)
-        {
-            _destination.Prefer(source, open.Choice);
-        }
-
+        _selector.OnServed(open, source);
         _meters.Succeed(World.Loop.Now - open.Invoked);
         End(open, Outcome.Succeeded, result, null);
     }
@@ -172,7 +174,7 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
         _budget?.Earn();
         if (Route.IsFresh)
         {
-            Ask(open, _destination.First(Now, open.Choice, open.Roam));
+            Ask(open, _selector.First(open, open.Roam));
             return;
         }
 
@@ -183,11 +185,11 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
 
     private void AskUnresolved()
     {
-        while (_destination.WasKnown && _unresolved.TryDequeue(out TOpen? open))
+        while (Route.Named is not { Count: 0 } && _unresolved.TryDequeue(out TOpen? open))
         {
             if (open.Asked is null && ReferenceEquals(OpenUnder(open.Operation), open))
             {
-                Ask(open, _destination.First(Now, open.Choice, open.Roam));
+                Ask(open, _selector.First(open, open.Roam));
             }
         }
     }
@@ -214,7 +216,7 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
                 GiveUp(open);
                 break;
             case CallStep.AskAnother:
-                _destination.Avoid(open.Asked!, Now, open.Choice);
+                _selector.OnTimeout(open);
                 if (!Retry(open))
                 {
                     open.Timer.Set(open.Left(Now));
@@ -222,7 +224,7 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
 
                 break;
             default:
-                Ask(open, MayMove(open) ? _destination.After(open.Asked!, open.Choice) : open.Asked!);
+                Ask(open, MayMove(open) ? _selector.Next(open) : open.Asked!);
                 break;
         }
     }
@@ -231,7 +233,7 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     {
         if (open.IsWaiting)
         {
-            _destination.Avoid(open.Asked!, Now, open.Choice);
+            _selector.OnTimeout(open);
         }
 
         if (open.MayHappen)

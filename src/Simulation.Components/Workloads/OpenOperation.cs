@@ -11,7 +11,7 @@ namespace Simulation.Components.Workloads;
 /// </summary>
 /// <param name="timer">Runs out when the operation's next step is due.</param>
 /// <param name="route">What the client knows of where to go.</param>
-internal class OpenOperation(ProcessTimer timer, Route route) : OpenCall<ProcessRef>
+internal class OpenOperation(ProcessTimer timer, Route route) : RoutedCall
 {
     public ProcessTimer Timer => timer;
 
@@ -39,8 +39,8 @@ internal class OpenOperation(ProcessTimer timer, Route route) : OpenCall<Process
                 : Request!
         );
 
-    /// <summary>Whom to ask where what is asked decides that; null where anybody may be asked.</summary>
-    public ReplicaChoice? Choice => route.ChoiceFor(Request);
+    /// <inheritdoc/>
+    public override KvRequest? KeyRequest => Request as KvRequest;
 
     /// <summary>What the store wants this logical process to bring along with its next request.</summary>
     public SessionToken? Token { get; set; }

@@ -103,6 +103,7 @@ public static class Cache
         )
         {
             Holders = store.Holders,
+            IsDataStore = true,
         };
     }
 }

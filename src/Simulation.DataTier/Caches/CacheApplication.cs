@@ -37,7 +37,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
     protected override void OnStart()
     {
         TakeRole("application");
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         _timers = new TimerPool<CacheQuestion>(line, "cache");
         _caller = layout.NewStoreCaller(Address, line, Random);
         _loads = new StoreLoads(
@@ -103,7 +103,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
     {
         if (message is KvRequest request)
         {
-            OnMessage(target, KvReply.Redirect(request.Operation, null));
+            OnMessage(target, KvReply.Unreachable(request.Operation));
         }
     }
 

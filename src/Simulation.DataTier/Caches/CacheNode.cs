@@ -37,7 +37,7 @@ internal sealed class CacheNode(CacheLayout layout) : Process
     protected override void OnStart()
     {
         TakeRole("cache");
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         _table = new CacheTable(_options, Random.Split("table"));
         _refreshing = new Refreshing(_options, Random.Split("refresh"));
         _caller = layout.NewStoreCaller(Address, line, Random);
@@ -140,7 +140,7 @@ internal sealed class CacheNode(CacheLayout layout) : Process
     {
         if (message is KvRequest request)
         {
-            OnMessage(target, KvReply.Redirect(request.Operation, null));
+            OnMessage(target, KvReply.Unreachable(request.Operation));
         }
     }
 

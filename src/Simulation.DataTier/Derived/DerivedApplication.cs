@@ -29,7 +29,7 @@ internal sealed class DerivedApplication(DerivedLayout layout) : Process
     protected override void OnStart()
     {
         TakeRole("application");
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         _source = layout.CallSource(line, Address);
         _sink = layout.CallSink(line, Address);
         _gate = new TokenGate(layout, line);

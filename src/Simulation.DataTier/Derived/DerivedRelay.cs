@@ -27,7 +27,7 @@ internal sealed class DerivedRelay(DerivedLayout layout) : Process
     protected override void OnStart()
     {
         TakeRole("relay");
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         _lanes = new SinkLanes(layout, line, Address, World);
         _feed =
             layout.Options.By == DerivationRule.Outbox

@@ -92,6 +92,7 @@ public static class DerivedStore
         return new Component(deployment.Name, rule, applications, sink.Truth)
         {
             Holders = sink.Holders,
+            IsDataStore = true,
             Origin = source.Truth,
         };
     }

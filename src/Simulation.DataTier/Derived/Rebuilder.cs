@@ -36,7 +36,7 @@ internal sealed class Rebuilder(DerivedLayout layout) : Process
     /// <inheritdoc/>
     protected override void OnStart()
     {
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         _isServing = Disk.OpenCell("serving", false);
         _phase = _isServing.Value ? Phase.Serving : Phase.Building;
         _lanes = new SinkLanes(layout, line, Address, World);

@@ -30,11 +30,7 @@ internal sealed class LogCalls
     {
         _numbers = CallNumbers.Of(context.World);
         _callers = new ShardCallers(
-            new CallLine(
-                context.Send,
-                name => context.CreateTimer(name, OnTimer),
-                context.Address.Node.Clock
-            ),
+            new CallLine(context.Send, name => context.CreateTimer(name, OnTimer), context.Address),
             shard => [.. store.Groups[shard].Replicas],
             store.Plan.RepeatAfter
         );

@@ -36,11 +36,7 @@ internal sealed class PassedRequests
     {
         _context = context;
         _callers = new ShardCallers(
-            new CallLine(
-                context.Send,
-                name => context.CreateTimer(name, OnTimer),
-                context.Address.Node.Clock
-            ),
+            new CallLine(context.Send, name => context.CreateTimer(name, OnTimer), context.Address),
             shard =>
                 CandidateOrder.ByNearness(
                     context.Address.Node.Place,
@@ -107,7 +103,7 @@ internal sealed class PassedRequests
         }
         else
         {
-            _context.Send(passed.Client, KvReply.Redirect(moved.Operation, null));
+            _context.Send(passed.Client, KvReply.RedirectOnce(moved.Operation, null));
         }
     }
 

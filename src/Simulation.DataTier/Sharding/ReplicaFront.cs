@@ -91,8 +91,7 @@ internal sealed class ReplicaFront
 
         if (reply.Status == KvStatus.Redirect)
         {
-            reply = reply with { Target = _store.ServerOn(reply.Target?.Node) };
-            _context.Send(pending.Client, reply);
+            _context.Send(pending.Client, _store.Directions.FromReplica(pending.Client, reply, _view.Map!));
         }
         else
         {
@@ -184,13 +183,18 @@ internal sealed class ReplicaFront
     {
         foreach (ShardRequest follower in _reads.TakeFollowers(leader.Request.Operation))
         {
-            if (reply.Status != KvStatus.Redirect)
+            KvReply shared = reply with { Operation = follower.Request.Operation };
+            if (reply.Status == KvStatus.Redirect)
+            {
+                shared = _store.Directions.FromReplica(follower.Client, shared, _view.Map!);
+            }
+            else
             {
                 Count(follower);
                 _store.Groups[follower.Shard].Metrics.Coalesced.Add();
             }
 
-            _context.Send(follower.Client, reply with { Operation = follower.Request.Operation });
+            _context.Send(follower.Client, shared);
         }
     }
 

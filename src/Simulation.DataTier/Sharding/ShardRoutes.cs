@@ -2,7 +2,6 @@ using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
-using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Sharding;
 
@@ -13,13 +12,8 @@ namespace Simulation.Components.Sharding;
 /// <remarks>Source: "Redis Cluster Specification", of clients that keep the slots' owners and are answered
 /// MOVED; Adya et al., "Slicer", OSDI 2016, section 3.3, of the generation that comes with an
 /// assignment.</remarks>
-/// <param name="store">Where the servers of a shard live.</param>
-/// <param name="client">The client.</param>
-internal sealed class ShardRoutes(ShardedStore store, RouteClient client) : Route
+internal sealed class ShardRoutes : Route
 {
-    private static readonly SimDuration Avoidance = 5.Seconds;
-
-    private readonly List<ReplicaChoice?> _choices = [];
     private ShardMap? _map;
 
     /// <summary>The epoch of the map that is known; 0 while none is.</summary>
@@ -39,30 +33,6 @@ internal sealed class ShardRoutes(ShardedStore store, RouteClient client) : Rout
         message is RoutedRequest routed ? routed.Request : message;
 
     /// <inheritdoc/>
-    public override ReplicaChoice? ChoiceFor(object? request)
-    {
-        int shard = request is KvRequest { IsOfManyKeys: false } keyed ? ShardOf(keyed.Key) : -1;
-        if (shard < 0)
-        {
-            return null;
-        }
-
-        while (_choices.Count <= shard)
-        {
-            _choices.Add(null);
-        }
-
-        return _choices[shard] ??= new ReplicaChoice(
-            CandidateOrder.ByNearness(
-                client.Address.Node.Place,
-                client.Number,
-                store.ServersOf(_map!, shard)
-            ),
-            Avoidance
-        );
-    }
-
-    /// <inheritdoc/>
     public override bool TryTake(ProcessRef source, IDirections directions)
     {
         if (directions is not ShardMoved moved)
@@ -70,22 +40,12 @@ internal sealed class ShardRoutes(ShardedStore store, RouteClient client) : Rout
             return false;
         }
 
-        Take(moved.Map);
-        return true;
-    }
-
-    /// <summary>Takes the map that a server told, unless a newer one is known.</summary>
-    private void Take(ShardMap map)
-    {
-        if (map.Epoch > Epoch)
+        if (moved.Map.Epoch > Epoch)
         {
-            if (_map is not null && !ReferenceEquals(map.Homes, _map.Homes))
-            {
-                _choices.Clear();
-            }
-
-            _map = map;
+            _map = moved.Map;
         }
+
+        return true;
     }
 }
 
@@ -105,11 +65,11 @@ internal sealed record RoutedRequest(KvRequest Request, int Shard, long Epoch) :
 /// <summary>The shard that was meant has not the key: nothing happened, and this is who has what.</summary>
 /// <param name="Operation">The request's operation.</param>
 /// <param name="Map">The map of the server that was asked.</param>
-internal sealed record ShardMoved(int Operation, ShardMap Map) : IDirections, ISized
+/// <param name="Directory">The same map with the addresses of the servers.</param>
+internal sealed record ShardMoved(int Operation, ShardMap Map, IShardDirectory Directory)
+    : IShardRedirect,
+        ISized
 {
-    /// <inheritdoc/>
-    int? IDirections.Misled => Operation;
-
     /// <inheritdoc/>
     public long PayloadBytes => Map.SizeBytes;
 }

@@ -92,7 +92,7 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
     {
         if (message is KvRequest request)
         {
-            OnMessage(target, KvReply.Redirect(request.Operation, null));
+            OnMessage(target, KvReply.Unreachable(request.Operation));
         }
     }
 
@@ -104,7 +104,7 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
             // Who passed it on tries another server by itself.
             if (!isPassed)
             {
-                Send(client, KvReply.Redirect(request.Operation, null));
+                Send(client, KvReply.RedirectOnce(request.Operation, null));
             }
 
             return;
@@ -212,7 +212,7 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
         KvRequest request = routed.Request;
         if (_view.Map is not { } map)
         {
-            Send(client, KvReply.Redirect(request.Operation, null));
+            Send(client, KvReply.RedirectOnce(request.Operation, null));
         }
         else if (routed.Shard == map.OwnerOf(request.Key))
         {
@@ -241,20 +241,20 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
         {
             Send(client, new ShardingMessage.Moved(operation, owner));
         }
-        else if (store.KeepsMap(client))
+        else if (store.Directions.AddressesShards(client))
         {
             TellMoved(client, operation);
         }
         else
         {
-            Send(client, KvReply.Redirect(operation, store.ServersOf(Map, owner)[0]));
+            Send(client, store.Directions.ToShard(operation, Map, owner));
         }
     }
 
     private void TellMoved(ProcessRef client, int operation)
     {
         store.Moves.MapsTold.Add();
-        Send(client, new ShardMoved(operation, Map));
+        Send(client, store.Directions.Moved(operation, Map));
     }
 
     /// <summary>Follows a newer map, and routes the requests that were held for a frozen part again.</summary>

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Akka.Actor;
-using Simulation.Components.Calls;
 using Simulation.Components.Placement;
 using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
@@ -61,6 +60,7 @@ internal sealed class ShardedStore
         _nodes = nodes;
         _placement = new ShardPlacement(nodes, plan.Store, plan.Factor);
         Plan = plan;
+        Directions = new ClientDirections(this);
         Moves = new MoveMetrics(deployment.World.Metrics, deployment.Name);
         Moves.Begin(plan.Routing, plan.Partition.IsAutomatic);
         Queries = new QueryMetrics(deployment.World.Metrics, deployment.Name);
@@ -70,6 +70,9 @@ internal sealed class ShardedStore
 
     /// <summary>What was asked for.</summary>
     public ShardedStorePlan Plan { get; }
+
+    /// <summary>The routes and redirects for clients.</summary>
+    public ClientDirections Directions { get; }
 
     /// <summary>The shards by their numbers; one that has left stays, without keys.</summary>
     public IReadOnlyList<ShardGroup> Groups => _groups;
@@ -137,7 +140,8 @@ internal sealed class ShardedStore
             deployment.Truth
         )
         {
-            RouteOf = client => store.KeepsMap(client.Address) ? new ShardRoutes(store, client) : Route.ToAny,
+            RouteOf = store.Directions.RouteOf,
+            IsDataStore = true,
         };
     }
 
@@ -175,9 +179,6 @@ internal sealed class ShardedStore
 
         return false;
     }
-
-    /// <summary>Whether a client keeps a map of its own: those of workloads do, where clients route.</summary>
-    public bool KeepsMap(ProcessRef client) => Plan.Routing == RoutingRule.Client && client.Node.IsClient;
 
     /// <summary>Whether a process is one of the servers.</summary>
     public bool IsServer(ProcessRef process)

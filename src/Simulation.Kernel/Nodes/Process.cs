@@ -32,6 +32,18 @@ public abstract class Process : UntypedActor
     protected RandomStream Random =>
         _random ??= World.Random.Split($"process/{Address.Name}/{Address.Incarnation}");
 
+    /// <summary>Raised when a process replies to <see cref="Probe"/>.</summary>
+    internal event Action<ProcessRef>? ProbeReplied;
+
+    /// <summary>Sends a liveness probe, to which every running process replies. A crashed process sends none.</summary>
+    internal void Probe(ProcessRef target)
+    {
+        if (ReferenceEquals(Address.Living, this))
+        {
+            Send(target, LivenessProbe.Request);
+        }
+    }
+
     internal void Attach(ProcessRef address) => _address = address;
 
     /// <summary>Asks for what it needs for any message.</summary>
@@ -238,6 +250,14 @@ public abstract class Process : UntypedActor
                     OnSynced(disk.SyncedTicket);
                 }
 
+                break;
+            case LivenessProbe { IsReply: true }:
+                ProbeReplied?.Invoke(source!);
+                break;
+            case LivenessProbe:
+                Send(source!, LivenessProbe.Reply);
+                break;
+            case Refusal { Message: LivenessProbe }:
                 break;
             case Refusal refusal:
                 OnRefused(refusal.Target, refusal.Message);

@@ -107,10 +107,16 @@ public sealed class Topology
     /// <summary>
     /// How long a small message usually takes from one process to another: the middle of a few draws.
     /// </summary>
-    public SimDuration TypicalLatency(ProcessRef source, ProcessRef target)
+    public SimDuration TypicalLatency(ProcessRef source, ProcessRef target) =>
+        MedianOf(LinkBetween(source, target).Profile.Latency);
+
+    /// <summary>Returns the median one-way latency that the scenario configures between two places.</summary>
+    internal SimDuration TypicalLatency(Place source, Place target) =>
+        MedianOf(ProfileOf(source, target).Latency);
+
+    private SimDuration MedianOf(Distribution latency)
     {
         RandomStream random = _world.Random.Split("typical-latency");
-        Distribution latency = LinkBetween(source, target).Profile.Latency;
         long[] draws = new long[Draws];
         for (int draw = 0; draw < Draws; draw++)
         {
@@ -135,16 +141,15 @@ public sealed class Topology
         );
     }
 
-    private Link MakeLink(Place source, Place target)
-    {
-        LinkProfile profile =
-            _rules.FindLast(rule => rule.Matches(source, target))?.Profile
-            ?? DefaultLinks.Between(source, target);
-        return new Link(
-            profile,
+    private Link MakeLink(Place source, Place target) =>
+        new(
+            ProfileOf(source, target),
             _random.Split($"{source.Region}/{source.Zone} to {target.Region}/{target.Zone}")
         );
-    }
+
+    private LinkProfile ProfileOf(Place source, Place target) =>
+        _rules.FindLast(rule => rule.Matches(source, target))?.Profile
+        ?? DefaultLinks.Between(source, target);
 
     private int PlaceIndex(Place place)
     {

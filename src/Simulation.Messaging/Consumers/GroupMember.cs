@@ -57,7 +57,7 @@ internal sealed class GroupMember(int number, GroupSetting setting) : Process
             _output = new MessageOutput(setting, output, line, Address, effects, _loop.OnTransactionEnded);
         }
 
-        var calls = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var calls = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         _work =
             setting.WorkOf?.Invoke(Address, calls, Random, _loop.OnWorked)
             ?? new MessageWork(

@@ -44,7 +44,7 @@ internal sealed class CommandHandler(int number, EventLayout layout) : Process
     protected override void OnStart()
     {
         TakeRole("application");
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         _numbers = CallNumbers.Of(World);
         _work = new TimerPool<OpenCommand>(line, "work");
         _store = new LogCaller(

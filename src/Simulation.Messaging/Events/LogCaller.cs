@@ -18,7 +18,7 @@ internal sealed class LogCaller(CallLine line, ProcessRef[] replicas)
     private readonly Dictionary<int, LogCall> _byNumber = [];
     private readonly Dictionary<ProcessTimer, LogCall> _byTimer = [];
     private readonly Stack<LogCall> _idle = new();
-    private readonly ReplicaChoice _choice = new(replicas, avoidance: 5.Seconds);
+    private readonly ReplicaChoice _choice = new(replicas, line.Hosts);
 
     /// <summary>Begins a call.</summary>
     /// <param name="request">What to ask, under a number that no other call has.</param>
@@ -36,7 +36,10 @@ internal sealed class LogCaller(CallLine line, ProcessRef[] replicas)
         call.State = state;
         call.Begin(line.Now + limit);
         _byNumber.Add(request.Call, call);
-        Ask(call, request is ReadStream { IsAnywhere: true } ? replicas[0] : _choice.First(line.Now));
+        Ask(
+            call,
+            request is ReadStream { IsAnywhere: true } ? _choice.From(0) : _choice.First(isRead: false)
+        );
     }
 
     /// <summary>Takes a reply; true when it ended a call.</summary>
@@ -50,9 +53,10 @@ internal sealed class LogCaller(CallLine line, ProcessRef[] replicas)
 
         if (reply is not EventReply.NotLeading elsewhere)
         {
+            line.Hosts.OnServed(source);
             if (call.Redirects > 0)
             {
-                _choice.Prefer(source);
+                _choice.SetLeader(isRead: false, source);
             }
 
             end = End(call, reply);
@@ -66,7 +70,7 @@ internal sealed class LogCaller(CallLine line, ProcessRef[] replicas)
                 Ask(call, elsewhere.Leader!);
                 break;
             case CallStep.Pause:
-                _choice.Prefer(_choice.After(source));
+                _choice.ForgetLeader(isRead: false, source);
                 call.Timer.Set(call.Pause(line.Now, Pause));
                 break;
         }
@@ -85,17 +89,13 @@ internal sealed class LogCaller(CallLine line, ProcessRef[] replicas)
 
         if (call.IsWaiting)
         {
-            _choice.Avoid(call.Asked!, line.Now);
+            _choice.OnTimeout(call.Asked!);
         }
 
-        switch (call.Expire(line.Now))
+        if (call.Expire(line.Now) != CallStep.GiveUp)
         {
-            case CallStep.AskAnother:
-                Ask(call, _choice.After(call.Asked!));
-                return false;
-            case CallStep.AskAgain:
-                Ask(call, _choice.First(line.Now));
-                return false;
+            Ask(call, _choice.After(call.Asked!));
+            return false;
         }
 
         end = End(call, null);

@@ -38,7 +38,7 @@ internal sealed class Orchestrator(int place, SagaLayout layout, SagaTruth truth
     /// <inheritdoc/>
     protected override void OnReplicaStart()
     {
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         _pauses = new TimerPool<StepTry>(line, "step");
         _audit = new SagaAudit(Address, layout);
         _participants =

@@ -26,7 +26,7 @@ internal sealed class SagaDesk(ChoreographyLayout layout, SagaLayout saga) : Pro
     /// <inheritdoc/>
     protected override void OnStart()
     {
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         _first = new StepService(layout, 0, Address, line, Random, _ => { });
         _relay = new OutboxRelay(
             layout,

@@ -51,7 +51,7 @@ internal sealed class RegistryServer(
     /// <inheritdoc/>
     protected override void OnStart()
     {
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         _aliases = new AliasKeeper(World, Address, line, Random, store, options.Planted);
         _monitor = new DriftMonitor(options.Drift, data, meters);
         _training = CreateTimer("training");

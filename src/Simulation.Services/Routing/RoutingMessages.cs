@@ -25,9 +25,6 @@ internal sealed record DnsAnswer(
 ) : IDirections, ISized
 {
     /// <inheritdoc/>
-    int? IDirections.Misled => null;
-
-    /// <inheritdoc/>
     public long PayloadBytes => Endpoint.Length + (Payload.Number * Replicas.Count);
 }
 

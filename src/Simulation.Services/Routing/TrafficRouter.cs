@@ -75,6 +75,7 @@ public static class TrafficRouter
         )
         {
             Holders = target.Holders,
+            IsDataStore = target.IsDataStore,
             HeedsDeadlines = target.HeedsDeadlines,
             SpeaksRpc = target.SpeaksRpc,
             RouteOf = client => new StubResolver(service, client),

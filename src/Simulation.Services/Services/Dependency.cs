@@ -15,7 +15,8 @@ namespace Simulation.Components.Services;
 /// the end of each. Several attempts for one operation may be open at once.
 /// </summary>
 /// <param name="line">How the process sends and sets timers.</param>
-/// <param name="balancer">Which replica is asked.</param>
+/// <param name="balancer">Counts the open requests and the failures of each replica.</param>
+/// <param name="routing">Chooses the replica for each attempt.</param>
 /// <param name="patience">How long an attempt may take, redirects included.</param>
 /// <param name="silence">After what silence a replica has failed an attempt that is given up.</param>
 /// <param name="attempts">Counts attempts.</param>
@@ -23,6 +24,7 @@ namespace Simulation.Components.Services;
 internal sealed class Dependency(
     CallLine line,
     LoadBalancer balancer,
+    DependencyRouting routing,
     SimDuration patience,
     SimDuration silence,
     CountSeries attempts,
@@ -34,9 +36,6 @@ internal sealed class Dependency(
     private readonly AttemptBook _book = new(line);
     private readonly Queue<Attempt> _unresolved = new();
     private readonly Reconnection _reconnection = new(line, balancer);
-    private int? _primary;
-    private int _version;
-    private bool _hasPrimary = route.HasPrimary;
 
     /// <summary>Whether replicas are told how long their answer is waited for.</summary>
     public bool TellsTimeLeft { get; init; }
@@ -56,7 +55,7 @@ internal sealed class Dependency(
     /// <summary>The first replica that may be asked by its number; -1 where nobody has been named yet.</summary>
     public int FirstToAsk()
     {
-        Follow();
+        routing.Refresh();
         int place = 0;
         while (place < balancer.Count && !MayAsk(place))
         {
@@ -80,7 +79,7 @@ internal sealed class Dependency(
         }
         else if (route.IsFresh)
         {
-            AskFirst(attempt);
+            Ask(attempt, routing.First(attempt));
         }
         else
         {
@@ -100,7 +99,7 @@ internal sealed class Dependency(
             return false;
         }
 
-        Follow();
+        routing.Refresh();
         AskUnresolved();
         return true;
     }
@@ -137,9 +136,9 @@ internal sealed class Dependency(
         }
 
         attempt.Note(reply);
-        if (reply.Status == KvStatus.Redirect)
+        if (routing.IsRedirect(attempt, reply))
         {
-            Follow(attempt, reply.Target);
+            Follow(attempt, routing.Redirect(attempt, reply));
             return null;
         }
 
@@ -166,12 +165,7 @@ internal sealed class Dependency(
             balancer.Succeed(attempt.Place, line.Now - attempt.AskedAt, line.Now);
         }
 
-        _hasPrimary |= attempt.Redirects > 0;
-        if (_hasPrimary)
-        {
-            _primary = attempt.Place;
-        }
-
+        routing.OnServed(attempt);
         return attempt;
     }
 
@@ -212,18 +206,11 @@ internal sealed class Dependency(
         {
             // Also where the clock was set back: the unanswered attempt had all the time, and may still take effect.
             NoteSilence(attempt);
-            _primary = null;
             ended = attempt;
         }
         else
         {
-            Follow();
-            Ask(
-                attempt,
-                Rules is null
-                    ? balancer.After(attempt.Place)
-                    : MeshTarget.Elsewhere(balancer, attempt.Request.Key, attempt.Place)
-            );
+            Ask(attempt, routing.Next(attempt));
         }
 
         return true;
@@ -236,11 +223,6 @@ internal sealed class Dependency(
         if (attempt.IsWaiting && attempt.Number is { } number)
         {
             line.Send(attempt.Asked!, new Cancel(number));
-        }
-
-        if (attempt.IsWaiting && attempt.Place == _primary)
-        {
-            _primary = null;
         }
 
         Free(attempt);
@@ -261,26 +243,15 @@ internal sealed class Dependency(
     /// <summary>An attempt that is given up tells against its replica, unless another one was merely faster.</summary>
     private void NoteSilence(Attempt attempt)
     {
-        if (attempt.IsWaiting && line.Now - attempt.AskedAt >= silence)
+        if (!attempt.IsWaiting)
+        {
+            return;
+        }
+
+        routing.OnNoReply(attempt);
+        if (line.Now - attempt.AskedAt >= silence)
         {
             balancer.Fail(attempt.Place);
-        }
-    }
-
-    private void AskFirst(Attempt attempt)
-    {
-        Follow();
-        Ask(attempt, attempt.Call!.Place ?? _primary ?? balancer.Pick(attempt.Request!.Key, route.Draw()));
-    }
-
-    /// <summary>Asks only those from now on that the route names.</summary>
-    private void Follow()
-    {
-        if (route.Version != _version)
-        {
-            _version = route.Version;
-            balancer.Restrict(route.Named!);
-            _primary = null;
         }
     }
 
@@ -310,7 +281,7 @@ internal sealed class Dependency(
             // One that was given up meanwhile may be in use for another call, and in the queue once more.
             if (attempt.IsUnresolved)
             {
-                AskFirst(attempt);
+                Ask(attempt, routing.First(attempt));
             }
         }
     }
@@ -332,15 +303,15 @@ internal sealed class Dependency(
 
         balancer.End(attempt.Place);
         attempt.Answer();
-        Follow();
-        _primary = null;
-        Ask(attempt, balancer.Pick(attempt.Request!.Key));
+        routing.Refresh();
+        Ask(attempt, balancer.At(balancer.Pick(attempt.Request!.Key)));
         return true;
     }
 
-    private void Ask(Attempt attempt, int place, ProcessRef? named = null)
+    private void Ask(Attempt attempt, ProcessRef replica)
     {
-        ProcessRef replica = named ?? balancer.At(place);
+        // A replica that joined its store later counts as the one that was asked before it.
+        int place = balancer.PlaceOf(replica) is >= 0 and var known ? known : attempt.Place;
         attempt.AskedAt = line.Now;
         attempt.Place = place;
         if (Rules?.Connect(replica, place) is { } objection)
@@ -383,15 +354,12 @@ internal sealed class Dependency(
     {
         balancer.End(attempt.Place);
         attempt.Answer();
-        int place = balancer.PlaceOf(target);
         if (attempt.Redirect(attempt.Asked!, target, balancer.Count) == CallStep.AskNamed)
         {
-            // A replica that joined its store later counts as the one that named it.
-            Ask(attempt, place < 0 ? attempt.Place : place, target);
+            Ask(attempt, target!);
             return;
         }
 
-        _primary = null;
         attempt.Timer.Set(attempt.Pause(line.Now, RedirectBackOff));
     }
 }

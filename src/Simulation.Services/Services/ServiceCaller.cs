@@ -83,15 +83,27 @@ internal sealed class ServiceCaller(
 
         LoadBalancer balancer = rules?.BalancerFor(nearest, Eject) ?? Balance(nearest, Eject);
         bool tells = options.PassesDeadlines || (options.Rpc is not null && component.SpeaksRpc);
+        Route route = rules?.RouteTo(component) ?? component.RouteFor(address, number, line, chance);
+        var routing = new DependencyRouting(
+            balancer,
+            new ReplicaSelector(line, number, nearest, route),
+            route
+        )
+        {
+            IsDriver = component.IsDataStore && rules is null,
+            PrefersLocalRegion = options.Balance == new BalancerOptions(),
+            IsMeshed = rules is not null,
+        };
         return new Dependency(
             line,
             balancer,
+            routing,
             options.CallTimeout,
             options.Policy?.Timeout is { } timeout && timeout < options.CallTimeout
                 ? timeout
                 : options.CallTimeout,
             attempts,
-            rules?.RouteTo(component) ?? component.RouteFor(address, number, line, chance)
+            route
         )
         {
             TellsTimeLeft = tells,

@@ -72,7 +72,7 @@ internal sealed partial class ServiceReplica(
         _spans = SpanBook.In(World);
         _latency = World.Metrics.Samples(name, "latency");
         _held = new HeldRequests(options.Memory, _model, World.Metrics, name);
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         _line = MeshNet.Intercept(line, Address, name);
         if (options.Rpc is { } rpc)
         {
@@ -145,7 +145,7 @@ internal sealed partial class ServiceReplica(
     {
         if (message is KvRequest request)
         {
-            OnMessage(target, KvReply.Refused(request.Operation, "refused on the way"));
+            OnMessage(target, KvReply.ConnectionRefused(request.Operation));
         }
         else if (message is HealthProbe probe)
         {

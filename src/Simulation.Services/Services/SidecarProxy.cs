@@ -43,7 +43,7 @@ internal sealed class SidecarProxy(
         var line = new CallLine(
             (target, message) => Send(net.SidecarOf(target)!.Proxy, message),
             CreateTimer,
-            Address.Node.Clock
+            Address
         );
         _spans = SpanBook.In(World);
         _rules = new MeshRules(

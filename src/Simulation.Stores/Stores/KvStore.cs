@@ -75,10 +75,7 @@ public static class KvStore
             deployment.Truth
         )
         {
-            RouteOf = _ =>
-                protocol.Name == "primary-backup" && options.PrimaryBackup.Reads == ReadSource.Primary
-                    ? Route.ToPrimary
-                    : Route.ToAny,
+            IsDataStore = true,
         };
     }
 

@@ -64,6 +64,13 @@ internal sealed partial class RaftReplica
             target = group.Replicas[members[(request.Operation & int.MaxValue) % members.Length]];
         }
 
-        Send(client, KvReply.Redirect(request.Operation, target));
+        // A follower that cannot prove its freshness now will serve bounded-staleness reads again once it can.
+        bool isTemporary = bound is not null && !IsOutside && KvFunctions.IsRead(request.Function);
+        Send(
+            client,
+            isTemporary
+                ? KvReply.RedirectOnce(request.Operation, target)
+                : KvReply.Redirect(request.Operation, target)
+        );
     }
 }

@@ -142,6 +142,7 @@ public static class Database
         {
             ChangeLogs = options.ChangeLog is null ? [] : layout.Shards,
             BuffersWrites = options.IsSpanner,
+            IsDataStore = true,
         };
     }
 

@@ -30,7 +30,7 @@ internal sealed class KeyFront(DatabaseLayout layout, DatabaseOptions options, Q
     protected override void OnStart()
     {
         TakeRole("server");
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         ProcessRef[] coordinators = CandidateOrder.ByNearness(
             Address.Node.Place,
             Address.Index,

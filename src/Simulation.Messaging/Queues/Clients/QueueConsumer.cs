@@ -73,7 +73,7 @@ internal sealed class QueueConsumer(
             sendOn: null,
             World,
             Address,
-            new CallLine(Send, CreateTimer, Address.Node.Clock),
+            new CallLine(Send, CreateTimer, Address),
             OnWorked
         );
         _line = new BrokerLine(Address, layout.Brokers, target => Connect(target), CreateTimer);

@@ -67,7 +67,7 @@ internal sealed class StreamMaster(StreamLayout layout) : Process
             return;
         }
 
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         _store = new StoreClient(layout, store, Address, line);
         _checkpoints = new CheckpointClock(
             layout,

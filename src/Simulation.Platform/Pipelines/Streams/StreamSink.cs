@@ -41,11 +41,7 @@ internal sealed class StreamSink(StreamLayout layout) : Process
         _log = Disk.OpenLog<SinkOrder>("results", size: order => order.PayloadBytes);
         if (layout.ResultStore is { } store)
         {
-            var line = new CallLine(
-                (target, message) => Send(target, message),
-                CreateTimer,
-                Address.Node.Clock
-            );
+            var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
             _store = new StoreClient(layout, store, Address, line, StoreSessions);
         }
 

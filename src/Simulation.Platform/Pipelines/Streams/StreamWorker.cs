@@ -35,11 +35,7 @@ internal sealed class StreamWorker(int number, StreamLayout layout) : Process
         TakeRole("worker");
         if (layout.Store is { } store)
         {
-            var line = new CallLine(
-                (target, message) => Send(target, message),
-                CreateTimer,
-                Address.Node.Clock
-            );
+            var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
             _store = new StoreClient(layout, store, Address, line);
         }
 

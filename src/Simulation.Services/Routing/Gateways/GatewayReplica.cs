@@ -43,7 +43,7 @@ internal sealed class GatewayReplica(
     {
         _spans = SpanBook.In(World);
         _meters = new GatewayMeters(World, name);
-        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address.Node.Clock);
+        var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         _line = MeshNet.Intercept(line, Address, name);
         var tools = new ReplicaTools(
             World,
@@ -100,7 +100,7 @@ internal sealed class GatewayReplica(
     {
         if (message is KvRequest request)
         {
-            OnMessage(target, KvReply.Refused(request.Operation, "refused on the way"));
+            OnMessage(target, KvReply.ConnectionRefused(request.Operation));
         }
     }
 

@@ -11,12 +11,15 @@ namespace Simulation.Components.Services.Jobs;
 
 /// <summary>One request of a service replica to a replica of what it calls.</summary>
 /// <param name="timer">Runs out when it has waited long enough.</param>
-internal sealed class Attempt(ProcessTimer timer) : OpenCall<ProcessRef>, IRpcCall
+internal sealed class Attempt(ProcessTimer timer) : RoutedCall, IRpcCall
 {
     public ProcessTimer Timer => timer;
 
     /// <summary>What is asked; null between two uses.</summary>
     public KvRequest? Request { get; set; }
+
+    /// <inheritdoc/>
+    public override KvRequest? KeyRequest => Request;
 
     /// <summary>For which call; comes back at its end.</summary>
     public Call? Call { get; set; }

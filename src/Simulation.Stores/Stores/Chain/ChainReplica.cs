@@ -161,11 +161,11 @@ internal sealed class ChainReplica(
         if (!isMine)
         {
             int taker = isRead ? _membership.Chain.Tail : _membership.Chain.Head;
-            Send(client, KvReply.Redirect(request.Operation, peers[taker]));
+            Redirect(client, request, peers[taker]);
         }
         else if (!_membership.IsLeased || !_log.IsComplete)
         {
-            Send(client, KvReply.Redirect(request.Operation, null));
+            Redirect(client, request, null);
         }
         else if (!isRead)
         {
@@ -184,6 +184,15 @@ internal sealed class ChainReplica(
             _queries.Ask(client, request);
         }
     }
+
+    /// <summary>Redirects a request. With CRAQ every member serves reads, so clients must not stay with the tail.</summary>
+    private void Redirect(ProcessRef client, KvRequest request, ProcessRef? target) =>
+        Send(
+            client,
+            isApportioned && KvFunctions.IsRead(request.Function)
+                ? KvReply.RedirectOnce(request.Operation, target)
+                : KvReply.Redirect(request.Operation, target)
+        );
 
     private void Update(ProcessRef client, KvRequest request)
     {
@@ -212,7 +221,7 @@ internal sealed class ChainReplica(
         }
         else
         {
-            Send(read.Client, KvReply.Redirect(read.Request.Operation, null));
+            Redirect(read.Client, read.Request, null);
         }
     }
 

@@ -14,11 +14,7 @@ internal sealed record MeshConfig(
     SimTime ChangedAt,
     IReadOnlyList<EndpointList> Endpoints,
     IReadOnlyList<Ratio> Refused
-) : IDirections
-{
-    /// <inheritdoc/>
-    public int? Misled => null;
-}
+) : IDirections { }
 
 /// <summary>A member asks the control plane whether it is there.</summary>
 internal sealed record MeshPing;

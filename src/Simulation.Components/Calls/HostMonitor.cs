@@ -1,0 +1,167 @@
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Components.Calls;
+
+/// <summary>What a client knows about a host, from best to worst.</summary>
+internal enum HostHealth
+{
+    /// <summary>The client has no reason to avoid the host.</summary>
+    Up,
+
+    /// <summary>The host replies to probes, but it is draining or its requests keep timing out.</summary>
+    Ejected,
+
+    /// <summary>Another host failed, and this one has not yet replied to the probe that followed.</summary>
+    Unconfirmed,
+
+    /// <summary>A request to the host timed out or was refused, and the host has not replied to a probe since.</summary>
+    Down,
+}
+
+/// <summary>
+/// Tracks the health of the hosts that one client process calls. A host that fails a request is down until it replies
+/// to a probe. A live proxy in front of a dead shard therefore returns after one round trip, and a dead host does not.
+/// </summary>
+/// <remarks>
+/// Probes go out when the client considers a host, so an idle client and a host that is no longer listed cost nothing.
+/// Times are monotonic: clock faults do not affect them.
+/// </remarks>
+/// <param name="client">The client process, which has started.</param>
+internal sealed class HostMonitor(ProcessRef client)
+{
+    private const int TimeoutsBeforeEjection = 3;
+    private static readonly SimDuration ProbeInterval = 250.Milliseconds;
+    private static readonly SimDuration FirstEjection = 5.Seconds;
+    private static readonly SimDuration LongestEjection = 30.Seconds;
+
+    private readonly Process _process = client.Living!;
+    private Dictionary<ProcessRef, Suspect>? _suspects;
+
+    /// <summary>Whether every host is known to be up, which allows callers to skip <see cref="Check"/>.</summary>
+    public bool AreAllUp => _suspects is not { Count: > 0 };
+
+    /// <summary>The monotonic time.</summary>
+    public SimTime Now => client.World.Loop.Now;
+
+    /// <summary>Returns the health of a host, and probes the host if a probe is due.</summary>
+    public HostHealth Check(ProcessRef host)
+    {
+        if (AreAllUp || !_suspects!.TryGetValue(host, out Suspect? suspect))
+        {
+            return HostHealth.Up;
+        }
+
+        if (suspect.Liveness == HostHealth.Up)
+        {
+            return Now < suspect.EjectedUntil ? HostHealth.Ejected : HostHealth.Up;
+        }
+
+        if (Now >= suspect.NextProbe)
+        {
+            Probe(host, suspect);
+        }
+
+        return suspect.Liveness;
+    }
+
+    /// <summary>Records that a host served a request, which clears all suspicion.</summary>
+    public void OnServed(ProcessRef host) => _suspects?.Remove(host);
+
+    /// <summary>Marks a host as down because it refused the connection.</summary>
+    public void OnRefused(ProcessRef host)
+    {
+        SuspectOf(host).Liveness = HostHealth.Down;
+        Check(host);
+    }
+
+    /// <summary>Marks a host as down because a request timed out, and ejects it after several timeouts in a row.</summary>
+    public void OnTimeout(ProcessRef host)
+    {
+        Suspect suspect = SuspectOf(host);
+
+        // A dead host is not ejected as well, so that it returns as soon as it replies to a probe.
+        if (suspect.Liveness != HostHealth.Down && ++suspect.Timeouts >= TimeoutsBeforeEjection)
+        {
+            Eject(suspect);
+        }
+
+        OnRefused(host);
+    }
+
+    /// <summary>Ejects a host that is shutting down.</summary>
+    public void OnDraining(ProcessRef host) => SuspectOf(host).EjectedUntil = Now + FirstEjection;
+
+    /// <summary>Probes a host that may have failed together with another one.</summary>
+    public void Confirm(ProcessRef host)
+    {
+        Suspect suspect = SuspectOf(host);
+        if (suspect.Liveness == HostHealth.Up)
+        {
+            suspect.Liveness = HostHealth.Unconfirmed;
+            Probe(host, suspect);
+        }
+    }
+
+    private void Eject(Suspect suspect)
+    {
+        if (Now >= suspect.EjectedUntil)
+        {
+            suspect.EjectedUntil = Now + suspect.NextEjection;
+            SimDuration doubled = suspect.NextEjection * 2;
+            suspect.NextEjection = doubled < LongestEjection ? doubled : LongestEjection;
+        }
+    }
+
+    private void Probe(ProcessRef host, Suspect suspect)
+    {
+        suspect.NextProbe = Now + ProbeInterval;
+        _process.Probe(host);
+    }
+
+    private void OnProbeReply(ProcessRef host)
+    {
+        if (!_suspects!.TryGetValue(host, out Suspect? suspect))
+        {
+            return;
+        }
+
+        suspect.Liveness = HostHealth.Up;
+        suspect.NextProbe = SimTime.Zero;
+        if (suspect.Timeouts == 0 && Now >= suspect.EjectedUntil)
+        {
+            _suspects.Remove(host);
+        }
+    }
+
+    private Suspect SuspectOf(ProcessRef host)
+    {
+        if (_suspects is null)
+        {
+            _suspects = [];
+            _process.ProbeReplied += OnProbeReply;
+        }
+
+        if (!_suspects.TryGetValue(host, out Suspect? suspect))
+        {
+            _suspects.Add(host, suspect = new Suspect());
+        }
+
+        return suspect;
+    }
+
+    private sealed class Suspect
+    {
+        /// <summary>The result of probing, which is never <see cref="HostHealth.Ejected"/>.</summary>
+        public HostHealth Liveness { get; set; }
+
+        public SimTime NextProbe { get; set; }
+
+        /// <summary>The number of times that the host went down on a timeout since it last served a request.</summary>
+        public int Timeouts { get; set; }
+
+        public SimTime EjectedUntil { get; set; }
+
+        public SimDuration NextEjection { get; set; } = FirstEjection;
+    }
+}

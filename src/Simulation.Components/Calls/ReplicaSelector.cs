@@ -1,0 +1,135 @@
+using Simulation.Components.Stores;
+using Simulation.Kernel.Nodes;
+
+namespace Simulation.Components.Calls;
+
+/// <summary>
+/// Chooses the replica for each attempt of one client at one component, as a database driver does. It combines the
+/// endpoints that the route lists, the shard map, the known leaders and the health of the hosts.
+/// </summary>
+/// <param name="line">The client process.</param>
+/// <param name="number">The client's index among its peers, which spreads clients over equally near replicas.</param>
+/// <param name="nearest">All replicas of the component, nearest first.</param>
+/// <param name="route">The client's service discovery.</param>
+internal sealed class ReplicaSelector(CallLine line, int number, ProcessRef[] nearest, Route route)
+{
+    private ReplicaChoice _listed = new(nearest, line.Hosts);
+    private ShardChoices? _shards;
+    private int _version;
+
+    /// <summary>Begins a call and returns the replica for its first attempt.</summary>
+    /// <param name="call">The call.</param>
+    /// <param name="roam">The index of a replica to use instead of the nearest; null for the nearest.</param>
+    public ProcessRef First(RoutedCall call, int? roam = null)
+    {
+        Begin(call);
+        return route.Pick()
+            ?? (roam is { } index ? GroupOf(call).From(index) : GroupOf(call).First(call.IsRead));
+    }
+
+    /// <summary>
+    /// Begins a call and returns the replica that its shard or its leader determines, or null if any of
+    /// <see cref="Eligible"/> may serve it.
+    /// </summary>
+    public ProcessRef? Required(RoutedCall call)
+    {
+        Begin(call);
+        return call.Shard?.First(call.IsRead) ?? GroupOf(call).Leader(call.IsRead);
+    }
+
+    /// <inheritdoc cref="ReplicaChoice.Eligible"/>
+    public IReadOnlyList<ProcessRef> Eligible(RoutedCall call, bool isLocal) =>
+        GroupOf(call).Eligible(isLocal);
+
+    /// <summary>Returns the replica for the next attempt, after one that could not serve the call.</summary>
+    public ProcessRef Next(RoutedCall call) =>
+        route.Pick(instead: call.Asked) ?? GroupOf(call).After(call.Asked!);
+
+    /// <summary>Learns from a redirect, and returns the replica to try now, or null to back off first.</summary>
+    /// <param name="call">The call.</param>
+    /// <param name="source">The replica that redirected it.</param>
+    /// <param name="target">The replica that the redirect names; null for none.</param>
+    /// <param name="hint">The cause; null if the call needs the leader.</param>
+    public ProcessRef? Redirect(RoutedCall call, ProcessRef source, ProcessRef? target, RedirectHint? hint)
+    {
+        if (hint?.Directory is { } directory)
+        {
+            (_shards ??= new ShardChoices(line, number)).Learn(directory);
+            call.Shard = ShardOf(call);
+        }
+
+        ReplicaChoice group = GroupOf(call);
+        group.ForgetLeader(call.IsRead, source);
+        switch (hint?.Cause ?? RedirectCause.NotLeader)
+        {
+            case RedirectCause.NotLeader:
+                call.NeedsLeader = true;
+                break;
+            case RedirectCause.WrongShard:
+                ProcessRef first = group.First(call.IsRead);
+                return ReferenceEquals(first, source) ? group.After(source) : first;
+            case RedirectCause.Unreachable when !route.PicksPerCall:
+                line.Hosts.OnRefused(source);
+                break;
+        }
+
+        // Followers name a dead leader until they elect another. The call waits for that instead of timing out.
+        return target is not null && line.Hosts.Check(target) == HostHealth.Down ? null : target;
+    }
+
+    /// <summary>Records that a replica served a call.</summary>
+    public void OnServed(RoutedCall call, ProcessRef replica)
+    {
+        line.Hosts.OnServed(replica);
+        if (call.NeedsLeader)
+        {
+            GroupOf(call).SetLeader(call.IsRead, replica);
+        }
+    }
+
+    /// <summary>Records that the latest attempt of a call timed out.</summary>
+    public void OnTimeout(RoutedCall call)
+    {
+        if (route.PicksPerCall)
+        {
+            route.Avoid(call.Asked!);
+        }
+        else
+        {
+            GroupOf(call).OnTimeout(call.Asked!);
+        }
+    }
+
+    /// <summary>Stops treating the replica of the latest attempt as the leader, without probing it.</summary>
+    public void ForgetLeader(RoutedCall call) => GroupOf(call).ForgetLeader(call.IsRead, call.Asked!);
+
+    /// <summary>Records that a replica is shutting down.</summary>
+    public void OnDraining(ProcessRef replica)
+    {
+        route.Avoid(replica);
+        line.Hosts.OnDraining(replica);
+    }
+
+    private void Begin(RoutedCall call)
+    {
+        call.NeedsLeader = false;
+        call.Shard = _shards is { Directory.IsCachedByClients: true } ? ShardOf(call) : null;
+    }
+
+    private ReplicaChoice? ShardOf(RoutedCall call) =>
+        call.KeyRequest is { IsOfManyKeys: false } request ? _shards!.Of(request.Key) : null;
+
+    private ReplicaChoice GroupOf(RoutedCall call)
+    {
+        if (route.Version != _version)
+        {
+            _version = route.Version;
+            _listed = new ReplicaChoice(
+                CandidateOrder.ByNearness(line.Address.Node.Place, number, route.Named ?? nearest),
+                line.Hosts
+            );
+        }
+
+        return call.Shard ?? _listed;
+    }
+}

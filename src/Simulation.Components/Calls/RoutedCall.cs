@@ -1,0 +1,20 @@
+using Simulation.Components.Stores;
+using Simulation.Kernel.Nodes;
+
+namespace Simulation.Components.Calls;
+
+/// <summary>A call whose replicas are chosen by a <see cref="ReplicaSelector"/>.</summary>
+internal abstract class RoutedCall : OpenCall<ProcessRef>
+{
+    /// <summary>The request; null if it is not a key-value request.</summary>
+    public abstract KvRequest? KeyRequest { get; }
+
+    /// <summary>Whether the request only reads.</summary>
+    public bool IsRead => KeyRequest is { } request && KvFunctions.IsRead(request.Function);
+
+    /// <summary>The replica group of the key's shard; null if the client does not know it.</summary>
+    public ReplicaChoice? Shard { get; set; }
+
+    /// <summary>Whether a replica has redirected the call because it needs the leader.</summary>
+    public bool NeedsLeader { get; set; }
+}

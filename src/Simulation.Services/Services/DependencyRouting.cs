@@ -1,0 +1,92 @@
+using Simulation.Components.Calls;
+using Simulation.Components.Services.Balancing;
+using Simulation.Components.Services.Jobs;
+using Simulation.Components.Services.Mesh.Sidecars;
+using Simulation.Components.Stores;
+using Simulation.Kernel.Nodes;
+
+namespace Simulation.Components.Services;
+
+/// <summary>
+/// Chooses the replica for each attempt of a service at one dependency: the leader or shard that the request needs, or
+/// else the load balancer's pick.
+/// </summary>
+/// <param name="balancer">Picks among replicas that can all serve a request.</param>
+/// <param name="selector">Tracks leaders, shards and dead hosts.</param>
+/// <param name="route">The service discovery of the caller.</param>
+internal sealed class DependencyRouting(LoadBalancer balancer, ReplicaSelector selector, Route route)
+{
+    private int _version;
+
+    /// <summary>Whether the caller acts as a database driver, which probes dead hosts and sends them no requests.</summary>
+    public bool IsDriver { get; init; }
+
+    /// <summary>Whether a driver balances only over the nearest region that has a healthy replica.</summary>
+    public bool PrefersLocalRegion { get; init; }
+
+    /// <summary>Whether a mesh sidecar makes the calls.</summary>
+    public bool IsMeshed { get; init; }
+
+    /// <summary>Restricts the balancer to the endpoints that the route lists now.</summary>
+    public void Refresh()
+    {
+        if (route.Version != _version)
+        {
+            _version = route.Version;
+            balancer.Restrict(route.Named!);
+        }
+    }
+
+    /// <summary>Returns the replica to which an attempt is sent first.</summary>
+    public ProcessRef First(Attempt attempt)
+    {
+        Refresh();
+        ProcessRef? required = selector.Required(attempt);
+        if (attempt.Call!.Place is { } place)
+        {
+            return balancer.At(place);
+        }
+
+        return required
+            ?? balancer.At(
+                balancer.Pick(
+                    attempt.Request!.Key,
+                    IsDriver ? selector.Eligible(attempt, PrefersLocalRegion) : route.Draw()
+                )
+            );
+    }
+
+    /// <summary>Returns the replica to try after one that could not serve an attempt.</summary>
+    public ProcessRef Next(Attempt attempt)
+    {
+        Refresh();
+        return IsDriver ? selector.Next(attempt)
+            : IsMeshed ? balancer.At(MeshTarget.Elsewhere(balancer, attempt.Request!.Key, attempt.Place))
+            : balancer.At(balancer.After(attempt.Place));
+    }
+
+    /// <summary>Whether a reply sends an attempt to another replica. For a driver, a refused connection does too.</summary>
+    public bool IsRedirect(Attempt attempt, KvReply reply) =>
+        reply.Status == KvStatus.Redirect
+        || (IsDriver && reply.Hint?.Cause == RedirectCause.Unreachable && attempt.Call!.Place is null);
+
+    /// <summary>Learns from a redirect, and returns the replica to try now, or null to back off first.</summary>
+    public ProcessRef? Redirect(Attempt attempt, KvReply reply) =>
+        selector.Redirect(attempt, attempt.Asked!, reply.Target, reply.Hint);
+
+    /// <summary>Records that the replica of an attempt served it.</summary>
+    public void OnServed(Attempt attempt) => selector.OnServed(attempt, attempt.Asked!);
+
+    /// <summary>Records that an attempt ended without a reply.</summary>
+    public void OnNoReply(Attempt attempt)
+    {
+        if (IsDriver)
+        {
+            selector.OnTimeout(attempt);
+        }
+        else
+        {
+            selector.ForgetLeader(attempt);
+        }
+    }
+}
