@@ -83,6 +83,12 @@ internal abstract class ReplicatedProcess(
         _damage = new DamageReport(Announce);
         _damage.Begin(_disk, _core.State);
         OnReplicaStart();
+        if (options.Preset is not null && place == 0 && Address.Incarnation == 1)
+        {
+            // A preset models a system that is already running, so it must not wait for an election timeout.
+            _core.TakeOver(Now);
+        }
+
         Finish();
     }
 
