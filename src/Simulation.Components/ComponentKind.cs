@@ -74,6 +74,9 @@ public sealed record ComponentKind(
     /// <summary>The names of the other components that its options mention: they are deployed first.</summary>
     public Func<object, IReadOnlyList<string>> UsesOf { get; init; } = _ => [];
 
+    /// <summary>The components that it calls for each request. The last one takes the writes.</summary>
+    public Func<object, IReadOnlyList<string>> CallsOf { get; init; } = _ => [];
+
     /// <summary>The protocols that it can run, where its options name one.</summary>
     public IReadOnlyList<ComponentProtocol> Protocols { get; init; } = [];
 
@@ -98,6 +101,10 @@ public sealed record ComponentKind(
 
     /// <summary>What each of its <c>placement</c> keys applies to, given its options.</summary>
     public Func<object, IReadOnlyList<PlacementNeed>> PlacementsOf { get; init; } = _ => [];
+
+    /// <summary>Checks its options against the servers of the topology. Returns null if they fit.</summary>
+    public Func<object, IReadOnlyList<NodeSite>, TopologyProblem?> TopologyProblemOf { get; init; } =
+        (_, _) => null;
 
     /// <summary>Which of its happenings end a phase of a recovery.</summary>
     public RecoveryMarks Recovery { get; init; } = new();

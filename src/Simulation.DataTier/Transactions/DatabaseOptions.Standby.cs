@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Failover;
 using Simulation.Components.Stores.PrimaryBackup;
@@ -66,15 +67,39 @@ public sealed partial record DatabaseOptions
     internal Node[] NodesOf(Topology topology)
     {
         Node[] there = topology.ServersIn(RunsOn);
-        if (Primary is null)
+        return Primary is null ? there : FirstOfEachPlace(there, (node, place) => node.IsIn(place));
+    }
+
+    /// <summary>Returns the problem with <c>replication.ack-across</c>, or null if it is valid or not set.</summary>
+    internal TopologyProblem? CheckAckAcross(IReadOnlyList<NodeSite> nodes)
+    {
+        if (Replication.AckAcross is null)
         {
-            return there;
+            return null;
         }
 
-        var chosen = new List<Node>();
-        foreach (string place in (IEnumerable<string>)[Primary, .. Replicas, .. Voters])
+        NodeSite[] there = [.. nodes.Where(node => RunsOn.Count == 0 || RunsOn.Any(node.IsIn))];
+        if (Primary is not null)
         {
-            if (there.FirstOrDefault(node => node.IsIn(place) && !chosen.Contains(node)) is { } node)
+            NodeSite[] chosen = FirstOfEachPlace(there, (node, place) => node.IsIn(place));
+            return RemoteAcknowledgement.Check(ToStore([]).Resolved, chosen, isSharded: false);
+        }
+
+        KvStoreOptions shard = ShardedDatabase.StoreOf(this) with
+        {
+            Replication = Replication,
+            Placement = Placement,
+        };
+        return RemoteAcknowledgement.Check(shard, there, isSharded: true);
+    }
+
+    private T[] FirstOfEachPlace<T>(T[] nodes, Func<T, string, bool> isIn)
+        where T : class
+    {
+        var chosen = new List<T>();
+        foreach (string place in (IEnumerable<string>)[Primary!, .. Replicas, .. Voters])
+        {
+            if (nodes.FirstOrDefault(node => isIn(node, place) && !chosen.Contains(node)) is { } node)
             {
                 chosen.Add(node);
             }

@@ -173,7 +173,12 @@ internal static class ShardedDatabase
             Failover = options.Failover,
             Raft = options.Raft,
             PrimaryBackup = options.PrimaryBackup,
-            Replication = new ReplicationOptions { Mode = replication.Mode, Lag = replication.Lag },
+            Replication = new ReplicationOptions
+            {
+                Mode = replication.Mode,
+                Lag = replication.Lag,
+                AckAcross = replication.AckAcross,
+            },
         }.Resolved;
     }
 }

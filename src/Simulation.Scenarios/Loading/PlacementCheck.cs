@@ -15,8 +15,23 @@ internal sealed class PlacementCheck(TopologyOptions topology, ProblemList probl
     /// <summary>Checks every <c>placement</c> key in the <c>components</c> block.</summary>
     public void Check(IReadOnlyList<PlannedComponent> components, YamlNode? block)
     {
+        NodeSite[] servers =
+        [
+            .. TopologyBuilder.NodesOf(topology).Select(node => new NodeSite(node.Name, node.Place)),
+        ];
         foreach (PlannedComponent component in components)
         {
+            if (
+                component.Kind.TopologyProblemOf(component.Options, servers) is { } problem
+                && problem
+                    .Path.Prepend(component.Name)
+                    .Aggregate(block, (node, key) => (node as YamlMap)?[key] ?? node)
+                    is { } value
+            )
+            {
+                problems.Error(ProblemCode.DoesNotFit, value.Span, problem.Message, problem.Suggestion);
+            }
+
             foreach (PlacementNeed need in component.Kind.PlacementsOf(component.Options))
             {
                 YamlNode? owner = need

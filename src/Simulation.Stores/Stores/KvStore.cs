@@ -28,6 +28,8 @@ public static class KvStore
             CopiesOf = options =>
                 (((KvStoreOptions)options).RunsOn, ((KvStoreOptions)options).Replication.Factor),
             PlacementsOf = options => [PlacementOf(((KvStoreOptions)options).Resolved)],
+            TopologyProblemOf = (options, nodes) =>
+                RemoteAcknowledgement.Check(((KvStoreOptions)options).Resolved, nodes, isSharded: false),
             Metrics = CatchUpMeters.Declared,
             Roles = ["leader", "replica", "primary", "backup", "witness", "head", "tail"],
             Serves = (options, function, _) => Serves(((KvStoreOptions)options).Resolved, function),
@@ -121,6 +123,7 @@ public static class KvStore
         [
             .. settings.Primary is null ? [] : settings.Holders(nodes).Take(1),
             .. nodes.Take(count).Where(settings.IsWitness),
+            .. RemoteAcknowledgement.RequiredNodes(settings, nodes),
         ];
         return ReplicaPlacement.Choose(nodes, count, options.Placement, pinned);
     }

@@ -61,6 +61,7 @@ public static class Database
             CopiesOf = options =>
                 (((DatabaseOptions)options).RunsOn, ((DatabaseOptions)options).Replication.Factor),
             PlacementsOf = options => [PlacementOf((DatabaseOptions)options)],
+            TopologyProblemOf = (options, nodes) => ((DatabaseOptions)options).CheckAckAcross(nodes),
             Metrics = [.. MoveMetrics.All, .. QueryMetrics.All],
             Tables = [ShardReport.Of],
             Roles = [.. KvStore.Kind.Roles, "server", MapReplica.KeeperRole],

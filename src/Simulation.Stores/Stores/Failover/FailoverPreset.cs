@@ -167,7 +167,7 @@ public sealed record FailoverPreset(
             LogKept = own.LogKept,
             Persistence = own.Persistence,
             PromotedWaits = own.PromotedWaits,
-            StepDownAfter = own.StepDownAfter,
+            StepDownAfter = own.StepDownAfter ?? times.StepDownAfter,
             Planted = own.Planted,
         };
 

@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel;
 using Simulation.Kernel.Options;
@@ -31,11 +32,25 @@ public record ReplicationOptions
     )]
     public Distribution? Lag { get; init; }
 
+    /// <summary>The kind of failure domain that a write must leave before it is acknowledged; null for none.</summary>
+    [Option(
+        "With semi-sync: zone, region or cloud. A write waits for a standby outside the primary's, and failover "
+            + "promotes only a standby that has all acknowledged writes. Writes wait indefinitely, as with Patroni's "
+            + "synchronous_mode_strict, unless primary-backup.go-alone-after is set. off: any standby will do."
+    )]
+    public FailureDomain? AckAcross { get; init; }
+
     /// <summary>Whether a primary ships its log.</summary>
     internal bool IsShipped => Mode != ReplicationWay.Auto;
 
     /// <summary>The settings of a primary-backup store with these in them.</summary>
     internal PrimaryBackupOptions Over(PrimaryBackupOptions own) =>
+        WithMode(own) with
+        {
+            AckAcross = AckAcross,
+        };
+
+    private PrimaryBackupOptions WithMode(PrimaryBackupOptions own) =>
         Mode switch
         {
             ReplicationWay.Auto => Lag is null ? own : own with { Lag = Lag },
@@ -45,7 +60,7 @@ public record ReplicationOptions
             {
                 Mode = ReplicationMode.SemiSync,
                 Lag = null,
-                GoAloneAfter = own.GoAloneAfter ?? 10.Seconds,
+                GoAloneAfter = own.GoAloneAfter ?? (AckAcross is null ? 10.Seconds : null),
             },
             ReplicationWay.Sync => own with { Mode = ReplicationMode.Sync, Lag = null },
             _ => throw new InvariantViolation("every way has a case"),

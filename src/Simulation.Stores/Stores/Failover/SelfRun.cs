@@ -95,8 +95,9 @@ internal static class SelfRun
         },
         new(
             "patroni",
-            "The leader's key, renewed every 10 s, expires after 30 s, and a replica that gets it is promoted.",
-            "Patroni documentation, \"Dynamic Configuration Settings\": ttl 30 s, loop_wait 10 s",
+            "The leader's key, renewed every 10 s, expires after 30 s, and a replica that gets it is promoted. A primary "
+                + "that cannot reach a majority of the nodes, which stand for the DCS, demotes itself after 15 s.",
+            "Patroni documentation, \"Dynamic Configuration Settings\": ttl 30 s, loop_wait 10 s, retry_timeout 10 s",
             "primary-backup",
             20.Seconds,
             40.Seconds
@@ -104,7 +105,7 @@ internal static class SelfRun
         {
             Settings =
                 "ttl less loop_wait is election-timeout; loop_wait is the greatest of resumes-after, and beside "
-                + "election-timeout its election-spread",
+                + "election-timeout its election-spread; retry_timeout plus half of loop_wait is step-down-after",
             Measured =
                 "Patroni 3.0 with PostgreSQL 15, node killed: 26.5 s (21.7 to 30.3, 7 runs), here 27.0 s (21.3 to "
                 + "30.9), 2 % longer; only PostgreSQL killed: 9.0 s (3.1 to 11.9, 4 runs), here 6.0 s (2.3 to 11.4)",
@@ -118,6 +119,8 @@ internal static class SelfRun
                 Promotion = new PromotionOptions { Takes = FailoverPreset.Between(1.Seconds, 5.Seconds) },
                 // Patroni looks after its PostgreSQL every 10 s (loop_wait), and starts it in place if it can.
                 ResumesAfter = FailoverPreset.Between(SimDuration.Zero, 10.Seconds),
+                // The next renewal starts within 10 s (loop_wait) and fails 10 s later (retry_timeout).
+                StepDownAfter = 15.Seconds,
             },
         },
     ];

@@ -15,6 +15,9 @@ internal sealed class BackupProgress(ProcessRef address, long next, SimTime now,
     /// <summary>Whether it only votes, and holds no data.</summary>
     public bool IsWitness => isWitness;
 
+    /// <summary>Whether it holds data outside the primary's failure domain, if <c>ack-across</c> is set.</summary>
+    public bool IsRemote { get; set; }
+
     /// <summary>The next position to ship.</summary>
     public long Next { get; set; } = next;
 

@@ -1,3 +1,6 @@
+using Simulation.Components.Placement;
+using Simulation.Kernel.Nodes;
+
 namespace Simulation.Components.Stores.PrimaryBackup;
 
 /// <summary>An attempt to become primary: first on trial, so that a replica that cannot win disturbs
@@ -16,6 +19,7 @@ internal sealed class Candidacy(
 )
 {
     private readonly SortedSet<int> _votes = [self];
+    private readonly SortedSet<int> _emptyVoters = [];
 
     public long Epoch => epoch;
 
@@ -33,7 +37,30 @@ internal sealed class Candidacy(
         if (ballot.IsGranted && ballot.Epoch == epoch && ballot.IsTrial == IsTrial)
         {
             _votes.Add(ballot.Voter);
+            if (ballot.IsEmpty)
+            {
+                _emptyVoters.Add(ballot.Voter);
+            }
         }
+    }
+
+    /// <summary>
+    /// Returns whether the candidate has every write that was acknowledged in two failure domains. It has all writes of
+    /// its voters, so this holds if the other replicas share one domain.
+    /// </summary>
+    /// <param name="holders">The replicas that hold data.</param>
+    /// <param name="level">The kind of failure domain.</param>
+    /// <param name="isEmpty">Whether the candidate's own log is empty.</param>
+    public bool HasAllWrites(IReadOnlyList<ProcessRef> holders, FailureDomain level, bool isEmpty)
+    {
+        bool IsCovered(int place) =>
+            _votes.Contains(place) && !(place == self ? isEmpty : _emptyVoters.Contains(place));
+
+        return Enumerable.Range(0, holders.Count).All(_votes.Contains)
+            || holders
+                .Where((_, place) => !IsCovered(place))
+                .DistinctBy(holder => holder.Node.DomainOf(level), StringComparer.Ordinal)
+                .Count() <= 1;
     }
 
     /// <summary>The trial is won: now it counts.</summary>
@@ -41,6 +68,7 @@ internal sealed class Candidacy(
     {
         IsTrial = false;
         _votes.Clear();
+        _emptyVoters.Clear();
         _votes.Add(self);
     }
 }

@@ -19,10 +19,26 @@ internal static class CommitRule
         options.Mode switch
         {
             ReplicationMode.Async => ownEnd,
-            ReplicationMode.SemiSync => SemiSync(options.SyncBackups, ownEnd, backups),
+            ReplicationMode.SemiSync => SemiSync(
+                options.SyncBackups,
+                options.AckAcross is null ? ownEnd : Remote(ownEnd, backups),
+                backups
+            ),
             ReplicationMode.Sync => Sync(options, ownEnd, backups),
             _ => throw new InvalidOperationException("A mode is async, semi-sync or sync."),
         };
+
+    /// <summary>Limits a log position to what a remote backup has synced, unless all have left the view.</summary>
+    private static long Remote(long ownEnd, IReadOnlyList<BackupProgress> backups)
+    {
+        long end = -1;
+        foreach (BackupProgress backup in backups)
+        {
+            end = backup is { IsRemote: true, IsInView: true } ? Math.Max(end, backup.Synced) : end;
+        }
+
+        return end < 0 ? ownEnd : Math.Min(ownEnd, end);
+    }
 
     private static long SemiSync(int count, long ownEnd, IReadOnlyList<BackupProgress> backups)
     {

@@ -96,7 +96,11 @@ internal sealed record HandOver(long Epoch);
 /// <param name="Voter">The voter's place among the replicas.</param>
 /// <param name="IsGranted">Whether the vote is given.</param>
 /// <param name="IsTrial">Whether it was a trial.</param>
-internal sealed record Ballot(long Epoch, long VoterEpoch, int Voter, bool IsGranted, bool IsTrial);
+internal sealed record Ballot(long Epoch, long VoterEpoch, int Voter, bool IsGranted, bool IsTrial)
+{
+    /// <summary>Whether the voter's log is empty, as after a wipe, so that it may have forgotten writes.</summary>
+    internal bool IsEmpty { get; init; }
+}
 
 /// <summary>The state of a replica up to a position.</summary>
 internal sealed record StateImage(

@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
@@ -123,8 +124,8 @@ public sealed record PrimaryBackupOptions : IValidatedOptions
     /// <summary>When a primary without a majority stops; null for never, so that it goes on until it hears of
     /// a successor.</summary>
     [Option(
-        "How long a primary may be without contact to a majority before it stops serving; off by default, "
-            + "which is how an asynchronous failover loses acknowledged writes.",
+        "How long a primary may be without contact to a majority before it demotes itself. off: an isolated primary "
+            + "keeps acknowledging writes that a failover then loses. The patroni preset sets 15s.",
         Min = "10ms"
     )]
     public SimDuration? StepDownAfter { get; init; }
@@ -151,6 +152,9 @@ public sealed record PrimaryBackupOptions : IValidatedOptions
 
     /// <summary>The failover preset that these settings began with; null for none.</summary>
     internal string? Preset { get; init; }
+
+    /// <summary>The value of <c>replication.ack-across</c>; null if any backup may acknowledge a write.</summary>
+    internal FailureDomain? AckAcross { get; init; }
 
     /// <summary>After which silence writes no longer wait for a backup; null where they never do, or always.</summary>
     internal SimDuration? SilenceMax =>

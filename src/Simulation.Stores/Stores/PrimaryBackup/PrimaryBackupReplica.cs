@@ -134,12 +134,21 @@ internal sealed class PrimaryBackupReplica(
 
     private void StartAgain()
     {
-        Reclaim? claim = options.ResumesAfter is null ? null : Reclaim.Of(place, _self.Journal, _self.Vote);
+        Reclaim? claim = Claim();
         if (_self.IsInMemory)
         {
             _self.Journal.Forget();
         }
 
+        Demote(claim);
+    }
+
+    /// <summary>Returns the request to resume as primary, or null if this replica has to win an election.</summary>
+    private Reclaim? Claim() =>
+        options.ResumesAfter is null ? null : Reclaim.Of(place, _self.Journal, _self.Vote);
+
+    private void Demote(Reclaim? claim)
+    {
         _election.Follow(null);
         if (claim is not null)
         {
@@ -155,7 +164,7 @@ internal sealed class PrimaryBackupReplica(
         }
         else if (_primary.HasLostMajority)
         {
-            _election.Follow(null);
+            Demote(Claim());
         }
         else
         {

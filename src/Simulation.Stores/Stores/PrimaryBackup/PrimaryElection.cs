@@ -186,6 +186,9 @@ internal sealed class PrimaryElection
             source,
             canvass.Candidate,
             new Ballot(canvass.Epoch, Vote.Epoch, _self.Place, isGranted, canvass.IsTrial)
+            {
+                IsEmpty = journal.End == 0,
+            }
         );
     }
 
@@ -298,7 +301,7 @@ internal sealed class PrimaryElection
     /// <summary>After a won trial votes for itself and asks in earnest; after a won vote leads.</summary>
     private void Advance(Candidacy candidacy)
     {
-        if (!candidacy.IsWon)
+        if (!candidacy.IsWon || MayLackWrites(candidacy))
         {
             return;
         }
@@ -329,6 +332,12 @@ internal sealed class PrimaryElection
 
         _role.OpenAfter(TimeFor(_options.Promotion.Takes));
     }
+
+    /// <summary>A resuming primary and the heir of a planned hand-over have all acknowledged writes.</summary>
+    private bool MayLackWrites(Candidacy candidacy) =>
+        _options.AckAcross is { } level
+        && candidacy is { IsPlanned: false, Claim: null }
+        && !candidacy.HasAllWrites(_self.Group.Replicas, level, isEmpty: _self.Journal.End == 0);
 
     private void Restart()
     {

@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
@@ -50,6 +51,15 @@ internal sealed class PrimaryRole
     public void Begin(bool isResumed)
     {
         BackupProgress[] backups = _self.Group.BackupsOf(_context.Address, _journal.End, _context.Now);
+        if (_options.AckAcross is { } level)
+        {
+            string home = _context.Address.Node.DomainOf(level);
+            foreach (BackupProgress backup in backups)
+            {
+                backup.IsRemote = !backup.IsWitness && backup.Address.Node.DomainOf(level) != home;
+            }
+        }
+
         Term = new PrimaryTerm(_self.Epoch, _journal.End, backups)
         {
             IsResumed = isResumed,
