@@ -64,6 +64,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
                     new Window(SimTime.Zero + cell.Options.Warmup, cell.End)
                 )
                 : [],
+            Notes = [.. WriteTargets()],
             Slos = slos,
             Cost = facts.Cost,
             Unlinked = facts.Unlinked,
@@ -122,6 +123,23 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         List<ModelOutcome> own = [.. models.Where(model => model.Workload == record.History.Name)];
         IReadOnlyList<ModelOutcome> calling = namesObserved ? ModelJudge.Complete(record, own, notes) : own;
         return WorkloadMeasurer.Measure(record, own, calling, faults, notes);
+    }
+
+    /// <summary>Names the component that takes the writes of each service that calls several.</summary>
+    private IEnumerable<string> WriteTargets()
+    {
+        foreach (PlannedComponent service in cell.Components)
+        {
+            if (
+                service.Kind.CallsOf(service.Options) is [_, .., string last] calls
+                && DataBehind.Meant(cell.Components, service.Name) is { } store
+            )
+            {
+                string way = store == last ? "" : $" through {last}";
+                yield return $"{service.Name} sends its writes to {store}{way}, the last entry of its calls. "
+                    + $"It only reads from {string.Join(", ", calls.SkipLast(1))}.";
+            }
+        }
     }
 
     private bool IsAboutRecovery() =>

@@ -47,6 +47,7 @@ public static class Service
             [CircuitClosed, CircuitOpened, OutOfMemory, ReplicaEjected, Replaced, Scaled]
         )
         {
+            CallsOf = options => ((ServiceOptions)options).Calls,
             UsesOf = options => ((ServiceOptions)options).Calls,
             MisfitOf = (options, other, others) =>
                 others is ServiceOptions called ? MisfitOf((ServiceOptions)options, other, called) : null,

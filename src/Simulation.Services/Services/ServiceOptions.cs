@@ -62,9 +62,10 @@ public sealed record ServiceOptions : IValidatedOptions
     [Option("Who may wait when all workers of a replica are busy.")]
     public QueueOptions Queue { get; init; } = new();
 
-    /// <summary>Whom it asks.</summary>
+    /// <summary>The components that it calls. The last one takes the writes.</summary>
     [Option(
-        "The components it asks for each request; those after the first are asked without effect: they read.",
+        "The components that it calls for each request. The last entry takes the writes and gives the response. "
+            + "The others are only read.",
         Names = NameKind.Component
     )]
     public IReadOnlyList<string> Calls { get; init; } = [];
