@@ -34,7 +34,9 @@ public sealed record FaultOptions : IValidatedOptions
     public SimDuration Delay { get; init; }
 
     /// <summary>How long it lasts.</summary>
-    [Option("How long it lasts; off: to the end of the run.")]
+    [Option(
+        "How long it lasts. off: to the end of the run, and nodes that it keeps down count as permanently lost."
+    )]
     public SimDuration? For { get; init; }
 
     /// <summary>How often it repeats.</summary>

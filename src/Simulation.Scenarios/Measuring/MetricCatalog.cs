@@ -142,7 +142,7 @@ public static class MetricCatalog
             "lost_writes",
             ["acknowledged_but_lost"],
             MetricUnit.Count,
-            "Acknowledged writes that are gone without a causally later write.",
+            "Acknowledged writes that no surviving node holds, and that no causally later write replaced.",
             ByWorkload,
             DurabilityMeasurement.LostWrites
         ) with

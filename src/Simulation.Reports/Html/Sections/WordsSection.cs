@@ -44,12 +44,12 @@ internal static class WordsSection
         ("refused", "An operation that certainly did not take effect.", _ => true),
         (
             "RPO",
-            "Recovery point: the length of time whose acknowledged writes are not all there after a disaster.",
+            "Recovery point: how far back a fault lost acknowledged writes. Routine write conflicts do not count.",
             report => report.Runs.Any(run => run.Recoveries.Count > 0)
         ),
         (
             "RTO",
-            "Recovery time: from the disaster until clients are served again.",
+            "Recovery time: from a fault until at most 1% of the requests fail.",
             report => report.Runs.Any(run => run.Recoveries.Count > 0)
         ),
         ("seed", "The number from which every random choice of a run comes.", _ => true),
