@@ -57,6 +57,7 @@ public static class ConsumerGroup
             ? queue.For(options, into, meters)
             : OfLog(deployment, options, into, meters, nodes);
         Node[] homes = ReplicaPlacement.ChooseInstances(nodes, options.Members, options.Placement);
+        PlacedReplicas.Record(world, deployment.Name, "consumer group", new ReplicaGroup(homes));
         var members = new List<ProcessRef>();
         for (int member = 0; member < options.Members; member++)
         {

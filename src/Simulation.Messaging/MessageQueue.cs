@@ -47,6 +47,7 @@ internal static class MessageQueue
         }
 
         layout.Install();
+        PlacedReplicas.Record(world, deployment.Name, "queue", ReplicaGroup.WithMajority(nodes));
         int[] homes = [.. nodes.Select(node => node.Index)];
         deployment.Truth.HomesOf = _ => homes;
         return new Component(

@@ -3,6 +3,7 @@ using Simulation.Components.Groups;
 using Simulation.Components.Logs;
 using Simulation.Components.Logs.Cluster;
 using Simulation.Components.LogTransactions;
+using Simulation.Components.Placement;
 using Simulation.Components.Producers;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
@@ -44,6 +45,7 @@ internal static class PartitionedLog
         }
 
         DeployControllers(deployment, layout, masters, controllers);
+        RecordPlacement(deployment, layout, nodes, masters);
         world.Install(PartName(deployment.Name), layout);
         SortedDictionary<string, int[]> homes = new(StringComparer.Ordinal);
         for (int partition = 0; partition < layout.PartitionCount; partition++)
@@ -75,6 +77,29 @@ internal static class PartitionedLog
         world.Installed<LogLayout>(PartName(component));
 
     private static string PartName(string component) => "log " + component;
+
+    /// <summary>A partition's quorum is <c>min-in-sync</c>, below which writes with <c>acks: all</c> fail.</summary>
+    private static void RecordPlacement(
+        ComponentDeployment deployment,
+        LogLayout layout,
+        Node[] nodes,
+        Node[] masters
+    )
+    {
+        IEnumerable<ReplicaGroup> partitions = layout
+            .First.Partitions.Take(layout.PartitionCount)
+            .Select(state => new ReplicaGroup(
+                [.. state.Replicas.Select(broker => nodes[broker])],
+                layout.Options.MinInSync
+            ));
+        PlacedReplicas.Record(deployment.World, deployment.Name, "partition", partitions);
+        PlacedReplicas.Record(
+            deployment.World,
+            deployment.Name,
+            "controller group",
+            ReplicaGroup.WithMajority(masters)
+        );
+    }
 
     private static ProcessRef DeployBroker(
         ComponentDeployment deployment,

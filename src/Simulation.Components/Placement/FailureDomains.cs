@@ -6,6 +6,10 @@ namespace Simulation.Components.Placement;
 /// <summary>Finds the failure domains that a node belongs to.</summary>
 public static class FailureDomains
 {
+    /// <summary>The levels at which a domain can hold several nodes, widest first.</summary>
+    public static IReadOnlyList<FailureDomain> Shared { get; } =
+    [FailureDomain.Cloud, FailureDomain.Region, FailureDomain.Zone];
+
     /// <summary>
     /// Returns the name of the node's domain at <paramref name="level"/>. Two nodes share a domain exactly if the
     /// names are equal. A zone is named <c>region/zone</c>, because regions may reuse zone names.

@@ -13,14 +13,7 @@ namespace Simulation.Components.Placement;
 /// </remarks>
 internal sealed class ReplicaPlacement
 {
-    private static readonly FailureDomain[] SharedLevels =
-    [
-        FailureDomain.Cloud,
-        FailureDomain.Region,
-        FailureDomain.Zone,
-    ];
-
-    private static readonly FailureDomain[] AllLevels = [.. SharedLevels, FailureDomain.Node];
+    private static readonly FailureDomain[] AllLevels = [.. FailureDomains.Shared, FailureDomain.Node];
 
     private readonly int _nodeCount;
     private readonly DomainCounts _empty;
@@ -35,7 +28,7 @@ internal sealed class ReplicaPlacement
         _nodeCount = nodes.Count;
         _empty = DomainCounts.Of(nodes);
         _isInOrder = options.Rule == PlacementRule.InOrder || _empty.IsOneZone;
-        _levels = [.. SharedLevels.OrderBy(level => level == options.Across ? 0 : 1)];
+        _levels = [.. FailureDomains.Shared.OrderBy(level => level == options.Across ? 0 : 1)];
     }
 
     /// <summary>Returns up to <paramref name="count"/> different nodes for one group, in their given order.</summary>
@@ -232,28 +225,28 @@ internal sealed class ReplicaPlacement
             }
         }
 
-        /// <summary>Returns a negative number if <paramref name="one"/> is the less loaded node.</summary>
-        public int Compare(int one, int other, bool isLeader) =>
-            isLeader && Compare(_leaders, one, other) is not 0 and int byLeaders
-                ? byLeaders
-                : Compare(_replicas, one, other);
-
-        public IEnumerable<Int128> Imbalance() =>
-            SharedLevels.SelectMany(level =>
-                (Int128[])[_replicas.Imbalance(level), _leaders.Imbalance(level)]
-            );
-
-        private static int Compare(DomainCounts counts, int one, int other)
+        /// <summary>Returns a negative number if <paramref name="one"/> is the better node for a replica.</summary>
+        public int Compare(int one, int other, bool isLeader)
         {
             foreach (FailureDomain level in AllLevels)
             {
-                if (counts.Load(level, one).CompareTo(counts.Load(level, other)) is not 0 and int order)
+                int byReplicas = _replicas.Load(level, one).CompareTo(_replicas.Load(level, other));
+                int byLeaders = _leaders.Load(level, one).CompareTo(_leaders.Load(level, other));
+
+                // A follower avoids a domain with few leaders, because the next groups' leaders must go there.
+                (int first, int second) = isLeader ? (byLeaders, byReplicas) : (byReplicas, -byLeaders);
+                if (first != 0 || second != 0)
                 {
-                    return order;
+                    return first != 0 ? first : second;
                 }
             }
 
             return 0;
         }
+
+        public IEnumerable<Int128> Imbalance() =>
+            FailureDomains.Shared.SelectMany(level =>
+                (Int128[])[_replicas.Imbalance(level), _leaders.Imbalance(level)]
+            );
     }
 }

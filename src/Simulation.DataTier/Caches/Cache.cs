@@ -93,6 +93,8 @@ public static class Cache
             layout.AddApplication(application);
         }
 
+        string unit = layout.IsSharded ? PlacedReplicas.KeyRange : PlacedReplicas.SingleGroup;
+        PlacedReplicas.Record(world, deployment.Name, unit, layout.Ranges);
         world.Install(deployment.Name, new CacheControl(layout));
         string places = string.Join(" ", nodes.Select(node => node.Name));
         return new Component(

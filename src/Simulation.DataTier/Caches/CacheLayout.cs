@@ -56,6 +56,15 @@ internal sealed class CacheLayout(CacheOptions options, CacheMetrics metrics, Co
     public IEnumerable<(Node Node, CacheTable Table)> Tables =>
         _living.OrderBy(entry => entry.Node.Index).Select(entry => (entry.Node, entry.Living.Table));
 
+    /// <summary>The copies of each key range of the ring, or one group if every node holds every key.</summary>
+    public IEnumerable<ReplicaGroup> Ranges =>
+        Enumerable
+            .Range(0, IsSharded ? _nodes.Count * options.VirtualNodes : 1)
+            .Select(point => new ReplicaGroup([.. HoldersAt(point).Select(holder => holder.Node)]));
+
+    /// <summary>Whether each cache node holds only some of the keys.</summary>
+    public bool IsSharded => options.Replicas < _nodes.Count;
+
     /// <summary>The cache node that a key belongs to.</summary>
     public ProcessRef OwnerOf(string key) => _nodes[Ring.PlaceOf(KeyHash.Of(key))];
 
@@ -64,12 +73,12 @@ internal sealed class CacheLayout(CacheOptions options, CacheMetrics metrics, Co
         options.Replicas == 1 ? [OwnerOf(key)] : HoldersAt(Ring.PointFrom(KeyHash.Of(key)));
 
     /// <summary>Returns the cache nodes that hold the keys at a point of the ring, their owner first.</summary>
-    public IReadOnlyList<ProcessRef> HoldersAt(int point)
+    private ProcessRef[] HoldersAt(int point)
     {
         if (!_holders.TryGetValue(point, out ProcessRef[]? holders))
         {
             _placement ??= new ReplicaPlacement([.. _nodes.Select(node => node.Node)], options.Placement);
-            IReadOnlyList<int> walk = Ring.PlacesFrom(point, _nodes.Count);
+            IReadOnlyList<int> walk = Ring.PlacesFrom(point, options.Replicas == 1 ? 1 : _nodes.Count);
             holders = [.. _placement.ChooseGroup(walk, options.Replicas).Select(place => _nodes[place])];
             _holders.Add(point, holders);
         }

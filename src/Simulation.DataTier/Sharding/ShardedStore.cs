@@ -122,6 +122,13 @@ internal sealed class ShardedStore
             store.DeployShard(homes);
         }
 
+        Node[] witnesses = [.. nodes.Where(plan.Store.PrimaryBackup.IsWitness)];
+        plan.Protocol.RecordPlacement(
+            deployment,
+            "shard",
+            [.. store._groups.Select(group => group.Founders.Concat(witnesses).ToArray())],
+            plan.Store
+        );
         store.DeployMap(shards);
         deployment.Truth.HomesOf = key =>
             [
@@ -251,6 +258,12 @@ internal sealed class ShardedStore
         var ledger = new MapLedger(InitialMap, [.. Enumerable.Range(0, shards)], 0, Targets: [], Moving: -1);
         int size = Math.Min(_nodes.Count, Plan.Factor < 5 ? 3 : 5);
         Node[] homes = ReplicaPlacement.Choose(_nodes, size, new PlacementOptions());
+        PlacedReplicas.Record(
+            _deployment.World,
+            _deployment.Name,
+            "shard map",
+            ReplicaGroup.WithMajority(homes)
+        );
         MapReplicas = new StoreDeployment(
             _deployment.World,
             $"{_deployment.Name}.map",

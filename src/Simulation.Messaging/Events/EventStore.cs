@@ -55,6 +55,7 @@ public static class EventStore
         World world = deployment.World;
         Node[] nodes = world.Topology.ServersIn(options.RunsOn);
         Node[] homes = ReplicaPlacement.Choose(nodes, options.Replicas, options.Placement);
+        PlacedReplicas.Record(world, deployment.Name, "event log", ReplicaGroup.WithMajority(homes));
         var layout = new EventLayout(
             options,
             new EventMeters(world.Metrics, deployment.Name),

@@ -77,6 +77,9 @@ public static class Saga
             new SagaMeters(world.Metrics, deployment.Name, options.Steps),
             [.. options.Steps.Select(step => deployment.Find(step.Call))]
         );
+        ReplicaGroup group =
+            options.By == SagaRule.Choreography ? new(homes) : ReplicaGroup.WithMajority(homes);
+        PlacedReplicas.Record(world, deployment.Name, PlacedReplicas.SingleGroup, group);
         if (options.By == SagaRule.Choreography)
         {
             return ChoreographedSaga.Deploy(deployment, layout, homes);

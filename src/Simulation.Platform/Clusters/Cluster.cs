@@ -105,6 +105,7 @@ public static class Cluster
             );
         }
 
+        ClusterPlacement.Record(deployment, homes, nodes, first);
         control.Deploy(homes, first);
         return new Component(
             deployment.Name,

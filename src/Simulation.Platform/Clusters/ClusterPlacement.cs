@@ -1,3 +1,4 @@
+using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Placement;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
@@ -41,6 +42,35 @@ internal static class ClusterPlacement
     public static PlacementOptions RuleFor(ClusterOptions options, string deployment) =>
         options.Deployments.FirstOrDefault(entry => entry.Key == deployment).Value?.Placement
         ?? new PlacementOptions { Rule = options.Placement.Rule };
+
+    /// <summary>Adds the control plane and the initial pods to the run's placement table.</summary>
+    public static void Record(
+        ComponentDeployment cluster,
+        IReadOnlyList<Node> controlPlane,
+        Node[] workers,
+        ObjectState first
+    )
+    {
+        PlacedReplicas.Record(
+            cluster.World,
+            cluster.Name,
+            "control plane",
+            ReplicaGroup.WithMajority(controlPlane)
+        );
+        Dictionary<string, Node> byName = workers.ToDictionary(node => node.Name, StringComparer.Ordinal);
+        IEnumerable<Pod> pods = first.Objects.All.OfType<Pod>().Where(pod => pod.Node is not null);
+        foreach (
+            IGrouping<string, Node> nodes in pods.GroupBy(pod => pod.Deployment, pod => byName[pod.Node!])
+        )
+        {
+            PlacedReplicas.Record(
+                cluster.World,
+                $"{cluster.Name}.{nodes.Key}",
+                "deployment",
+                new ReplicaGroup([.. nodes])
+            );
+        }
+    }
 
     /// <summary>Returns the place of each control plane node. In order, they are evenly spaced among workers.</summary>
     public static IEnumerable<Place> ControlPlaneOf(ClusterOptions options, Node[] workers)

@@ -80,6 +80,7 @@ public static class Operator
         cluster.Witnesses.Add(judge.Take);
         Node[] nodes = world.Topology.ServersIn(options.RunsOn);
         Node[] homes = ReplicaPlacement.ChooseInstances(nodes, options.Replicas, options.Placement);
+        PlacedReplicas.Record(world, deployment.Name, PlacedReplicas.SingleGroup, new ReplicaGroup(homes));
         List<ProcessRef> processes = [];
         var control = new OperatorControl(world, deployment.Name);
         for (int number = 0; number < options.Replicas; number++)

@@ -50,6 +50,7 @@ public static class SummaryMarkdown
         Slos(text, report);
         Costs(text, report);
         Expectations(text, report);
+        Placement(text, report);
         Faults(text, report);
         foreach ((string file, string title) in charts)
         {
@@ -239,6 +240,29 @@ public static class SummaryMarkdown
                     .. links.Select(view.Cell),
                 ]
             );
+        }
+    }
+
+    private static void Placement(StringBuilder text, Report report)
+    {
+        IReadOnlyList<PlacementView> rows = PlacementView.Of(report);
+        if (rows.Count == 0)
+        {
+            return;
+        }
+
+        text.Append($"\n## Placement {PlacementView.Title}\n\n");
+        string[] heads = PlacementView.HeadsOf(rows);
+        Row(text, heads);
+        Row(text, [.. Enumerable.Repeat("---", heads.Length)]);
+        foreach (PlacementView row in rows)
+        {
+            Row(text, [.. row.Cells.Take(heads.Length)]);
+        }
+
+        foreach (string risk in PlacementView.Risks(report))
+        {
+            text.Append('\n').Append(MarkdownText.Of(risk)).Append('\n');
         }
     }
 

@@ -22,6 +22,7 @@ internal static class HtmlSections
             new("space-time", "Space-time", SpaceTimeSection.Write),
             .. TablesSection.Of(report),
             new("trade-off", "Trade-off", TradeOffSection.Write),
+            new("placement", "Placement", PlacementSection.Write),
             new("faults", "Faults", FaultsSection.Write),
             new("components", "All numbers", ComponentsSection.Write),
             new("reproduce", "Reproduce", ReproduceSection.Write),

@@ -42,6 +42,7 @@ public static class RunJson
             .With("title", run.Title)
             .With("warmup_ns", run.Warmup.Nanoseconds)
             .With("workloads", List(run.Workloads, workload => Workload(run, workload)))
+            .WithOnly(run.Placements.Count > 0, "placements", List(run.Placements, PlacementJson.Of))
             .WithOnly(!run.IsRepeatable, "world", run.World);
 
     /// <summary>A judgement as files spell it.</summary>

@@ -10,6 +10,7 @@ public static class TerminalReport
     {
         Page page = new();
         HeadingSection.Write(page, report, facts);
+        PlacementSection.Write(page, report);
         FaultsSection.Write(page, report);
         StoppedSection.Write(page, report);
         ClientsSection.Write(page, report, facts);

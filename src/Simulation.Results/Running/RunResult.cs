@@ -89,6 +89,9 @@ public sealed record RunResult
     /// <summary>What the design costs a month; null where the scenario names no prices.</summary>
     public CostOutcome? Cost { get; init; }
 
+    /// <summary>Where replicas were at the start. Empty if the topology has a single failure domain.</summary>
+    public IReadOnlyList<PlacementOutcome> Placements { get; init; } = [];
+
     /// <summary>All measured numbers, sorted by name.</summary>
     public required IReadOnlyList<MetricOutcome> Metrics { get; init; }
 

@@ -67,6 +67,9 @@ public sealed record RunFacts
     /// <summary>Who took part, in the order of the topology.</summary>
     public IReadOnlyList<NodeOutcome> Nodes { get; init; } = [];
 
+    /// <summary>Where replicas were at the start of the run.</summary>
+    public IReadOnlyList<PlacementOutcome> Placements { get; init; } = [];
+
     /// <summary>The ways of the requests that were followed.</summary>
     public IReadOnlyList<SpanOutcome> Spans { get; init; } = [];
 

@@ -76,6 +76,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
                 ? Takeovers.Of(happenings, facts.Recovery, facts.Faults.Min(fault => fault.Start))
                 : [],
             Nodes = facts.Nodes,
+            Placements = facts.Placements,
             Spans = facts.Spans,
             Offences = [],
             ResolvedScenario = cell.Resolved,

@@ -70,6 +70,7 @@ public static class ScenarioRunner
             Happenings = [.. live.World.Happenings.All],
             Recovery = RecoveryMarks.Of(cell.Components.Select(component => component.Kind.Recovery)),
             Nodes = [.. live.World.Topology.Nodes.Select(Outcome)],
+            Placements = PlacementMeasurer.Measure(live.World),
             Unlinked = live.World.Topology.Unlinked(),
             Cost = CostMeasurer.Measure(
                 cell.Options.Topology,

@@ -51,7 +51,7 @@ public static class Service
             UsesOf = options => ((ServiceOptions)options).Calls,
             MisfitOf = (options, other, others) =>
                 others is ServiceOptions called ? MisfitOf((ServiceOptions)options, other, called) : null,
-            PlacementsOf = options => [PlacementOf((ServiceOptions)options)],
+            PlacementsOf = options => options is ServiceOptions service ? [PlacementOf(service)] : [],
             HoldsData = false,
             Part = ComponentPart.Front,
             NodesWanted = written => written.Count("autoscale.max") ?? written.Count("replicas") ?? 1,
@@ -149,12 +149,7 @@ public static class Service
         var replicas = new List<ProcessRef>();
         int first = options.Replicas ?? options.Autoscale?.Min ?? nodes.Length;
         int count = options.Autoscale?.Max ?? first;
-        Node[] homes = ReplicaPlacement.ChooseInstances(
-            nodes,
-            count,
-            options.Placement,
-            options.Autoscale is not null
-        );
+        Node[] homes = PlaceReplicas(deployment, options, nodes, first);
         ReplicaSet? set = null;
         for (int index = 0; index < count; index++)
         {
@@ -201,6 +196,30 @@ public static class Service
             IsThere = replica => set?.IsWanted(replicas.IndexOf(replica)) != false,
         };
         return components.Length == 0 ? component : component with { Holders = components[^1].Holders };
+    }
+
+    /// <summary>Returns the node of each replica, including those that an autoscaler may start later.</summary>
+    private static Node[] PlaceReplicas(
+        ComponentDeployment deployment,
+        ServiceOptions options,
+        Node[] nodes,
+        int first
+    )
+    {
+        int count = options.Autoscale?.Max ?? first;
+        Node[] homes = ReplicaPlacement.ChooseInstances(
+            nodes,
+            count,
+            options.Placement,
+            isElastic: options.Autoscale is not null
+        );
+        PlacedReplicas.Record(
+            deployment.World,
+            deployment.Name,
+            PlacedReplicas.SingleGroup,
+            new ReplicaGroup(homes[..first])
+        );
+        return homes;
     }
 
     /// <summary>The autoscaler is the provider's, and on no machine of the design.</summary>

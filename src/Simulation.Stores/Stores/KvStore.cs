@@ -61,6 +61,7 @@ public static class KvStore
             Placement = options.Placement,
         };
         IReadOnlyList<ProcessRef> replicas = protocol.Deploy(store, options);
+        protocol.RecordPlacement(deployment, PlacedReplicas.SingleGroup, [nodes], options);
         if (RaftGroup.In(deployment.World, deployment.Name) is { } group)
         {
             group.Changed = () =>

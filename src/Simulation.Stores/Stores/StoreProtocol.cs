@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Components.Stores.Causal;
 using Simulation.Components.Stores.Chain;
 using Simulation.Components.Stores.Crdt;
@@ -33,6 +34,7 @@ public sealed record StoreProtocol(
             RaftStore.Announcements
         )
         {
+            GroupsOf = StoreGroups.Majority,
             Recovery = RaftStore.Recovery,
             Serves = AnyType,
             HandsOver = true,
@@ -44,6 +46,7 @@ public sealed record StoreProtocol(
             RaftStore.Announcements
         )
         {
+            GroupsOf = StoreGroups.Majority,
             Recovery = RaftStore.Recovery,
             Serves = AnyType,
         },
@@ -55,6 +58,7 @@ public sealed record StoreProtocol(
             RaftStore.Announcements
         )
         {
+            GroupsOf = StoreGroups.Majority,
             Recovery = RaftStore.Recovery,
             Serves = AnyType,
         },
@@ -65,6 +69,7 @@ public sealed record StoreProtocol(
             RaftStore.Announcements
         )
         {
+            GroupsOf = StoreGroups.Majority,
             Recovery = RaftStore.Recovery,
             Serves = AnyType,
         },
@@ -76,6 +81,7 @@ public sealed record StoreProtocol(
             ChainStore.Happenings
         )
         {
+            GroupsOf = StoreGroups.Chain,
             Recovery = RaftStore.Recovery,
             Serves = AnyType,
         },
@@ -87,6 +93,7 @@ public sealed record StoreProtocol(
             ChainStore.Happenings
         )
         {
+            GroupsOf = StoreGroups.Chain,
             Recovery = RaftStore.Recovery,
             Serves = AnyType,
         },
@@ -97,6 +104,7 @@ public sealed record StoreProtocol(
             PrimaryBackupStore.Happenings
         )
         {
+            GroupsOf = StoreGroups.PrimaryBackup,
             Recovery = PrimaryBackupStore.Recovery,
         },
         new(
@@ -104,7 +112,10 @@ public sealed record StoreProtocol(
             "Dynamo: N replicas of a key, R answers to a read, W to a write, repair behind.",
             (deployment, options) => QuorumStore.Deploy(deployment, options.Quorum),
             QuorumStore.Happenings
-        ),
+        )
+        {
+            GroupsOf = StoreGroups.Ring,
+        },
         new(
             "lazy-replication",
             "Every replica takes writes; each is visible only after what its client had seen.",
@@ -143,6 +154,13 @@ public sealed record StoreProtocol(
     /// </summary>
     internal bool HandsOver { get; private init; }
 
+    /// <summary>Returns the replica groups that the protocol forms on the nodes of one store or shard.</summary>
+    internal Func<IReadOnlyList<Node>, KvStoreOptions, IEnumerable<ReplicaGroup>> GroupsOf
+    {
+        get;
+        private init;
+    } = StoreGroups.Leaderless;
+
     /// <summary>Which of its happenings end a phase of a recovery.</summary>
     public RecoveryMarks Recovery { get; private init; } = new();
 
@@ -175,6 +193,27 @@ public sealed record StoreProtocol(
         return serving.Length == 0 ? null
             : serving.Length == types.Length ? Name
             : $"{Name} (type: {KebabCase.Of(serving[0].ToString())})";
+    }
+
+    /// <summary>Adds the groups of a store, or of each of its shards, to the run's placement table.</summary>
+    /// <param name="deployment">The component.</param>
+    /// <param name="unit">What one element of <paramref name="stores"/> is, such as <c>shard</c>.</param>
+    /// <param name="stores">The nodes of the store or of each shard, witnesses included.</param>
+    /// <param name="options">The store's resolved options.</param>
+    internal void RecordPlacement(
+        ComponentDeployment deployment,
+        string unit,
+        IReadOnlyList<IReadOnlyList<Node>> stores,
+        KvStoreOptions options
+    )
+    {
+        bool isRing = GroupsOf(stores[0], options).Skip(1).Any();
+        PlacedReplicas.Record(
+            deployment.World,
+            deployment.Name,
+            isRing ? PlacedReplicas.KeyRange : unit,
+            stores.SelectMany(nodes => GroupsOf(nodes, options))
+        );
     }
 
     /// <summary>The protocol of a name, or null.</summary>

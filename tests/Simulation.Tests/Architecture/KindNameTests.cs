@@ -31,6 +31,7 @@ public sealed partial class KindNameTests
         "Simulation.DataTier/Transactions/DatabaseOptions.cs: primary-backup",
         "Simulation.DataTier/Transactions/ShardedDatabase.cs: partition",
         "Simulation.Histories/Reading/LogSteps.cs: crash",
+        "Simulation.Messaging/PartitionedLog.cs: partition",
         "Simulation.Platform/Pipelines/PipelineOptions.cs: restart",
         "Simulation.Real/Adapters/QueueShape.cs: quorum",
         "Simulation.Real/Adapters/RedisAdapter.cs: database",

@@ -63,9 +63,10 @@ public sealed class ConsistentHashRing
     {
         int wanted = Math.Min(count, Owners.Count);
         var places = new List<int>(wanted);
+        var seen = new HashSet<int>(wanted);
         for (int point = first; places.Count < wanted; point = (point + 1) % _points.Length)
         {
-            if (!places.Contains(_placeOfPoint[point]))
+            if (seen.Add(_placeOfPoint[point]))
             {
                 places.Add(_placeOfPoint[point]);
             }

@@ -121,6 +121,12 @@ public static class Database
             DeployShard(deployment, shard, homes[shard], layout, options);
         }
 
+        PlacedReplicas.Record(
+            world,
+            deployment.Name,
+            "shard",
+            homes.Select(group => ReplicaGroup.WithMajority(group))
+        );
         bool isByKeys = options.Index is not null;
         for (int place = 0; place < nodes.Length; place++)
         {

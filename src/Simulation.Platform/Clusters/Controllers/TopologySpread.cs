@@ -62,10 +62,7 @@ internal static class TopologySpread
         }
 
         int widerDomains = 1;
-        foreach (
-            FailureDomain level in (FailureDomain[])
-                [FailureDomain.Cloud, FailureDomain.Region, FailureDomain.Zone]
-        )
+        foreach (FailureDomain level in FailureDomains.Shared)
         {
             var pods = new Dictionary<string, int>(StringComparer.Ordinal);
             foreach (WorkerNode node in nodes)

@@ -54,10 +54,11 @@ public sealed class HashRing
     internal int[] Walk(int start)
     {
         var nodes = new List<int>(_nodeCount);
+        var seen = new HashSet<int>(_nodeCount);
         for (int step = 0; nodes.Count < _nodeCount; step++)
         {
             int node = _tokens[(start + step) % _tokens.Count].Node;
-            if (!nodes.Contains(node))
+            if (seen.Add(node))
             {
                 nodes.Add(node);
             }

@@ -1,0 +1,24 @@
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Reports.Json;
+
+/// <summary>Writes an entry of a run's placement table as a JSON object.</summary>
+internal static class PlacementJson
+{
+    public static JsonMap Of(PlacementOutcome placement) =>
+        new JsonMap()
+            .With("component", placement.Component)
+            .With("domains", RunJson.List(placement.Domains, Domain))
+            .With("groups", placement.Groups)
+            .With("nodes", placement.Nodes.Select(nodes => (object?)nodes))
+            .With("replicas", placement.Replicas)
+            .With("unit", placement.Unit);
+
+    private static JsonMap Domain(DomainOutcome domain) =>
+        new JsonMap()
+            .With("groups_lost", domain.GroupsLost)
+            .With("level", domain.Level)
+            .With("name", domain.Name)
+            .With("quorums_lost", domain.QuorumsLost)
+            .With("replicas", domain.Replicas);
+}

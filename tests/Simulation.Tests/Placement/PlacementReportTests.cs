@@ -1,0 +1,120 @@
+using System.Text.Json;
+using Simulation.Reports;
+using Simulation.Reports.Designs;
+using Simulation.Reports.Files;
+using Simulation.Reports.Html;
+using Simulation.Reports.Json;
+using Simulation.Reports.Terminal;
+using Simulation.Scenarios.Running;
+using Simulation.Testing;
+using static Simulation.Tests.Placement.PlacementScenario;
+
+namespace Simulation.Tests.Placement;
+
+public sealed class PlacementReportTests
+{
+    private const string Database =
+        "db: {kind: database, shards: 4, isolation: serializable, replication: {factor: 3}}";
+
+    [Fact]
+    public void Every_format_names_the_clouds_that_hold_a_majority()
+    {
+        var report = new Report([Run(Text(Database, TwoClouds))]);
+        const string Risk = "Losing cloud aws or gcp removes the quorum of 2 of";
+
+        Assert.Equal(
+            $"""
+
+            Placement   at the start of the run
+              component  replicas      by failure domain
+              db         4 shards x 3  cloud aws: 6, gcp: 6
+              {Risk} db's 4 shards.
+
+            """,
+            Terminal(report)
+        );
+        Assert.Contains(Risk, SummaryMarkdown.Write(report, []), StringComparison.Ordinal);
+        Assert.Contains(Risk, HtmlReport.Write(report), StringComparison.Ordinal);
+        using JsonDocument json = JsonDocument.Parse(JsonText.Write(RunJson.Of(report.Runs[0])));
+        JsonElement placement = json.RootElement.GetProperty("placements")[0];
+        Assert.Equal(2, placement.GetProperty("domains")[0].GetProperty("quorums_lost").GetInt32());
+        Assert.Equal("g-1", placement.GetProperty("nodes")[0][1].GetString());
+    }
+
+    [Fact]
+    public void A_single_failure_domain_is_not_reported()
+    {
+        RunResult run = Run(Text(Database, "r: {nodes: 6}, users: {}"));
+
+        Assert.Empty(run.Placements);
+        Assert.Equal("", Terminal(new Report([run])));
+    }
+
+    [Fact]
+    public void The_narrowest_domain_with_the_same_effect_is_named()
+    {
+        const string Regions = "a: {cloud: aws, zones: [x, y], nodes: 4}, g: {cloud: gcp, nodes: 1}";
+        RunResult run = Run(Text("db: {kind: kv-store, protocol: raft, runs-on: [a-1, a-3, g]}", Regions));
+
+        Assert.Equal(
+            ["Losing zone a/x removes the quorum of db's replica group."],
+            PlacementView.Risks(new Report([run]))
+        );
+    }
+
+    [Fact]
+    public void A_witness_counts_toward_the_quorum_but_holds_no_replica()
+    {
+        const string Store =
+            "db: {kind: kv-store, protocol: primary-backup, runs-on: [a-1, g-1, z-1], "
+            + "primary-backup: {witnesses: [z]}}";
+
+        Assert.Equal(
+            [("aws", 1, 0), ("azure", 0, 0), ("gcp", 1, 0)],
+            Run(Text(Store))
+                .Placements[0]
+                .Domains.Select(cloud => (cloud.Name, cloud.Replicas, cloud.QuorumsLost))
+        );
+    }
+
+    [Fact]
+    public void Hundreds_of_partitions_in_many_zones_take_a_few_lines()
+    {
+        const string Regions = "r: {zones: [a, b, c, d, e, f, g], nodes: 7}";
+        RunResult run = Run(Text("log: {kind: message-broker, partitions: 300}", Regions, duration: "10ms"));
+
+        Assert.Equal(
+            """
+
+            Placement   at the start of the run
+              component  replicas                by failure domain
+              log        300 partitions x 1      42 to 43 in each of 7 zones
+              log        1 controller group x 3  zone r/a: 1, r/b: 1, r/c: 1
+              Losing zone r/a, r/b, r/c or 4 others removes every replica of 42 to 43 of log's 300 partitions.
+
+            """,
+            Terminal(new Report([run]))
+        );
+    }
+
+    [Fact]
+    public void A_risk_names_the_designs_that_have_it()
+    {
+        string text = Text(
+            "db: {kind: kv-store, protocol: raft, replication: {factor: 3}, placement: \"${rule}\"}",
+            rest: "workload: []\nparams: {rule: spread}\nmatrix: {rule: [spread, in-order]}"
+        );
+
+        Assert.Equal(
+            ["Losing cloud aws removes every replica of db's replica group (only in: in-order)."],
+            PlacementView.Risks(new Report([.. TestScenario.Load(text).Select(TestScenario.RunAsAsked)]))
+        );
+    }
+
+    private static string Terminal(Report report)
+    {
+        var page = new Page();
+        PlacementSection.Write(page, report);
+        return TerminalReport.Plain(page.Lines);
+    }
+}
