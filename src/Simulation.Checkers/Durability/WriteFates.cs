@@ -3,7 +3,7 @@ using Simulation.Kernel.Archives;
 
 namespace Simulation.Checkers.Durability;
 
-/// <summary>Finds <see cref="LostWrites"/> one operation at a time, for callers that already scan the history.</summary>
+/// <summary>Finds <see cref="LostWrites"/> one operation at a time, for a caller that scans the history.</summary>
 /// <param name="count">The number of operations in the whole history.</param>
 /// <param name="truth">What replicas showed.</param>
 /// <param name="replicas">The replicas that are live at the end; null for all that ever showed anything.</param>

@@ -1,4 +1,3 @@
-using Simulation.Components.Placement;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Failover;
 using Simulation.Components.Stores.PrimaryBackup;
@@ -64,48 +63,21 @@ public sealed partial record DatabaseOptions
     }
 
     /// <summary>The nodes that it lives on: with a <see cref="Primary"/>, the first free one of each place.</summary>
-    internal Node[] NodesOf(Topology topology)
-    {
-        Node[] there = topology.ServersIn(RunsOn);
-        return Primary is null ? there : FirstOfEachPlace(there, (node, place) => node.IsIn(place));
-    }
+    internal Node[] NodesOf(Topology topology) =>
+        Choose(topology.ServersIn(RunsOn), (node, place) => node.IsIn(place));
 
-    /// <summary>Returns the problem with <c>replication.ack-across</c>, or null if it is valid or not set.</summary>
-    internal TopologyProblem? CheckAckAcross(IReadOnlyList<NodeSite> nodes)
-    {
-        if (Replication.AckAcross is null)
-        {
-            return null;
-        }
-
-        NodeSite[] there = [.. nodes.Where(node => RunsOn.Count == 0 || RunsOn.Any(node.IsIn))];
-        if (Primary is not null)
-        {
-            NodeSite[] chosen = FirstOfEachPlace(there, (node, place) => node.IsIn(place));
-            return RemoteAcknowledgement.Check(ToStore([]).Resolved, chosen, isSharded: false);
-        }
-
-        KvStoreOptions shard = ShardedDatabase.StoreOf(this) with
-        {
-            Replication = Replication,
-            Placement = Placement,
-        };
-        return RemoteAcknowledgement.Check(shard, there, isSharded: true);
-    }
-
-    private T[] FirstOfEachPlace<T>(T[] nodes, Func<T, string, bool> isIn)
-        where T : class
+    /// <summary>Selects the database's nodes from the servers in <see cref="RunsOn"/>.</summary>
+    internal T[] Choose<T>(T[] servers, Func<T, string, bool> isIn)
     {
         var chosen = new List<T>();
-        foreach (string place in (IEnumerable<string>)[Primary!, .. Replicas, .. Voters])
+        foreach (
+            string place in Primary is null ? [] : (IEnumerable<string>)[Primary, .. Replicas, .. Voters]
+        )
         {
-            if (nodes.FirstOrDefault(node => isIn(node, place) && !chosen.Contains(node)) is { } node)
-            {
-                chosen.Add(node);
-            }
+            chosen.AddRange(servers.Where(node => isIn(node, place)).Except(chosen).Take(1).ToArray());
         }
 
-        return [.. chosen];
+        return Primary is null ? servers : [.. chosen];
     }
 
     private IEnumerable<(string Key, string Message)> ValidateStandbys()

@@ -19,8 +19,7 @@ namespace Simulation.Components.Logs;
 /// KIP-98, KIP-101, KIP-320, KIP-497.</remarks>
 /// <param name="number">Its number among the brokers.</param>
 /// <param name="layout">What all brokers know.</param>
-/// <param name="truths">Its copies' part of the ground truth, by partition; null for partitions that it does not
-/// keep.</param>
+/// <param name="truths">The ground truth of its replicas, by partition; null if it has no replica.</param>
 internal sealed class LogBroker(int number, LogLayout layout, IReadOnlyList<ReplicaTruth?> truths) : Process
 {
     /// <summary>When Linux writes back what nobody synced: <c>vm.dirty_expire_centisecs</c>.</summary>

@@ -220,7 +220,7 @@ public static class MetricCatalog
             "rto",
             ["recovery_time"],
             MetricUnit.Duration,
-            "The time from a fault until at most 1% of requests fail; the worst of the faults that begin in the window.",
+            "The time from a fault until at most 1% of requests fail; the worst among the faults of the window.",
             ByWorkload,
             RecoveryMeasurement.Time
         ),

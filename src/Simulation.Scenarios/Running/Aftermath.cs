@@ -9,8 +9,8 @@ using Simulation.Scenarios.Facts;
 namespace Simulation.Scenarios.Running;
 
 /// <summary>
-/// The settling phase after a run, which decides what data survives. Faults are healed and stopped nodes restart, except
-/// for the nodes that the scenario never brings back. Only the count of lost writes uses what happens in this phase.
+/// The settling phase after a run, which decides what data survives. Faults are healed and stopped nodes restart,
+/// except for the nodes that the scenario never brings back. Only the count of lost writes uses this phase.
 /// </summary>
 internal static class Aftermath
 {

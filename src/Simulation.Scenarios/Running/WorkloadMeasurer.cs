@@ -92,7 +92,7 @@ internal static class WorkloadMeasurer
                 .Select(worst => (worst.Query, worst.Age)),
         ];
 
-    /// <summary>A derived store that lost nodes can be rebuilt, so writes that its source still has are not lost.</summary>
+    /// <summary>A derived store that lost nodes can be rebuilt, so writes in its source are not lost.</summary>
     private static IReadOnlyList<Operation>? NotInSource(WorkloadRecord run, IReadOnlyList<Operation>? lost)
     {
         if (lost is null || run.Origin is not { } source || run.Replicas.All(run.SurvivingReplicas.Contains))

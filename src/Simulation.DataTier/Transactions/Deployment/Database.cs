@@ -61,7 +61,7 @@ public static class Database
             CopiesOf = options =>
                 (((DatabaseOptions)options).RunsOn, ((DatabaseOptions)options).Replication.Factor),
             PlacementsOf = options => [PlacementOf((DatabaseOptions)options)],
-            TopologyProblemOf = (options, nodes) => ((DatabaseOptions)options).CheckAckAcross(nodes),
+            TopologyProblemOf = (options, nodes) => CheckAckAcross((DatabaseOptions)options, nodes),
             Metrics = [.. MoveMetrics.All, .. QueryMetrics.All],
             Tables = [ShardReport.Of],
             Roles = [.. KvStore.Kind.Roles, "server", MapReplica.KeeperRole],
@@ -90,6 +90,27 @@ public static class Database
             HasSeveralGroups = true,
             Unused = options.Primary is null ? null : "'primary' and 'replicas' already choose its nodes",
         };
+
+    private static TopologyProblem? CheckAckAcross(DatabaseOptions options, IReadOnlyList<NodeSite> servers)
+    {
+        if (options.Replication.AckAcross is null)
+        {
+            return null;
+        }
+
+        NodeSite[] nodes = options.Choose(
+            [.. servers.Where(node => options.RunsOn.Count == 0 || options.RunsOn.Any(node.IsIn))],
+            (NodeSite node, string place) => node.IsIn(place)
+        );
+        KvStoreOptions store = options.Primary is null
+            ? ShardedDatabase.StoreOf(options) with
+            {
+                Replication = options.Replication,
+                Placement = options.Placement,
+            }
+            : options.ToStore([]).Resolved;
+        return RemoteAcknowledgement.Check(store, nodes, isSharded: options.Primary is null);
+    }
 
     private static Component Deploy(ComponentDeployment deployment, DatabaseOptions options)
     {
