@@ -47,7 +47,7 @@ public sealed class CacheHoldersTests : IDisposable
     }
 
     private CacheHolders Holders(CacheLayout layout) =>
-        new(layout, _test.World.Topology.AddNode("home", new Place("", "lab", "")).Clock);
+        new(layout, _test.World.Topology.AddNode("home", new Place("", "lab", "")));
 
     private CacheLayout Layout(int replicas)
     {
