@@ -131,7 +131,7 @@ internal sealed class HandOver(
         End(Ledger.Map with { Epoch = Ledger.FrozenAt }, () => AwaitServers(source));
     }
 
-    /// <summary>Waits until all servers of a shard respond, because another freeze would block the part in vain.</summary>
+    /// <summary>Waits until all servers of a shard respond. Until then, a freeze cannot succeed.</summary>
     private void AwaitServers(int shard) =>
         pause.Begin(
             RetryAfter,

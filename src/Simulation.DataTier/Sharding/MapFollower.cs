@@ -81,13 +81,13 @@ internal sealed class MapFollower
             case ShardingMessage.AskMap ask when _view.State is { } state && state.Version > ask.KnownVersion:
                 _context.Send(source, new ShardingMessage.TellMap(ask.Incarnation, state));
                 break;
-            case ShardingMessage.TellMap told when told.Incarnation != _context.Address.Incarnation:
+            case ShardingMessage.TellMap answer when answer.Incarnation != _context.Address.Incarnation:
                 break;
-            case ShardingMessage.TellMap told when _recovery is not null:
-                _recovery.Take(source, told.State);
+            case ShardingMessage.TellMap answer when _recovery is not null:
+                _recovery.Take(source, answer.State);
                 break;
-            case ShardingMessage.TellMap told:
-                Adopt(told.State);
+            case ShardingMessage.TellMap answer:
+                Adopt(answer.State);
                 break;
             case ShardingMessage.MapChanged changed when _view.State is not null:
                 Adopt(new MapState(changed.Map));

@@ -38,7 +38,7 @@ internal sealed class MapReplica(
     public override string Describe() =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{Core.State.Role} term {Term} epoch {_ledger.Map.Epoch} part {_ledger.Moving} changes {_ledger.WishesBegun}"
+            $"{Core.State.Role} term {Term} epoch {_ledger.Map.Epoch} part {_ledger.Moving}"
         );
 
     /// <inheritdoc/>

@@ -89,7 +89,7 @@ public sealed class ShardMapFailureTests
                 .. Enumerable
                     .Range(0, 3)
                     .Select(turn =>
-                        $"at: {4 + (5 * turn)}s, for: 100ms, restart-after: 100ms, inject: {fault}, nodes: [n{4 + turn}]"
+                        $"at: {4 + (5 * turn)}s, restart-after: 100ms, inject: {fault}, nodes: [n{4 + turn}]"
                     ),
             ],
             seconds: 28
