@@ -257,7 +257,7 @@ internal sealed class ShardedStore
 
         var ledger = new MapLedger(InitialMap, [.. Enumerable.Range(0, shards)], 0, Targets: [], Moving: -1);
         int size = Math.Min(_nodes.Count, Plan.Factor < 5 ? 3 : 5);
-        Node[] homes = ReplicaPlacement.Choose(_nodes, size, new PlacementOptions());
+        Node[] homes = ReplicaPlacement.Choose(_nodes, size, Plan.Store.Placement);
         PlacedReplicas.Record(
             _deployment.World,
             _deployment.Name,

@@ -162,6 +162,35 @@ public sealed class ShardMapFailureTests
             )
         );
 
+    [Theory]
+    [InlineData("aws", "a1", "g2")]
+    [InlineData("gcp", "g1", "z2")]
+    [InlineData("azure", "z1", "a2")]
+    public void Replica_in_any_lost_cloud_can_be_replaced(string cloud, string leaves, string joins) =>
+        AssertHeld(
+            Run(
+                $$$"""
+                scenario: v1
+                name: three-clouds
+                duration: 14s
+                topology:
+                  regions:
+                    a: {cloud: aws, nodes: [a1, a2]}
+                    g: {cloud: gcp, nodes: [g1, g2]}
+                    z: {cloud: azure, nodes: [z1, z2]}
+                components:
+                  db: {kind: database, replication: {factor: 3}}
+                workload:
+                  - {name: load, clients: {a: 1, g: 1, z: 1}, target: db, rate: 10/s}
+                faults:
+                  - {id: outage, at: 1s, inject: cloud-outage, cloud: {{{cloud}}}}
+                  - {id: move, at: 2s, inject: move-replica, component: db, leaves: {{{leaves}}}, joins: {{{joins}}}}
+                expect:
+                  - that: db.replicas-moved == 1
+                """
+            )
+        );
+
     private static void AssertSurvives(
         string change,
         string fault,
