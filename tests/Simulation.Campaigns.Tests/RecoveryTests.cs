@@ -78,7 +78,7 @@ public sealed class RecoveryTests : IDisposable
         }
     }
 
-    [Fact]
+    [SlowFact]
     public async Task A_journal_lets_one_of_two_writers_win_a_place()
     {
         CampaignNode node = await OpenAsync();

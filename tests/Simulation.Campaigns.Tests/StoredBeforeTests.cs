@@ -12,7 +12,7 @@ public sealed class StoredBeforeTests : IDisposable
 
     private readonly string _folder = Directory.CreateTempSubdirectory("simlab-before-").FullName;
 
-    [Fact]
+    [SlowFact]
     public async Task A_campaign_of_the_release_9ca0a2c_goes_on_where_it_stopped()
     {
         string file = Path.Combine(_folder, "campaigns.db");

@@ -11,6 +11,19 @@ public sealed class SweepTests : IDisposable
 
     private static string Scenario => Repository.PathOf("scenarios", "negative", "raft-local-reads.yaml");
 
+    [Fact]
+    public void A_sweep_records_one_result_for_each_seed()
+    {
+        string folder = Path.Combine(_folder, "out");
+        using LabProcess sweep = LabProcess.Sweep(TinyScenario.In(_folder), "1..4", folder);
+
+        (string said, _) = sweep.Finish();
+
+        Assert.Contains("4 of 4 trials: ", said);
+        Assert.Contains(" 0 unknown", said);
+        Assert.Equal([0, 1, 2, 3], Journal.In(folder).Recorded().Order());
+    }
+
     [SlowFact]
     public void A_sweep_that_was_killed_goes_on_and_ends_with_what_an_undisturbed_one_has()
     {
@@ -75,7 +88,7 @@ public sealed class SweepTests : IDisposable
         Assert.Contains("did not end within", said);
     }
 
-    [Fact]
+    [SlowFact]
     public void Until_fail_stops_early_and_the_same_command_goes_on_to_the_next_failure()
     {
         int done = UntilFail();
