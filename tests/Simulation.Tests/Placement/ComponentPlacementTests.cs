@@ -83,6 +83,35 @@ public sealed class ComponentPlacementTests
         Assert.Equal([1, 1, 1], run.Placements[0].Domains.Select(zone => zone.Replicas));
     }
 
+    [Theory]
+    [InlineData("spread", 3)]
+    [InlineData("{across: zone}", 2)]
+    public void Pods_stay_spread_in_a_rollout_and_share_a_zone_only_if_allowed(string rule, int readyAtEnd)
+    {
+        string cluster =
+            "x: {kind: cluster, control-plane: 3, deployments: {web: {replicas: 3, placement: RULE}}}";
+        foreach (string zone in (string[])["a", "b", "c"])
+        {
+            string rest = $$"""
+                workload: []
+                faults:
+                  - {id: roll, at: 5s, inject: rollout, component: x.web, version: v2}
+                  - {id: out, at: 1m, inject: zone-outage, zone: {{zone}}}
+                expect:
+                  - {that: "max(x.ready, deployment=web) == 2", during: 3m..4m}
+                  - {that: "min(x.ready, deployment=web) == {{readyAtEnd}}", during: 470s..8m}
+                """;
+            string text = Text(
+                cluster.Replace("RULE", rule, StringComparison.Ordinal),
+                "r: {zones: [a, b, c], nodes: 6}",
+                rest,
+                "8m"
+            );
+
+            Assert.All(Run(text).Expectations, one => Assert.Equal(Judgement.Held, one.Judgement));
+        }
+    }
+
     [Fact]
     public void Spreading_keeps_the_configured_primary()
     {

@@ -21,6 +21,10 @@ internal sealed class PodPlaces
     /// <summary>How many pods of a deployment are on a node.</summary>
     public int CountOf(string node, string deployment) => Of(node).Deployments.GetValueOrDefault(deployment);
 
+    /// <summary>Returns how many pods on a node have a pod's deployment and version and are not terminating.</summary>
+    public int PeersOn(string node, Pod pod) =>
+        Of(node).Versions.GetValueOrDefault((pod.Deployment, pod.Version));
+
     /// <summary>The node on which a pod is counted; null for none.</summary>
     public string? NodeOf(ObjectKey pod) => _counted.GetValueOrDefault(pod)?.Node;
 
@@ -52,6 +56,12 @@ internal sealed class PodPlaces
         place.Cores += sign * pod.Requests.Cores;
         place.Memory += sign * pod.Requests.Memory.Bytes;
         place.Deployments[pod.Deployment] = place.Deployments.GetValueOrDefault(pod.Deployment) + sign;
+        if (!pod.IsLeaving)
+        {
+            (string, string) version = (pod.Deployment, pod.Version);
+            place.Versions[version] = place.Versions.GetValueOrDefault(version) + sign;
+        }
+
         if (sign > 0)
         {
             place.Pods.Add(pod.Name, pod);
@@ -77,6 +87,8 @@ internal sealed class PodPlaces
         public SortedDictionary<string, Pod> Pods { get; } = new(StringComparer.Ordinal);
 
         public Dictionary<string, int> Deployments { get; } = [];
+
+        public Dictionary<(string Deployment, string Version), int> Versions { get; } = [];
 
         public int Cores { get; set; }
 

@@ -7,14 +7,12 @@ namespace Simulation.Components.Clusters.Controllers;
 /// <remarks>
 /// Source: Kubernetes, scheduler plugins PodTopologySpread and InterPodAffinity. Kubernetes spreads over nodes and
 /// zones by default, and weights each by the logarithm of its number of domains. Here regions and clouds count too,
-/// and all levels have the same weight.
+/// and all levels have the same weight. A pod's peers are the pods of its deployment and version that are not
+/// terminating, so that a rollout can proceed and ends evenly spread.
 /// </remarks>
 internal static class TopologySpread
 {
-    /// <summary>
-    /// Returns the nodes whose domain has no other pod of the same deployment and version. Other versions and
-    /// terminating pods do not count, so that a rollout can proceed.
-    /// </summary>
+    /// <summary>Returns the nodes that a rule with <c>across</c> permits, which is all of them without one.</summary>
     public static IEnumerable<WorkerNode> Allowed(
         Pod pod,
         IReadOnlyList<WorkerNode> nodes,
@@ -27,18 +25,14 @@ internal static class TopologySpread
             return nodes;
         }
 
-        HashSet<string> taken = [.. nodes.Where(HasPeer).Select(node => DomainOf(node, level))];
+        HashSet<string> taken =
+        [
+            .. nodes.Where(node => places.PeersOn(node.Name, pod) > 0).Select(node => DomainOf(node, level)),
+        ];
         return nodes.Where(node => !taken.Contains(DomainOf(node, level)));
-
-        bool HasPeer(WorkerNode node) =>
-            places
-                .On(node.Name)
-                .Any(other =>
-                    other.Deployment == pod.Deployment && other.Version == pod.Version && !other.IsLeaving
-                );
     }
 
-    /// <summary>Returns, for each candidate, the deployment's pods summed over the candidate's domains.</summary>
+    /// <summary>Returns, for each candidate, the pod's peers summed over the candidate's domains.</summary>
     /// <param name="pod">The pod to schedule.</param>
     /// <param name="candidates">The nodes that have room for the pod.</param>
     /// <param name="nodes">All nodes.</param>
@@ -52,15 +46,12 @@ internal static class TopologySpread
         PlacementOptions rule
     )
     {
-        int[] crowding = [.. candidates.Select(node => places.CountOf(node.Name, pod.Deployment))];
-        if (
-            rule.Rule == PlacementRule.InOrder
-            || Array.TrueForAll(candidates, node => node.Place == candidates[0].Place)
-        )
+        if (rule.Rule == PlacementRule.InOrder || nodes.All(node => node.Place == nodes[0].Place))
         {
-            return crowding;
+            return [.. candidates.Select(node => places.CountOf(node.Name, pod.Deployment))];
         }
 
+        int[] crowding = [.. candidates.Select(node => places.PeersOn(node.Name, pod))];
         int widerDomains = 1;
         foreach (FailureDomain level in FailureDomains.Shared)
         {
@@ -68,7 +59,7 @@ internal static class TopologySpread
             foreach (WorkerNode node in nodes)
             {
                 string domain = DomainOf(node, level);
-                pods[domain] = pods.GetValueOrDefault(domain) + places.CountOf(node.Name, pod.Deployment);
+                pods[domain] = pods.GetValueOrDefault(domain) + places.PeersOn(node.Name, pod);
             }
 
             // A level that does not divide the wider one would count the same pods twice.
