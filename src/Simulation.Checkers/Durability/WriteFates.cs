@@ -56,7 +56,7 @@ public sealed class WriteFates(
         Replacements replacements = new();
         foreach ((int write, int replaced) in truth.Log.Replacements(truth.Log.Count))
         {
-            replacements.Add(PlaceOf(write, count), PlaceOf(replaced, count));
+            replacements.Add(IndexOf(write), IndexOf(replaced));
         }
 
         IEnumerable<int> final = truth
@@ -64,7 +64,7 @@ public sealed class WriteFates(
             .Where(Survives)
             .Select(shown => shown.Write)
             .Concat(truth.Buffered)
-            .Select(write => PlaceOf(write, count));
+            .Select(IndexOf);
         return Keep(final, replacements);
     }
 
@@ -88,10 +88,15 @@ public sealed class WriteFates(
     private bool Survives(Shown shown) =>
         shown.Write != Applied.Nothing && _survivors?.Contains(shown.Replica) != false;
 
-    /// <summary>Writes that components make themselves, numbered below zero, come behind those of clients: a client's
-    /// write that one of them replaced is not lost.</summary>
-    private static int PlaceOf(int write, int count) =>
-        write >= Applied.Nothing ? write : count + Applied.Nothing - 1 - write;
+    /// <summary>
+    /// Returns a write's index in the tables. The writes of components follow those of clients, so that a client's
+    /// write that one of them replaced is not lost. Their calls count down from -1 and their transactions count up from
+    /// <see cref="int.MinValue"/>; the two kinds alternate.
+    /// </summary>
+    private int IndexOf(int write) =>
+        write >= Applied.Nothing ? write
+        : write > int.MinValue / 2 ? count + 2 * (Applied.Nothing - 1 - write)
+        : count + 2 * (write - int.MinValue) + 1;
 
     /// <summary>Goes from the latest write to the earliest, so that the tables of a long run are read once.</summary>
     private static SpillingArray<bool> Keep(IEnumerable<int> final, Replacements replaced)

@@ -71,6 +71,23 @@ public sealed class PermanentLossTests
             $"{{id: out, at: 10s, inject: crash, nodes: [{nodes}]}}"
         ).Expect(expectation, "rpo < 2s");
 
+    [Theory]
+    [InlineData("b", "lost_writes == 0")]
+    [InlineData("a", "lost_writes == 0")]
+    [InlineData("a, b", "lost_writes > 150")]
+    public void A_derived_store_loses_writes_only_together_with_its_source(
+        string nodes,
+        string expectation
+    ) =>
+        Scenario(
+                "source: {kind: database, isolation: serializable, runs-on: [a]}, "
+                    + "sink: {kind: kv-store, protocol: raft, runs-on: [b]}, "
+                    + "db: {kind: derived-store, by: outbox, source: source, sink: sink, runs-on: [x]}",
+                Keys + ", lasts: 9s",
+                $"{{id: out, at: 12s, inject: crash, nodes: [{nodes}]}}"
+            )
+            .Expect(expectation);
+
     [Fact]
     public void A_transaction_is_lost_with_any_of_its_shards()
     {

@@ -96,7 +96,7 @@ internal static class SelfRun
         new(
             "patroni",
             "The leader's key, renewed every 10 s, expires after 30 s, and a replica that gets it is promoted. "
-                + "A primary without a majority of the nodes, which stand for the DCS, demotes itself after 15 s.",
+                + "A primary without a majority of the nodes, which model the DCS, demotes itself after 15 s.",
             "Patroni documentation, \"Dynamic Configuration Settings\": ttl 30 s, loop_wait 10 s, retry_timeout 10 s",
             "primary-backup",
             20.Seconds,
