@@ -14,6 +14,9 @@ internal sealed class CacheHolders(CacheLayout layout, Node home)
     private readonly Dictionary<ProcessRef, SimTime> _silentUntil = [];
     private readonly Dictionary<ProcessRef, SimTime> _heardAt = [];
 
+    /// <summary>The read order for each of the layout's holder lists, of which there is one per key range.</summary>
+    private readonly Dictionary<IReadOnlyList<ProcessRef>, ProcessRef[]> _nearestFirst = [];
+
     private bool AreReplicated => layout.Options.Replicas > 1;
 
     /// <summary>Whether a node is left alone for now.</summary>
@@ -23,12 +26,22 @@ internal sealed class CacheHolders(CacheLayout layout, Node home)
     /// Returns the nearest cache node that holds a key and has not timed out lately, or the nearest of all if each
     /// has. Equally near nodes are tried in ring order.
     /// </summary>
-    public ProcessRef ToAsk(string key) =>
-        AreReplicated
-            ? layout
-                .HoldersOf(key)
-                .MinBy(holder => (IsSilent(holder), CandidateOrder.Distance(home.Place, holder.Node.Place)))!
-            : layout.OwnerOf(key);
+    public ProcessRef ToAsk(string key)
+    {
+        if (!AreReplicated)
+        {
+            return layout.OwnerOf(key);
+        }
+
+        IReadOnlyList<ProcessRef> holders = layout.HoldersOf(key);
+        if (!_nearestFirst.TryGetValue(holders, out ProcessRef[]? ordered))
+        {
+            ordered = CandidateOrder.ByNearness(home.Place, 0, holders);
+            _nearestFirst.Add(holders, ordered);
+        }
+
+        return Array.Find(ordered, holder => !IsSilent(holder)) ?? ordered[0];
+    }
 
     /// <summary>A node has not said what it holds of a key: whether another one can be asked.</summary>
     public bool CanReplace(ProcessRef silent, string key)
