@@ -27,13 +27,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         IReadOnlyList<ModelOutcome> models = IsCut ? [] : ModelJudge.Judge(cell, facts, notes);
         IReadOnlyList<WorkloadOutcome> workloads =
         [
-            .. facts.Records.Select(record =>
-                Measure(record, models, facts.Faults, notes) with
-                {
-                    Target = TargetOf(record),
-                    Called = PromiseOf(record),
-                }
-            ),
+            .. facts.Records.Select(record => Measure(record, models, facts.Faults, notes)),
         ];
         IReadOnlyList<SloOutcome> slos = SloMeasurer.Measure(
             cell,
@@ -123,7 +117,11 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
     {
         List<ModelOutcome> own = [.. models.Where(model => model.Workload == record.History.Name)];
         IReadOnlyList<ModelOutcome> calling = namesObserved ? ModelJudge.Complete(record, own, notes) : own;
-        return WorkloadMeasurer.Measure(record, own, calling, faults, notes);
+        return WorkloadMeasurer.Measure(record, own, calling, faults, notes) with
+        {
+            Target = TargetOf(record),
+            Called = PromiseOf(record),
+        };
     }
 
     /// <summary>Names the component that takes the writes of each service that calls several.</summary>

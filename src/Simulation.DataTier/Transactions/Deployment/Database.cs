@@ -114,8 +114,7 @@ public static class Database
 
     private static Component Deploy(ComponentDeployment deployment, DatabaseOptions options)
     {
-        World world = deployment.World;
-        Node[] nodes = options.NodesOf(world.Topology);
+        Node[] nodes = options.NodesOf(deployment.World.Topology);
         foreach (Node node in nodes)
         {
             options.Disk.Fit(node.Device);
@@ -131,6 +130,16 @@ public static class Database
             return ShardedDatabase.Deploy(deployment, options, nodes);
         }
 
+        return DeployTransactional(deployment, options, nodes);
+    }
+
+    private static Component DeployTransactional(
+        ComponentDeployment deployment,
+        DatabaseOptions options,
+        Node[] nodes
+    )
+    {
+        World world = deployment.World;
         ShardMap? map =
             options.Partition == new PartitionOptions()
                 ? null
