@@ -65,7 +65,7 @@ internal sealed partial class RaftReplica
         }
 
         // A follower that cannot prove its freshness now will serve bounded-staleness reads again once it can.
-        bool isTemporary = bound is not null && !IsOutside && KvFunctions.IsRead(request.Function);
+        bool isTemporary = _staleness is not null && !IsOutside && KvFunctions.IsRead(request.Function);
         Send(
             client,
             isTemporary

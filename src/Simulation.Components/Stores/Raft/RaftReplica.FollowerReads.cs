@@ -6,20 +6,8 @@ namespace Simulation.Components.Stores.Raft;
 /// <content>How followers serve reads whose staleness is bounded.</content>
 internal sealed partial class RaftReplica
 {
-    private readonly AgeProofs _proofs = new();
     private readonly List<(ProcessRef Client, KvRequest Request)> _heldWrites = [];
-    private readonly VersionBound? _versions = bound?.MaxVersions is { } versions
-        ? new VersionBound(versions, bound.MaxAge, bound.ClockErrorMax, group.Founders)
-        : null;
-
-    /// <summary>Whether this follower can prove that what it shows is young enough.</summary>
-    private bool IsYoungEnough =>
-        bound is not null
-        && !Core.IsLeader
-        && (
-            bound.Planted == PlantedStalenessBug.IgnoreAge
-            || _proofs.IsWithin(Now, bound.MaxAge, bound.ClockErrorMax)
-        );
+    private readonly StalenessGuard? _staleness = bound is null ? null : new(bound, group.Founders);
 
     private void Note(ProcessRef leader, AgeProof proof)
     {
@@ -28,14 +16,13 @@ internal sealed partial class RaftReplica
             return;
         }
 
-        _proofs.Note(proof);
-        _proofs.OnApplied(LastApplied);
+        _staleness!.Accept(proof, LastApplied);
         Send(leader, new AgeNoted(proof.Time, LastApplied));
     }
 
     private void Note(ProcessRef follower, AgeNoted noted)
     {
-        if (Core.IsLeader && _versions is { } versions)
+        if (Core.IsLeader && _staleness?.Versions is { } versions)
         {
             versions.Note(PlaceOf(follower), noted.Applied, Now);
             ProposeHeld();
@@ -45,39 +32,33 @@ internal sealed partial class RaftReplica
     /// <summary>A leader tells its followers for which time their state will be complete.</summary>
     private void ProveAge()
     {
-        if (bound is null || Core.Leadership.Reads.ConfirmedAt is not { } confirmed)
+        if (_staleness is null || Core.Leadership.Reads.ConfirmedAt is not { } confirmed)
         {
             return;
         }
 
         long index = Math.Max(Core.State.Commit, Core.Leadership.TermStart);
+        var proof = new AgeProof(Term, confirmed, index, IsLease: true);
+        _staleness.Accept(proof with { IsLease = _staleness.Versions is null }, LastApplied);
         for (int follower = 0; follower < group.Replicas.Count; follower++)
         {
-            if (follower == Place)
+            if (follower != Place)
             {
-                continue;
+                Send(group.Replicas[follower], _staleness.Grant(follower, proof, Now));
             }
-
-            bool isLease = _versions?.MayLease(follower, Now) ?? true;
-            if (isLease)
-            {
-                _versions?.OnLeased(follower, confirmed);
-            }
-
-            Send(group.Replicas[follower], new AgeProof(Term, confirmed, index, isLease));
         }
     }
 
     private void Propose(ProcessRef client, KvRequest request)
     {
-        if (_versions is { } versions && !versions.MayWrite(request.Key, Now))
+        if (_staleness?.Versions is { } versions && !versions.MayWrite(request.Key, Now))
         {
             _heldWrites.Add((client, request));
             return;
         }
 
         long index = Propose(request);
-        _versions?.OnWritten(request.Key, index);
+        _staleness?.Versions?.OnWritten(request.Key, index);
         _pending.Add(index, Term, client);
     }
 

@@ -111,7 +111,7 @@ internal sealed partial class RaftReplica(
     }
 
     /// <inheritdoc/>
-    protected override void OnApplied() => _proofs.OnApplied(LastApplied);
+    protected override void OnApplied() => _staleness?.OnApplied(LastApplied);
 
     /// <inheritdoc/>
     protected override void OnBeat()
@@ -129,7 +129,7 @@ internal sealed partial class RaftReplica(
             return;
         }
 
-        _versions?.Begin(Now, Core.Leadership.TermStart);
+        _staleness?.Versions?.Begin(Now, Core.Leadership.TermStart);
         if (Core.IsTransfer)
         {
             Announce(
@@ -162,7 +162,7 @@ internal sealed partial class RaftReplica(
         {
             _sessionReads.Wait(client, request);
         }
-        else if (isRead && IsYoungEnough)
+        else if (isRead && _staleness?.IsFresh(Now, Core.IsLeader) == true)
         {
             AnswerRead(client, request);
         }
