@@ -227,6 +227,11 @@ public sealed record Component(
     /// <summary>Whether services reach it through a database driver, which avoids dead and distant replicas.</summary>
     internal bool IsDataStore { get; init; }
 
+    /// <summary>
+    /// Whether its keys are spread over several shards, so that reading one key checks only one shard.
+    /// </summary>
+    internal bool IsSharded { get; init; }
+
     /// <summary>Whether its replicas answer shallow health checks.</summary>
     internal bool AnswersProbes { get; init; }
 

@@ -9,7 +9,8 @@ internal static class CandidateOrder
 {
     /// <summary>
     /// Returns the replicas nearest first: the client's zone, its region, and then other regions by link latency, with
-    /// the client's cloud first among equals. Clients start at different ones of equally near replicas, by their number.
+    /// the client's cloud first among equals. Clients start at different ones of equally near replicas, by their
+    /// number.
     /// </summary>
     public static ProcessRef[] ByNearness(Place client, int number, IReadOnlyList<ProcessRef> replicas)
     {

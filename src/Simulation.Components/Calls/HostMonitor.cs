@@ -15,13 +15,17 @@ internal enum HostHealth
     /// <summary>Another host failed, and this one has not yet replied to the probe that followed.</summary>
     Unconfirmed,
 
-    /// <summary>A request to the host timed out or was refused, and the host has not replied to a probe since.</summary>
+    /// <summary>A request to the host has just timed out or been refused, and a probe is outstanding.</summary>
+    Failed,
+
+    /// <summary>The host has not replied to any probe for a second.</summary>
     Down,
 }
 
 /// <summary>
-/// Tracks the health of the hosts that one client process calls. A host that fails a request is down until it replies
-/// to a probe. A live proxy in front of a dead shard therefore returns after one round trip, and a dead host does not.
+/// Tracks the health of the hosts that one client process calls. A host that fails a request is avoided until it
+/// replies to a probe. A live proxy in front of a dead shard therefore returns after one round trip, and a dead host
+/// does not.
 /// </summary>
 /// <remarks>
 /// Probes go out when the client considers a host, so an idle client and a host that is no longer listed cost nothing.
@@ -32,6 +36,7 @@ internal sealed class HostMonitor(ProcessRef client)
 {
     private const int TimeoutsBeforeEjection = 3;
     private static readonly SimDuration ProbeInterval = 250.Milliseconds;
+    private static readonly SimDuration DownAfter = 1.Seconds;
     private static readonly SimDuration FirstEjection = 5.Seconds;
     private static readonly SimDuration LongestEjection = 30.Seconds;
 
@@ -59,48 +64,52 @@ internal sealed class HostMonitor(ProcessRef client)
 
         if (Now >= suspect.NextProbe)
         {
-            Probe(host, suspect);
+            suspect.NextProbe = Now + ProbeInterval;
+            _process.Probe(host);
         }
 
-        return suspect.Liveness;
+        return Now - suspect.Since >= DownAfter ? HostHealth.Down : suspect.Liveness;
     }
 
     /// <summary>Records that a host served a request, which clears all suspicion.</summary>
     public void OnServed(ProcessRef host) => _suspects?.Remove(host);
 
-    /// <summary>Marks a host as down because it refused the connection.</summary>
-    public void OnRefused(ProcessRef host)
-    {
-        SuspectOf(host).Liveness = HostHealth.Down;
-        Check(host);
-    }
+    /// <summary>Avoids a host until it replies to a probe.</summary>
+    public void OnFailure(ProcessRef host) => Doubt(host, HostHealth.Failed);
 
-    /// <summary>Marks a host as down because a request timed out, and ejects it after several timeouts in a row.</summary>
+    /// <summary>Whether a host has failed and has not replied to a probe since. Probes it if a probe is due.</summary>
+    public bool IsUnreachable(ProcessRef host) => Check(host) >= HostHealth.Failed;
+
+    /// <summary>Avoids a host at which a request timed out, and ejects it after several timeouts in a row.</summary>
     public void OnTimeout(ProcessRef host)
     {
         Suspect suspect = SuspectOf(host);
 
         // A dead host is not ejected as well, so that it returns as soon as it replies to a probe.
-        if (suspect.Liveness != HostHealth.Down && ++suspect.Timeouts >= TimeoutsBeforeEjection)
+        if (suspect.Liveness != HostHealth.Failed && ++suspect.Timeouts >= TimeoutsBeforeEjection)
         {
             Eject(suspect);
         }
 
-        OnRefused(host);
+        OnFailure(host);
     }
 
     /// <summary>Ejects a host that is shutting down.</summary>
     public void OnDraining(ProcessRef host) => SuspectOf(host).EjectedUntil = Now + FirstEjection;
 
     /// <summary>Probes a host that may have failed together with another one.</summary>
-    public void Confirm(ProcessRef host)
+    public void Confirm(ProcessRef host) => Doubt(host, HostHealth.Unconfirmed);
+
+    private void Doubt(ProcessRef host, HostHealth health)
     {
         Suspect suspect = SuspectOf(host);
         if (suspect.Liveness == HostHealth.Up)
         {
-            suspect.Liveness = HostHealth.Unconfirmed;
-            Probe(host, suspect);
+            suspect.Since = Now;
         }
+
+        suspect.Liveness = health > suspect.Liveness ? health : suspect.Liveness;
+        Check(host);
     }
 
     private void Eject(Suspect suspect)
@@ -111,12 +120,6 @@ internal sealed class HostMonitor(ProcessRef client)
             SimDuration doubled = suspect.NextEjection * 2;
             suspect.NextEjection = doubled < LongestEjection ? doubled : LongestEjection;
         }
-    }
-
-    private void Probe(ProcessRef host, Suspect suspect)
-    {
-        suspect.NextProbe = Now + ProbeInterval;
-        _process.Probe(host);
     }
 
     private void OnProbeReply(ProcessRef host)
@@ -139,7 +142,7 @@ internal sealed class HostMonitor(ProcessRef client)
         if (_suspects is null)
         {
             _suspects = [];
-            _process.ProbeReplied += OnProbeReply;
+            _process.ProbeReplied += (replied, _) => OnProbeReply(replied);
         }
 
         if (!_suspects.TryGetValue(host, out Suspect? suspect))
@@ -152,12 +155,15 @@ internal sealed class HostMonitor(ProcessRef client)
 
     private sealed class Suspect
     {
-        /// <summary>The result of probing, which is never <see cref="HostHealth.Ejected"/>.</summary>
+        /// <summary>Up, or else unconfirmed or failed while a probe is outstanding.</summary>
         public HostHealth Liveness { get; set; }
+
+        /// <summary>The time of the first unanswered probe.</summary>
+        public SimTime Since { get; set; }
 
         public SimTime NextProbe { get; set; }
 
-        /// <summary>The number of times that the host went down on a timeout since it last served a request.</summary>
+        /// <summary>The number of times that the host failed with a timeout since it last served a request.</summary>
         public int Timeouts { get; set; }
 
         public SimTime EjectedUntil { get; set; }

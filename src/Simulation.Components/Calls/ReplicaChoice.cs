@@ -4,9 +4,9 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Calls;
 
 /// <summary>
-/// A client's view of one replica group. A request goes to the nearest healthy replica, unless a redirect has shown that
-/// its kind of request needs the leader. Reads and writes have separate leaders, because many protocols serve reads on
-/// any replica, and chain replication serves them on the tail.
+/// A client's view of one replica group. A request goes to the nearest healthy replica, unless a redirect has shown
+/// that its kind of request needs the leader. Reads and writes have separate leaders, because many protocols serve
+/// reads on any replica, and chain replication serves them on the tail.
 /// </summary>
 /// <param name="candidates">The replicas, nearest first; at least one.</param>
 /// <param name="hosts">The health of the client's hosts.</param>

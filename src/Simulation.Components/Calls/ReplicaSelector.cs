@@ -69,12 +69,12 @@ internal sealed class ReplicaSelector(CallLine line, int number, ProcessRef[] ne
                 ProcessRef first = group.First(call.IsRead);
                 return ReferenceEquals(first, source) ? group.After(source) : first;
             case RedirectCause.Unreachable when !route.PicksPerCall:
-                line.Hosts.OnRefused(source);
+                line.Hosts.OnFailure(source);
                 break;
         }
 
         // Followers name a dead leader until they elect another. The call waits for that instead of timing out.
-        return target is not null && line.Hosts.Check(target) == HostHealth.Down ? null : target;
+        return target is not null && line.Hosts.IsUnreachable(target) ? null : target;
     }
 
     /// <summary>Records that a replica served a call.</summary>

@@ -32,7 +32,9 @@ internal class Route
     /// <summary>The request in what was sent.</summary>
     public virtual object Unwrap(object message) => message;
 
-    /// <summary>Whether <see cref="Pick"/> chooses the replica of every call, so that the client probes no hosts.</summary>
+    /// <summary>
+    /// Whether <see cref="Pick"/> chooses the replica of every call, so that the client probes no hosts.
+    /// </summary>
     public virtual bool PicksPerCall => false;
 
     /// <summary>Whom to ask where that is decided anew for each call; null where a caller stays with one it

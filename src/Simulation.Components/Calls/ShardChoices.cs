@@ -13,7 +13,9 @@ internal sealed class ShardChoices(CallLine line, int number)
     /// <summary>The newest shard map; null before the first.</summary>
     public IShardDirectory? Directory { get; private set; }
 
-    /// <summary>Adopts a shard map if it is newer. The leaders of shards whose replicas have not moved are kept.</summary>
+    /// <summary>
+    /// Adopts a shard map if it is newer. The leaders of shards whose replicas have not moved are kept.
+    /// </summary>
     public void Learn(IShardDirectory directory)
     {
         if (directory.Epoch <= Directory?.Epoch)

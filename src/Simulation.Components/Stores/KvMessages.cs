@@ -193,7 +193,9 @@ public sealed record KvReply(
     /// </summary>
     internal int? Client { get; init; }
 
-    /// <summary>Why the replica did not serve the request; null for a redirect to the leader and for other replies.</summary>
+    /// <summary>
+    /// Why the replica did not serve the request; null for a redirect to the leader and for other replies.
+    /// </summary>
     internal RedirectHint? Hint { get; init; }
 
     /// <summary>Whether it did not happen only because the replica is about to stop.</summary>
@@ -235,7 +237,9 @@ public sealed record KvReply(
     internal static KvReply Unreachable(int operation) =>
         new(operation, KvStatus.Redirect, default, null, null) { Hint = RedirectHint.Unreachable };
 
-    /// <summary>Returns the failure that stands for a refused connection, for a caller that need not try another host.</summary>
+    /// <summary>
+    /// Returns the failure that stands for a refused connection, for a caller that need not try another host.
+    /// </summary>
     internal static KvReply ConnectionRefused(int operation) =>
         new(operation, KvStatus.Refused, default, null, "refused on the way")
         {

@@ -2,7 +2,9 @@ using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Stores;
 
-/// <summary>Why a replica did not serve a request. A redirect without a hint means that the request needs the leader.</summary>
+/// <summary>
+/// Why a replica did not serve a request. A redirect without a hint means that the request needs the leader.
+/// </summary>
 internal enum RedirectCause
 {
     /// <summary>The request needs the leader, so the client remembers the replica that serves it.</summary>

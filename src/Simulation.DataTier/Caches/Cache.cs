@@ -106,6 +106,7 @@ public static class Cache
         {
             Holders = store.Holders,
             IsDataStore = true,
+            IsSharded = store.IsSharded,
         };
     }
 }

@@ -49,7 +49,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
             CallNumbers.Of(World),
             key => Announce(Cache.Stampede, key)
         );
-        _holders = new CacheHolders(layout, Address.Node);
+        _holders = new CacheHolders(layout, Address.Node, line.Hosts);
         if (layout.Near is not null)
         {
             _near = _options.Near is null ? null : new NearCache(_options, Random.Split("near"));

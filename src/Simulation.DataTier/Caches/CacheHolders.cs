@@ -7,7 +7,8 @@ namespace Simulation.Components.Caches;
 /// <summary>The cache nodes as one application knows them: which hold a key, and which are silent.</summary>
 /// <param name="layout">Which nodes there are.</param>
 /// <param name="home">The application's node.</param>
-internal sealed class CacheHolders(CacheLayout layout, Node home)
+/// <param name="hosts">Probes the nodes that timed out.</param>
+internal sealed class CacheHolders(CacheLayout layout, Node home, HostMonitor hosts)
 {
     private static readonly SimDuration Avoidance = 5.Seconds;
 
@@ -19,8 +20,9 @@ internal sealed class CacheHolders(CacheLayout layout, Node home)
 
     private bool AreReplicated => layout.Options.Replicas > 1;
 
-    /// <summary>Whether a node is left alone for now.</summary>
-    public bool IsSilent(ProcessRef holder) => home.Clock.Now < _silentUntil.GetValueOrDefault(holder);
+    /// <summary>Whether a node is avoided: for five seconds after a timeout, and until it replies to a probe.</summary>
+    public bool IsSilent(ProcessRef holder) =>
+        hosts.IsUnreachable(holder) || home.Clock.Now < _silentUntil.GetValueOrDefault(holder);
 
     /// <summary>
     /// Returns the nearest cache node that holds a key and has not timed out lately, or the nearest of all if each
@@ -51,7 +53,7 @@ internal sealed class CacheHolders(CacheLayout layout, Node home)
             return false;
         }
 
-        _silentUntil[silent] = home.Clock.Now + Avoidance;
+        Avoid(silent);
         return !IsSilent(ToAsk(key));
     }
 
@@ -66,7 +68,13 @@ internal sealed class CacheHolders(CacheLayout layout, Node home)
     {
         if (home.Clock.Now - _heardAt.GetValueOrDefault(holder) >= patience)
         {
-            _silentUntil[holder] = home.Clock.Now + Avoidance;
+            Avoid(holder);
         }
+    }
+
+    private void Avoid(ProcessRef holder)
+    {
+        _silentUntil[holder] = home.Clock.Now + Avoidance;
+        hosts.OnFailure(holder);
     }
 }

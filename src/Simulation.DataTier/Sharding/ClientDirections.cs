@@ -10,7 +10,9 @@ internal sealed class ClientDirections(ShardedStore store)
 {
     private readonly HashSet<ProcessRef> _addressingShards = [];
 
-    /// <summary>Returns the route of a client. With client routing, a workload's client names the shard in each request.</summary>
+    /// <summary>
+    /// Returns the route of a client. With client routing, a workload's client names the shard in each request.
+    /// </summary>
     public Route RouteOf(RouteClient client)
     {
         if (store.Plan.Routing != RoutingRule.Client || !client.Address.Node.IsClient)
@@ -22,7 +24,9 @@ internal sealed class ClientDirections(ShardedStore store)
         return new ShardRoutes();
     }
 
-    /// <summary>Whether a client names the shard in each request, and so understands <see cref="ShardMoved"/>.</summary>
+    /// <summary>
+    /// Whether a client names the shard in each request, and so understands <see cref="ShardMoved"/>.
+    /// </summary>
     public bool AddressesShards(ProcessRef client) => _addressingShards.Contains(client);
 
     /// <summary>Returns the reply that gives the shard map to a client that addressed the wrong shard.</summary>

@@ -149,6 +149,7 @@ internal sealed class ShardedStore
         {
             RouteOf = store.Directions.RouteOf,
             IsDataStore = true,
+            IsSharded = shards > 1,
         };
     }
 

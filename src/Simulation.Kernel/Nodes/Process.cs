@@ -32,15 +32,15 @@ public abstract class Process : UntypedActor
     protected RandomStream Random =>
         _random ??= World.Random.Split($"process/{Address.Name}/{Address.Incarnation}");
 
-    /// <summary>Raised when a process replies to <see cref="Probe"/>.</summary>
-    internal event Action<ProcessRef>? ProbeReplied;
+    /// <summary>Raised with the process and the probe's number when it replies to <see cref="Probe"/>.</summary>
+    internal event Action<ProcessRef, int>? ProbeReplied;
 
     /// <summary>Sends a liveness probe, to which every running process replies. A crashed process sends none.</summary>
-    internal void Probe(ProcessRef target)
+    internal void Probe(ProcessRef target, int number = 0)
     {
         if (ReferenceEquals(Address.Living, this))
         {
-            Send(target, LivenessProbe.Request);
+            Send(target, new LivenessProbe(number, IsReply: false));
         }
     }
 
@@ -251,11 +251,11 @@ public abstract class Process : UntypedActor
                 }
 
                 break;
-            case LivenessProbe { IsReply: true }:
-                ProbeReplied?.Invoke(source!);
+            case LivenessProbe { IsReply: true } reply:
+                ProbeReplied?.Invoke(source!, reply.Number);
                 break;
-            case LivenessProbe:
-                Send(source!, LivenessProbe.Reply);
+            case LivenessProbe probe:
+                Send(source!, probe with { IsReply = true });
                 break;
             case Refusal { Message: LivenessProbe }:
                 break;

@@ -60,16 +60,9 @@ internal sealed class EndpointChoice(
         return healthy.Length > 0 ? healthy : endpoints;
     }
 
-    private Endpoint Nearest(ProcessRef client)
-    {
-        IReadOnlyList<Endpoint> open = Open();
-        ProcessRef nearest = CandidateOrder.ByNearness(
-            client.Node.Place,
-            0,
-            [.. open.Select(endpoint => endpoint.Replicas[0])]
-        )[0];
-        return open.First(endpoint => ReferenceEquals(endpoint.Replicas[0], nearest));
-    }
+    private Endpoint Nearest(ProcessRef client) =>
+        Open()
+            .MinBy(endpoint => CandidateOrder.Distance(client.Node.Place, endpoint.Replicas[0].Node.Place))!;
 
     private Endpoint Weighted(int client)
     {

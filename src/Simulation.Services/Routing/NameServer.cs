@@ -38,8 +38,6 @@ internal sealed class NameServer(int number, string name, NameService service, C
 
     private TrafficRouterOptions Options => service.Options;
 
-    private bool IsDeep => Options.Health.Depth != HealthCheckDepth.Shallow || !target.AnswersProbes;
-
     /// <inheritdoc/>
     public override string Describe() =>
         string.Join(
@@ -51,6 +49,7 @@ internal sealed class NameServer(int number, string name, NameService service, C
     protected override void OnStart()
     {
         TakeRole("name-server");
+        ProbeReplied += (_, call) => End(call, isGood: true);
         _numbers = CallNumbers.Of(World);
         _endpoints =
         [
@@ -144,13 +143,26 @@ internal sealed class NameServer(int number, string name, NameService service, C
                 int call = _numbers.Next();
                 _checks.Add();
                 _underway.Add(call, (endpoint, replica));
-                Send(
-                    endpoint.Replicas[replica],
-                    IsDeep
-                        ? new KvRequest(call, call, 0, KvFunction.Read, "health", Value.Nil, Value.Nil)
-                        : new HealthProbe(call)
-                );
+                SendCheck(endpoint.Replicas[replica], call);
             }
+        }
+    }
+
+    private void SendCheck(ProcessRef replica, int call)
+    {
+        bool isShallow = Options.Health.Depth == HealthCheckDepth.Shallow;
+        if (isShallow && target.AnswersProbes)
+        {
+            Send(replica, new HealthProbe(call));
+        }
+        else if (isShallow && target.IsSharded)
+        {
+            // A read would fail at every endpoint when the one shard of its key is down.
+            Probe(replica, call);
+        }
+        else
+        {
+            Send(replica, new KvRequest(call, call, 0, KvFunction.Read, "health", Value.Nil, Value.Nil));
         }
     }
 

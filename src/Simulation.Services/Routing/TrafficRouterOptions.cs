@@ -197,8 +197,9 @@ public sealed record HealthCheckOptions : IValidatedOptions
 
     /// <summary>What is asked.</summary>
     [Option(
-        "What is asked: shallow, whether the process answers (of a service; stores are always checked deep), deep, or "
-            + "primary: deep, and a replica that only knows who could serve it counts as unhealthy."
+        "What a check tests. shallow: whether the process replies; a store that is not sharded, or a cache in front "
+            + "of one, is checked deep instead. deep: a read of one key. primary: deep, and a replica that redirects "
+            + "the read counts as unhealthy."
     )]
     public HealthCheckDepth Depth { get; init; } = HealthCheckDepth.Shallow;
 

@@ -18,7 +18,9 @@ internal sealed class DependencyRouting(LoadBalancer balancer, ReplicaSelector s
 {
     private int _version;
 
-    /// <summary>Whether the caller acts as a database driver, which probes dead hosts and sends them no requests.</summary>
+    /// <summary>
+    /// Whether the caller acts as a database driver, which probes dead hosts and sends them no requests.
+    /// </summary>
     public bool IsDriver { get; init; }
 
     /// <summary>Whether a driver balances only over the nearest region that has a healthy replica.</summary>
@@ -65,7 +67,9 @@ internal sealed class DependencyRouting(LoadBalancer balancer, ReplicaSelector s
             : balancer.At(balancer.After(attempt.Place));
     }
 
-    /// <summary>Whether a reply sends an attempt to another replica. For a driver, a refused connection does too.</summary>
+    /// <summary>
+    /// Whether a reply sends an attempt to another replica. For a driver, a refused connection does too.
+    /// </summary>
     public bool IsRedirect(Attempt attempt, KvReply reply) =>
         reply.Status == KvStatus.Redirect
         || (IsDriver && reply.Hint?.Cause == RedirectCause.Unreachable && attempt.Call!.Place is null);

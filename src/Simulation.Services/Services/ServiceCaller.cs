@@ -6,6 +6,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
+using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Services;
 
@@ -25,6 +26,12 @@ internal sealed class ServiceCaller(
     RandomStream chance
 )
 {
+    /// <summary>The shorter of the policy's timeout and the call timeout.</summary>
+    private SimDuration AttemptTimeout =>
+        options.Policy?.Timeout is { } timeout && timeout < options.CallTimeout
+            ? timeout
+            : options.CallTimeout;
+
     /// <summary>Makes a component one that the replica calls.</summary>
     /// <param name="component">The component.</param>
     /// <param name="line">How the replica sends and sets timers.</param>
@@ -84,27 +91,14 @@ internal sealed class ServiceCaller(
         LoadBalancer balancer = rules?.BalancerFor(nearest, Eject) ?? Balance(nearest, Eject);
         bool tells = options.PassesDeadlines || (options.Rpc is not null && component.SpeaksRpc);
         Route route = rules?.RouteTo(component) ?? component.RouteFor(address, number, line, chance);
-        var routing = new DependencyRouting(
+        DependencyRouting routing = Routing(
+            component,
             balancer,
-            new ReplicaSelector(line, number, nearest, route),
-            route
-        )
-        {
-            IsDriver = component.IsDataStore && rules is null,
-            PrefersLocalRegion = options.Balance == new BalancerOptions(),
-            IsMeshed = rules is not null,
-        };
-        return new Dependency(
-            line,
-            balancer,
-            routing,
-            options.CallTimeout,
-            options.Policy?.Timeout is { } timeout && timeout < options.CallTimeout
-                ? timeout
-                : options.CallTimeout,
-            attempts,
-            route
-        )
+            new(line, number, nearest, route),
+            route,
+            rules
+        );
+        return new Dependency(line, balancer, routing, options.CallTimeout, AttemptTimeout, attempts, route)
         {
             TellsTimeLeft = tells,
             Numbers = tells && component.HeedsDeadlines ? CallNumbers.Of(world) : null,
@@ -120,6 +114,20 @@ internal sealed class ServiceCaller(
                 : null,
         };
     }
+
+    private DependencyRouting Routing(
+        Component component,
+        LoadBalancer balancer,
+        ReplicaSelector selector,
+        Route route,
+        MeshTarget? rules
+    ) =>
+        new(balancer, selector, route)
+        {
+            IsDriver = component.IsDataStore && rules is null,
+            PrefersLocalRegion = options.Balance == new BalancerOptions(),
+            IsMeshed = rules is not null,
+        };
 
     private LoadBalancer Balance(ProcessRef[] nearest, Action<int> onEjected)
     {

@@ -1,4 +1,5 @@
 using Simulation.Components.Caches;
+using Simulation.Components.Calls;
 using Simulation.Components.Sharding;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -154,6 +155,7 @@ public sealed class ComponentPlacementTests
         );
         ScenarioCell cell = TestScenario.Load(text)[0];
         using var live = new LiveRun(cell, new RunOptions());
+        live.World.RunUntil(SimTime.Zero + 1.Milliseconds);
         var layout = new CacheLayout((CacheOptions)cell.Components[1].Options, null!, live.Components[0]);
         foreach (ProcessRef node in live.Components[1].Replicas)
         {
@@ -162,7 +164,8 @@ public sealed class ComponentPlacementTests
 
         foreach (string key in (string[])["k0", "k1", "k2", "k3"])
         {
-            var holders = new CacheHolders(layout, live.World.Topology.Find("c2")!);
+            ProcessRef application = live.Components[1].Replicas.Single(one => one.Node.Name == "c2");
+            var holders = new CacheHolders(layout, application.Node, new HostMonitor(application));
             List<ProcessRef> asked = [holders.ToAsk(key)];
             while (holders.CanReplace(asked[^1], key))
             {

@@ -180,6 +180,7 @@ public static class Database
             ChangeLogs = options.ChangeLog is null ? [] : layout.Shards,
             BuffersWrites = options.IsSpanner,
             IsDataStore = true,
+            IsSharded = layout.Shards.Count > 1,
         };
     }
 

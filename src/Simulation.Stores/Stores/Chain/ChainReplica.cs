@@ -185,7 +185,9 @@ internal sealed class ChainReplica(
         }
     }
 
-    /// <summary>Redirects a request. With CRAQ every member serves reads, so clients must not stay with the tail.</summary>
+    /// <summary>
+    /// Redirects a request. With CRAQ every member serves reads, so clients must not stay with the tail.
+    /// </summary>
     private void Redirect(ProcessRef client, KvRequest request, ProcessRef? target) =>
         Send(
             client,
