@@ -36,6 +36,7 @@ internal sealed class HostMonitor(ProcessRef client)
 {
     private const int TimeoutsBeforeEjection = 3;
     private static readonly SimDuration ProbeInterval = 250.Milliseconds;
+    private static readonly SimDuration ReconnectInterval = 20.Milliseconds;
     private static readonly SimDuration DownAfter = 1.Seconds;
     private static readonly SimDuration FirstEjection = 5.Seconds;
     private static readonly SimDuration LongestEjection = 30.Seconds;
@@ -43,42 +44,26 @@ internal sealed class HostMonitor(ProcessRef client)
     private readonly Process _process = client.Living!;
     private Dictionary<ProcessRef, Suspect>? _suspects;
 
-    /// <summary>Whether every host is known to be up, which allows callers to skip <see cref="Check"/>.</summary>
+    /// <summary>Whether every host is known to be up, which allows callers to skip <see cref="Check(ProcessRef)"/>.</summary>
     public bool AreAllUp => _suspects is not { Count: > 0 };
 
     /// <summary>The monotonic time.</summary>
     public SimTime Now => client.World.Loop.Now;
 
     /// <summary>Returns the health of a host, and probes the host if a probe is due.</summary>
-    public HostHealth Check(ProcessRef host)
-    {
-        if (AreAllUp || !_suspects!.TryGetValue(host, out Suspect? suspect))
-        {
-            return HostHealth.Up;
-        }
+    public HostHealth Check(ProcessRef host) => Check(host, ProbeInterval);
 
-        if (suspect.Liveness == HostHealth.Up)
-        {
-            return Now < suspect.EjectedUntil ? HostHealth.Ejected : HostHealth.Up;
-        }
-
-        if (Now >= suspect.NextProbe)
-        {
-            suspect.NextProbe = Now + ProbeInterval;
-            _process.Probe(host);
-        }
-
-        return Now - suspect.Since >= DownAfter ? HostHealth.Down : suspect.Liveness;
-    }
+    /// <summary>Whether a host has failed and has not replied to a probe since. Probes it if a probe is due.</summary>
+    /// <param name="host">The host.</param>
+    /// <param name="isAwaited">Whether a request is waiting for this host, which makes probes more frequent.</param>
+    public bool IsUnreachable(ProcessRef host, bool isAwaited = false) =>
+        Check(host, isAwaited ? ReconnectInterval : ProbeInterval) >= HostHealth.Failed;
 
     /// <summary>Records that a host served a request, which clears all suspicion.</summary>
     public void OnServed(ProcessRef host) => _suspects?.Remove(host);
 
     /// <summary>Avoids a host until it replies to a probe.</summary>
     public void OnFailure(ProcessRef host) => Doubt(host, HostHealth.Failed);
-
-    /// <summary>Whether a host has failed and has not replied to a probe since. Probes it if a probe is due.</summary>
-    public bool IsUnreachable(ProcessRef host) => Check(host) >= HostHealth.Failed;
 
     /// <summary>Avoids a host at which a request timed out, and ejects it after several timeouts in a row.</summary>
     public void OnTimeout(ProcessRef host)
@@ -99,6 +84,27 @@ internal sealed class HostMonitor(ProcessRef client)
 
     /// <summary>Probes a host that may have failed together with another one.</summary>
     public void Confirm(ProcessRef host) => Doubt(host, HostHealth.Unconfirmed);
+
+    private HostHealth Check(ProcessRef host, SimDuration interval)
+    {
+        if (AreAllUp || !_suspects!.TryGetValue(host, out Suspect? suspect))
+        {
+            return HostHealth.Up;
+        }
+
+        if (suspect.Liveness == HostHealth.Up)
+        {
+            return Now < suspect.EjectedUntil ? HostHealth.Ejected : HostHealth.Up;
+        }
+
+        if (suspect.ProbedAt is not { } probed || Now - probed >= interval)
+        {
+            suspect.ProbedAt = Now;
+            _process.Probe(host);
+        }
+
+        return Now - suspect.Since >= DownAfter ? HostHealth.Down : suspect.Liveness;
+    }
 
     private void Doubt(ProcessRef host, HostHealth health)
     {
@@ -130,7 +136,7 @@ internal sealed class HostMonitor(ProcessRef client)
         }
 
         suspect.Liveness = HostHealth.Up;
-        suspect.NextProbe = SimTime.Zero;
+        suspect.ProbedAt = null;
         if (suspect.Timeouts == 0 && Now >= suspect.EjectedUntil)
         {
             _suspects.Remove(host);
@@ -161,7 +167,8 @@ internal sealed class HostMonitor(ProcessRef client)
         /// <summary>The time of the first unanswered probe.</summary>
         public SimTime Since { get; set; }
 
-        public SimTime NextProbe { get; set; }
+        /// <summary>The time of the latest unanswered probe; null for none.</summary>
+        public SimTime? ProbedAt { get; set; }
 
         /// <summary>The number of times that the host failed with a timeout since it last served a request.</summary>
         public int Timeouts { get; set; }

@@ -74,7 +74,7 @@ internal sealed class ReplicaSelector(CallLine line, int number, ProcessRef[] ne
         }
 
         // Followers name a dead leader until they elect another. The call waits for that instead of timing out.
-        return target is not null && line.Hosts.IsUnreachable(target) ? null : target;
+        return target is not null && line.Hosts.IsUnreachable(target, isAwaited: true) ? null : target;
     }
 
     /// <summary>Records that a replica served a call.</summary>
