@@ -16,6 +16,9 @@ internal static class ThroughputScenario
         rate while one replica crashes for 2 s and another is cut off for 2 s, out of 10 s. A
         message has a header of 64 bytes; a letter of a key takes 1 byte, a number 8, a list 8 and its items, an entry
         of a log, a version or a clock 16 more. Heartbeats and repairs count, so idle seconds cost bytes, too.
+
+        Rows for one region and for three regions are not comparable. Their latency limits differ, and longer round
+        trips let Raft put more operations into each message, so three regions can show the higher rate.
         """;
 
     /// <summary>The scenario in YAML.</summary>
