@@ -1,4 +1,5 @@
 using System.Globalization;
+using Simulation.Components.Placement;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Quorum;
 using Simulation.Histories;
@@ -65,7 +66,11 @@ internal sealed record QuorumTrial
         ];
         SetLegs(world);
         IReadOnlyList<ProcessRef> replicas = QuorumStore.Deploy(
-            new StoreDeployment(world, "store", nodes, truth),
+            // The regions only set the latencies, so the replicas must not be spread over them.
+            new StoreDeployment(world, "store", nodes, truth)
+            {
+                Placement = new() { Rule = PlacementRule.InOrder },
+            },
             Options()
         );
         QuorumTrial trial = this;

@@ -1,7 +1,7 @@
 using Simulation.Components.Caches;
+using Simulation.Components.Calls;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Kernel.Topologies;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Components.Caches;
@@ -46,8 +46,12 @@ public sealed class CacheHoldersTests : IDisposable
         Assert.Equal(isGone, holders.IsSilent(owner));
     }
 
-    private CacheHolders Holders(CacheLayout layout) =>
-        new(layout, _test.World.Topology.AddNode("home", new Place("", "lab", "")));
+    private CacheHolders Holders(CacheLayout layout)
+    {
+        ProcessRef home = _test.Add("home");
+        _test.RunTo(SimDuration.Zero);
+        return new(layout, home.Node, new HostMonitor(home));
+    }
 
     private CacheLayout Layout(int replicas)
     {

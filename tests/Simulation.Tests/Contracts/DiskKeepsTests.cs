@@ -4,7 +4,7 @@ using Simulation.Testing;
 
 namespace Simulation.Tests.Contracts;
 
-/// <summary>A write that is on a disk is not lost because its machine is off or alone when the run ends.</summary>
+/// <summary>A write that is on a disk is lost only if the disk is wiped or its machine never returns.</summary>
 public sealed class DiskKeepsTests
 {
     /// <summary>Cuts all off from each other for good, and begins another fault a second later.</summary>
@@ -24,9 +24,9 @@ public sealed class DiskKeepsTests
 
     [Theory]
     [MemberData(nameof(Stores))]
-    public void Nothing_is_lost_with_nodes_that_are_down_at_the_end(string store)
+    public void Nothing_is_lost_with_nodes_that_restart_after_the_end(string store)
     {
-        RunResult run = Run(store, "inject: crash");
+        RunResult run = Run(store, "inject: crash, restart-after: 1m");
 
         Assert.True(run.Workloads[0].AcknowledgedWrites > 50);
         Assert.Empty(run.Workloads[0].LostWrites);
@@ -44,9 +44,9 @@ public sealed class DiskKeepsTests
 
     [Theory]
     [MemberData(nameof(Stores))]
-    public void Nor_with_nodes_that_stand_still(string store)
+    public void Nor_with_nodes_that_have_only_just_resumed(string store)
     {
-        RunResult run = Run(store, "inject: pause");
+        RunResult run = Run(store, "for: 1990ms, inject: pause");
 
         Assert.True(run.Workloads[0].AcknowledgedWrites > 50);
         Assert.Empty(run.Workloads[0].LostWrites);
@@ -69,6 +69,19 @@ public sealed class DiskKeepsTests
         RunResult run = Run(store, "inject: wipe");
 
         Assert.Equal(run.Workloads[0].AcknowledgedWrites, run.Workloads[0].LostWrites.Count);
+    }
+
+    [Theory]
+    [MemberData(nameof(Stores))]
+    public void All_is_lost_with_nodes_that_never_return(string store)
+    {
+        foreach (string fault in (string[])["inject: crash", "inject: pause"])
+        {
+            WorkloadOutcome load = Run(store, fault).Workloads[0];
+
+            Assert.True(load.AcknowledgedWrites > 50);
+            Assert.Equal(load.AcknowledgedWrites, load.LostWrites.Count);
+        }
     }
 
     [Fact]
