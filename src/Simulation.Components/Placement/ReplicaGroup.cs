@@ -10,6 +10,12 @@ public sealed record ReplicaGroup(IReadOnlyList<Node> Replicas, int Quorum = 0)
     /// <summary>The nodes that count toward the quorum, such as witnesses. Default: the replicas.</summary>
     public IReadOnlyList<Node> Voters { get; init; } = Replicas;
 
+    /// <summary>
+    /// Returns whether <c>ack-across</c> stops writes once the nodes that match a predicate are lost. Null if the
+    /// group has no such rule.
+    /// </summary>
+    public Func<Func<Node, bool>, bool>? StopsWritesWithout { get; init; }
+
     /// <summary>Returns a group that needs a majority of <paramref name="voters"/>, by default its replicas.</summary>
     public static ReplicaGroup WithMajority(
         IReadOnlyList<Node> replicas,

@@ -12,6 +12,17 @@ internal sealed record PlacementView(PlacementOutcome Placement, string Designs)
 
     private const int NamesMax = 4;
 
+    private static readonly Loss[] Losses =
+    [
+        new("removes every replica of", domain => domain.GroupsLost, domain => domain.FirstGroupsLost),
+        new("removes the quorum of", domain => domain.QuorumsLost, domain => domain.FirstQuorumsLost),
+        new(
+            "leaves ack-across unsatisfied and stops writes to",
+            domain => domain.WritesStopped,
+            domain => domain.FirstWritesStopped
+        ),
+    ];
+
     /// <summary>The number of groups and replicas, such as <c>4 shards x 3</c>.</summary>
     public string Size => SizeOf(Placement);
 
@@ -56,7 +67,7 @@ internal sealed record PlacementView(PlacementOutcome Placement, string Designs)
             )
             .Select(row => new PlacementView(row.Placement, row.Designs));
 
-    /// <summary>Returns one sentence for each way in which losing a domain removes a quorum or all replicas.</summary>
+    /// <summary>Returns a sentence for each loss of a domain that removes all replicas, a quorum or writes.</summary>
     public static IReadOnlyList<string> Risks(Report report) =>
         [
             .. Merge(report, RisksOf)
@@ -68,8 +79,23 @@ internal sealed record PlacementView(PlacementOutcome Placement, string Designs)
     /// <summary>Returns a domain's name, or a label for the cloud of regions that name none.</summary>
     public static string NameOf(DomainOutcome domain) => domain.Name.Length == 0 ? "(unnamed)" : domain.Name;
 
+    /// <summary>Returns whether the groups are ranges of a hash ring, whose number means nothing to a reader.</summary>
+    public static bool IsRing(PlacementOutcome placement) => placement.Nodes.Count == 0;
+
+    /// <summary>Returns the number of replicas in a domain, or the number of nodes for a hash ring.</summary>
+    public static int CountIn(PlacementOutcome placement, DomainOutcome domain) =>
+        IsRing(placement) ? domain.NodeCount : domain.Replicas;
+
+    /// <summary>Returns a number of groups as text, or as a percentage of all ranges for a hash ring.</summary>
+    public static string Amount(PlacementOutcome placement, int groups) =>
+        IsRing(placement)
+            ? $"{Figures.Count((int)Math.Ceiling(100.0 * groups / placement.Groups))}%"
+            : Figures.Count(groups);
+
     private static string SizeOf(PlacementOutcome placement) =>
-        $"{Figures.Some(placement.Groups, placement.Unit)} x {Figures.Count(placement.Replicas)}";
+        IsRing(placement)
+            ? $"{Figures.Some(placement.NodeCount, "node")}, each key on {Figures.Count(placement.Replicas)}"
+            : $"{Figures.Some(placement.Groups, placement.Unit)} x {Figures.Count(placement.Replicas)}";
 
     private static IReadOnlyList<PlacementOutcome> PlacementsOf(Design design) => design.Runs[0].Placements;
 
@@ -107,43 +133,71 @@ internal sealed record PlacementView(PlacementOutcome Placement, string Designs)
     {
         DomainOutcome[] domains = Widest(placement);
         string level = domains[0].Level;
+        string Text(int count) => IsRing(placement) ? Figures.Some(count, "node") : Figures.Count(count);
         if (domains.Length <= NamesMax)
         {
             IEnumerable<string> counts = domains.Select(one =>
-                $"{NameOf(one)}: {Figures.Count(one.Replicas)}"
+                $"{NameOf(one)}: {Text(CountIn(placement, one))}"
             );
             return $"{level} {string.Join(", ", counts)}";
         }
 
-        string least = Figures.Count(domains.Min(domain => domain.Replicas));
-        string most = Figures.Count(domains.Max(domain => domain.Replicas));
-        return $"{(least == most ? most : $"{least} to {most}")} in each of {Figures.Some(domains.Length, level)}";
+        int least = domains.Min(domain => CountIn(placement, domain));
+        int most = domains.Max(domain => CountIn(placement, domain));
+        string range = least == most ? Text(most) : $"{Figures.Count(least)} to {Text(most)}";
+        return $"{range} in each of {Figures.Some(domains.Length, level)}";
     }
 
-    /// <summary>Returns at most one sentence for each level and kind of loss, however many domains there are.</summary>
-    private static IEnumerable<string> RisksOf(PlacementOutcome placement)
+    private static IEnumerable<string> RisksOf(PlacementOutcome placement) =>
+        from loss in Losses
+        from level in placement
+            .Domains.Where(domain => !domain.IsImplied && loss.Count(domain) > 0)
+            .GroupBy(domain => domain.Level)
+        from risk in RisksOf(placement, loss, [.. level])
+        select risk;
+
+    /// <summary>Returns a sentence for each set of affected groups, or one summary if there are many domains.</summary>
+    private static IEnumerable<string> RisksOf(PlacementOutcome placement, Loss loss, DomainOutcome[] domains)
     {
-        (string What, Func<DomainOutcome, int> Count)[] losses =
-        [
-            ("every replica", domain => domain.GroupsLost),
-            ("the quorum", domain => domain.QuorumsLost),
-        ];
-        return from loss in losses
-            from level in placement
-                .Domains.Where(domain => !domain.IsImplied && loss.Count(domain) > 0)
-                .GroupBy(domain => domain.Level)
-            let names = Shorten([.. level.Select(NameOf)], ", ", " or ")
-            select $"Losing {level.Key} {names} removes {loss.What} of "
-                + Affected(placement, level.Min(loss.Count), level.Max(loss.Count));
+        string Sentence(IEnumerable<DomainOutcome> lost, string affected) =>
+            $"Losing {domains[0].Level} {Shorten([.. lost.Select(NameOf)], ", ", " or ")} {loss.Effect} {affected}";
+
+        int least = domains.Min(loss.Count);
+        if (domains.Length > NamesMax || IsRing(placement))
+        {
+            string which =
+                domains.Length > 1 && least < placement.Groups
+                    ? $" (which ones depends on the {domains[0].Level})"
+                    : "";
+            return [Sentence(domains, Affected(placement, least, domains.Max(loss.Count)) + which)];
+        }
+
+        return domains
+            .GroupBy(domain =>
+                Affected(placement, loss.Count(domain), loss.Count(domain)) + Numbers(placement, loss, domain)
+            )
+            .Select(same => Sentence(same, same.Key));
+    }
+
+    /// <summary>Returns the numbers of the affected groups in parentheses, or an empty string if all are.</summary>
+    private static string Numbers(PlacementOutcome placement, Loss loss, DomainOutcome domain)
+    {
+        IReadOnlyList<int> first = loss.First(domain);
+        int count = loss.Count(domain);
+        string more = count > first.Count ? ", ..." : "";
+        return count == placement.Groups
+            ? ""
+            : $" ({placement.Unit}{(count == 1 ? "" : "s")} {string.Join(", ", first)}{more})";
     }
 
     private static string Affected(PlacementOutcome placement, int least, int most)
     {
-        string groups = $"{placement.Component}'s {Figures.Some(placement.Groups, placement.Unit)}";
-        return placement.Groups == 1 ? $"{placement.Component}'s {placement.Unit}"
-            : least == placement.Groups ? $"all of {groups}"
-            : least == most ? $"{Figures.Count(most)} of {groups}"
-            : $"{Figures.Count(least)} to {Figures.Count(most)} of {groups}";
+        string groups = IsRing(placement) ? "keys" : Figures.Some(placement.Groups, placement.Unit);
+        (string low, string high) = (Amount(placement, least), Amount(placement, most));
+        string amount = (IsRing(placement) ? "about " : "") + (low == high ? high : $"{low} to {high}");
+        return placement.Groups == 1
+            ? $"{placement.Component}'s {placement.Unit}"
+            : $"{(least == placement.Groups ? "all" : amount)} of {placement.Component}'s {groups}";
     }
 
     private static string Shorten(List<string> names, string separator, string? last = null)
@@ -156,4 +210,11 @@ internal sealed record PlacementView(PlacementOutcome Placement, string Designs)
             ? shown[0]
             : string.Join(separator, shown[..^1]) + (last ?? separator) + shown[^1];
     }
+
+    /// <summary>One effect of losing a domain, with the number of affected groups and the first of them.</summary>
+    private sealed record Loss(
+        string Effect,
+        Func<DomainOutcome, int> Count,
+        Func<DomainOutcome, IReadOnlyList<int>> First
+    );
 }

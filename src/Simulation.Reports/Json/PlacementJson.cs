@@ -19,6 +19,8 @@ internal static class PlacementJson
             .With("groups_lost", domain.GroupsLost)
             .With("level", domain.Level)
             .With("name", domain.Name)
+            .With("node_count", domain.NodeCount)
             .With("quorums_lost", domain.QuorumsLost)
-            .With("replicas", domain.Replicas);
+            .With("replicas", domain.Replicas)
+            .With("writes_stopped", domain.WritesStopped);
 }

@@ -15,6 +15,9 @@ public sealed record PlacementOutcome
     /// <summary>The number of replicas in the largest group.</summary>
     public required int Replicas { get; init; }
 
+    /// <summary>The number of nodes that hold a replica.</summary>
+    public int NodeCount { get; init; }
+
     /// <summary>
     /// The failure domains that hold a replica or a vote: first clouds, then regions, then zones. A domain with the
     /// same nodes as a wider one is left out.
@@ -35,4 +38,19 @@ public sealed record DomainOutcome(string Level, string Name, int Replicas, int 
 {
     /// <summary>Whether the loss of a narrower domain inside this one has the same effect.</summary>
     public bool IsImplied { get; init; }
+
+    /// <summary>The number of nodes in the domain that hold a replica.</summary>
+    public int NodeCount { get; init; }
+
+    /// <summary>The number of groups that would keep a replica, but stop writes for <c>ack-across</c>.</summary>
+    public int WritesStopped { get; init; }
+
+    /// <summary>The lowest numbers of the groups counted in <see cref="QuorumsLost"/>.</summary>
+    public IReadOnlyList<int> FirstQuorumsLost { get; init; } = [];
+
+    /// <summary>The lowest numbers of the groups counted in <see cref="GroupsLost"/>.</summary>
+    public IReadOnlyList<int> FirstGroupsLost { get; init; } = [];
+
+    /// <summary>The lowest numbers of the groups counted in <see cref="WritesStopped"/>.</summary>
+    public IReadOnlyList<int> FirstWritesStopped { get; init; } = [];
 }

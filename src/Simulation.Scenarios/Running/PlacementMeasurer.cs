@@ -9,6 +9,7 @@ namespace Simulation.Scenarios.Running;
 internal static class PlacementMeasurer
 {
     private const int ListedGroupsMax = 256;
+    private const int NamedGroupsMax = 4;
 
     /// <summary>Returns the table, which is empty if all nodes are in one zone.</summary>
     public static IReadOnlyList<PlacementOutcome> Measure(World world)
@@ -77,6 +78,7 @@ internal static class PlacementMeasurer
             Unit = placed.Unit,
             Groups = groups.Count,
             Replicas = groups.Max(group => group.Replicas.Count),
+            NodeCount = groups.SelectMany(group => group.Replicas).Distinct().Count(),
             Domains = [.. domains.Select(domain => domain.ToOutcome())],
             Nodes =
             [
@@ -90,7 +92,7 @@ internal static class PlacementMeasurer
     private static IEnumerable<Domain> DomainsOf(List<ReplicaGroup> groups, FailureDomain level)
     {
         var domains = new SortedDictionary<string, Domain>(StringComparer.Ordinal);
-        foreach (ReplicaGroup group in groups)
+        foreach ((int number, ReplicaGroup group) in groups.Index())
         {
             foreach (
                 IGrouping<string, Node> nodes in group
@@ -103,7 +105,7 @@ internal static class PlacementMeasurer
                     domains.Add(nodes.Key, domain = new Domain(level, nodes.First()));
                 }
 
-                domain.Add(group);
+                domain.Add(number, group);
             }
         }
 
@@ -114,37 +116,52 @@ internal static class PlacementMeasurer
     private sealed class Domain(FailureDomain level, Node member)
     {
         private readonly Node _member = member;
+        private readonly HashSet<Node> _nodes = [];
+        private readonly List<int> _quorumsLost = [];
+        private readonly List<int> _groupsLost = [];
+        private readonly List<int> _writesStopped = [];
         private int _replicas;
-        private int _quorumsLost;
-        private int _groupsLost;
 
         public string Name { get; } = member.DomainOf(level);
 
         public bool IsImplied { get; set; }
 
-        public void Add(ReplicaGroup group)
+        private (int, int, int) Losses => (_quorumsLost.Count, _groupsLost.Count, _writesStopped.Count);
+
+        public void Add(int number, ReplicaGroup group)
         {
             int replicas = group.Replicas.Count(Contains);
             _replicas += replicas;
+            _nodes.UnionWith(group.Replicas.Where(Contains));
             if (replicas == group.Replicas.Count)
             {
-                _groupsLost++;
+                _groupsLost.Add(number);
+                return;
             }
-            else if (group.Voters.Count(voter => !Contains(voter)) < group.Quorum)
+
+            if (group.Voters.Count(voter => !Contains(voter)) < group.Quorum)
             {
-                _quorumsLost++;
+                _quorumsLost.Add(number);
+            }
+
+            if (group.StopsWritesWithout?.Invoke(Contains) == true)
+            {
+                _writesStopped.Add(number);
             }
         }
 
         public bool IsImpliedBy(Domain inner) =>
-            _quorumsLost + _groupsLost > 0
-            && (_quorumsLost, _groupsLost) == (inner._quorumsLost, inner._groupsLost)
-            && Contains(inner._member);
+            Losses != (0, 0, 0) && Losses == inner.Losses && Contains(inner._member);
 
         public DomainOutcome ToOutcome() =>
-            new(KebabCase.Of(level.ToString()), Name, _replicas, _quorumsLost, _groupsLost)
+            new(KebabCase.Of(level.ToString()), Name, _replicas, _quorumsLost.Count, _groupsLost.Count)
             {
                 IsImplied = IsImplied,
+                NodeCount = _nodes.Count,
+                WritesStopped = _writesStopped.Count,
+                FirstQuorumsLost = [.. _quorumsLost.Take(NamedGroupsMax)],
+                FirstGroupsLost = [.. _groupsLost.Take(NamedGroupsMax)],
+                FirstWritesStopped = [.. _writesStopped.Take(NamedGroupsMax)],
             };
 
         private bool Contains(Node node) => node.DomainOf(level) == Name;

@@ -25,10 +25,15 @@ internal static class StoreGroups
         ];
 
     /// <summary>Returns a primary and its backups, which need a majority, witnesses included, to fail over.</summary>
-    public static IEnumerable<ReplicaGroup> PrimaryBackup(
-        IReadOnlyList<Node> nodes,
-        KvStoreOptions options
-    ) => [ReplicaGroup.WithMajority(options.PrimaryBackup.Holders(nodes), nodes)];
+    public static IEnumerable<ReplicaGroup> PrimaryBackup(IReadOnlyList<Node> nodes, KvStoreOptions options)
+    {
+        IReadOnlyList<Node> holders = options.PrimaryBackup.Holders(nodes);
+        yield return ReplicaGroup.WithMajority(holders, nodes) with
+        {
+            StopsWritesWithout = isLost =>
+                RemoteAcknowledgement.StopsWrites(options.PrimaryBackup, holders, isLost),
+        };
+    }
 
     /// <summary>Returns a group for each key range, or one group if every node holds every key.</summary>
     public static IEnumerable<ReplicaGroup> Ring(IReadOnlyList<Node> nodes, KvStoreOptions options)

@@ -20,7 +20,7 @@ public sealed class PlacementReportTests
     public void Every_format_names_the_clouds_that_hold_a_majority()
     {
         var report = new Report([Run(Text(Database, TwoClouds))]);
-        const string Risk = "Losing cloud aws or gcp removes the quorum of 2 of";
+        const string Risk = "Losing cloud aws removes the quorum of 2 of";
 
         Assert.Equal(
             $"""
@@ -28,7 +28,8 @@ public sealed class PlacementReportTests
             Placement   at the start of the run
               component  replicas      by failure domain
               db         4 shards x 3  cloud aws: 6, gcp: 6
-              {Risk} db's 4 shards.
+              {Risk} db's 4 shards (shards 0, 2).
+              Losing cloud gcp removes the quorum of 2 of db's 4 shards (shards 1, 3).
 
             """,
             Terminal(report)
@@ -83,14 +84,15 @@ public sealed class PlacementReportTests
         const string Regions = "r: {zones: [a, b, c, d, e, f, g], nodes: 7}";
         RunResult run = Run(Text("log: {kind: message-broker, partitions: 300}", Regions, duration: "10ms"));
 
+        const string Which = "(which ones depends on the zone)";
         Assert.Equal(
-            """
+            $"""
 
             Placement   at the start of the run
               component  replicas                by failure domain
               log        300 partitions x 1      42 to 43 in each of 7 zones
               log        1 controller group x 3  zone r/a: 1, r/b: 1, r/c: 1
-              Losing zone r/a, r/b, r/c or 4 others removes every replica of 42 to 43 of log's 300 partitions.
+              Losing zone r/a, r/b, r/c or 4 others removes every replica of 42 to 43 of log's 300 partitions {Which}.
 
             """,
             Terminal(new Report([run]))
@@ -108,6 +110,75 @@ public sealed class PlacementReportTests
         Assert.Equal(
             ["Losing cloud aws removes every replica of db's replica group (only in: in-order)."],
             PlacementView.Risks(new Report([.. TestScenario.Load(text).Select(TestScenario.RunAsAsked)]))
+        );
+    }
+
+    [Fact]
+    public void A_hash_ring_is_shown_as_nodes_and_a_percentage_of_keys()
+    {
+        const string Store = "db: {kind: kv-store, protocol: raft, runs-on: [a-1, g-1, z-1]}";
+        var report = new Report([Run(Text($"{Store}, cache: {{kind: cache, of: db}}", duration: "10ms"))]);
+
+        Assert.Equal(
+            ["cache", "9 nodes, each key on 1", "cloud aws: 3 nodes, azure: 3 nodes, gcp: 3 nodes", ""],
+            PlacementView.Of(report)[1].Cells
+        );
+        Assert.Equal(
+            "Losing cloud aws, azure or gcp removes every replica of about 34% of cache's keys "
+                + "(which ones depends on the cloud).",
+            Assert.Single(PlacementView.Risks(report))
+        );
+    }
+
+    [Fact]
+    public void Ack_across_two_clouds_stops_writes_to_every_shard()
+    {
+        const string Store =
+            "db: {kind: database, shards: 6, failover: patroni, "
+            + "replication: {factor: 3, mode: semi-sync, ack-across: cloud}}";
+        var report = new Report([Run(Text(Store, TwoClouds))]);
+
+        Assert.Contains(
+            "Losing cloud aws or gcp leaves ack-across unsatisfied and stops writes to all of db's 6 shards.",
+            PlacementView.Risks(report)
+        );
+        Assert.Contains("whose writes ack-across stops", HtmlReport.Write(report), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("a-1, a-2, g-1", "cloud", "", "gcp", true)]
+    [InlineData("a-1, a-2, g-1", "cloud", "mode: semi-sync, go-alone-after: 1s", "gcp", false)]
+    [InlineData("a-1, g-1, g-2", "cloud", "", "aws", true)]
+    [InlineData("a-1, g-1, g-2", "cloud", "promoted-waits: false", "aws", false)]
+    [InlineData("a-1, g-1, z-1", "cloud", "", "aws", false)]
+    [InlineData("a-1, a-2, g-1, g-2, z-1", "zone", "", "aws", true)]
+    [InlineData("a-1, a-2, g-1, g-2, z-1", "zone", "", "gcp", false)]
+    public void Writes_are_reported_to_stop_exactly_if_an_outage_stops_them(
+        string nodes,
+        string level,
+        string settings,
+        string cloud,
+        bool stops
+    )
+    {
+        RunResult run = Run(
+            Text(
+                $"db: {{kind: kv-store, runs-on: [{nodes}], primary-backup: {{{settings}}}, "
+                    + $"replication: {{mode: semi-sync, ack-across: {level}}}}}",
+                "a: {cloud: aws, zones: [x, y], nodes: 2}, g: {cloud: gcp, nodes: 2}, z: {cloud: azure, nodes: 1}",
+                $$"""
+                workload: [{name: w, clients: {z: 2}, target: db, rate: 10/s, timeout: 1s, mix: {write: 100%} }]
+                faults: [{id: out, at: 2s, inject: cloud-outage, cloud: {{cloud}} }]
+                expect: [{that: availability {{(stops ? "< 1%" : "> 99%")}}, during: 12s..15s}]
+                """,
+                "15s"
+            )
+        );
+
+        Assert.Equal(Judgement.Held, run.Expectations[0].Judgement);
+        Assert.Equal(
+            stops ? 1 : 0,
+            run.Placements[0].Domains.First(domain => domain.Name == cloud).WritesStopped
         );
     }
 

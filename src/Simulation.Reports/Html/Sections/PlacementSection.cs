@@ -43,16 +43,28 @@ internal static class PlacementSection
         PlacementOutcome placement = view.Placement;
         string designs = view.Designs.Length == 0 ? "" : $" (only in: {view.Designs})";
         html.Element("h3", $"{placement.Component}: {view.Size}{designs}");
+        (string held, string groups) = PlacementView.IsRing(placement)
+            ? ("nodes", "keys")
+            : ("replicas", "groups");
+        bool stopsWrites = placement.Domains.Any(domain => domain.WritesStopped > 0);
+        HtmlCell Loss(int count) => new(PlacementView.Amount(placement, count), count > 0 ? "bad" : "");
         html.Table(
             "",
-            ["failure domain", "replicas", "groups that lose their quorum", "groups that lose every replica"],
+            [
+                "failure domain",
+                held,
+                $"{groups} that lose their quorum",
+                $"{groups} that lose every replica",
+                .. stopsWrites ? (string[])[$"{groups} whose writes ack-across stops"] : [],
+            ],
             placement.Domains.Select(domain =>
                 (IReadOnlyList<HtmlCell>)
                     [
                         $"{domain.Level} {PlacementView.NameOf(domain)}",
-                        Figures.Count(domain.Replicas),
+                        Figures.Count(PlacementView.CountIn(placement, domain)),
                         Loss(domain.QuorumsLost),
                         Loss(domain.GroupsLost),
+                        .. stopsWrites ? (HtmlCell[])[Loss(domain.WritesStopped)] : [],
                     ]
             )
         );
@@ -72,6 +84,4 @@ internal static class PlacementSection
             );
         }
     }
-
-    private static HtmlCell Loss(int groups) => new(Figures.Count(groups), groups > 0 ? "bad" : "");
 }
