@@ -75,6 +75,14 @@ public static class MessageBroker
         new(options.Placement, options.RunsOn, CopiesOf(options) ?? options.ToLog().Replicas, "replicas")
         {
             Excluded = options.MastersOn,
+
+            // Without dedicated controllers, more replicas than nodes is an error (see NodesNeeded).
+            Counts =
+            [
+                options.MastersOn.Count == 0
+                    ? new("masters", options.Masters)
+                    : new("replicas", options.Replicas),
+            ],
             HasSeveralGroups = options.Mode == BrokerMode.Log,
             Unused = options.Mode == BrokerMode.ClassicQueue ? "a classic queue has no replicas" : null,
         };

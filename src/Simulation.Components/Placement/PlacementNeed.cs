@@ -27,6 +27,9 @@ public sealed record PlacementNeed(
     /// </summary>
     public bool HasSeveralGroups { get; init; }
 
+    /// <summary>The options that are reduced to the number of nodes. Empty if replicas can share a node.</summary>
+    public IReadOnlyList<ReplicaCount> Counts { get; init; } = [];
+
     /// <summary>The reason why the component's other options leave nothing to place, or null.</summary>
     public string? Unused { get; init; }
 }

@@ -54,10 +54,16 @@ public static class Cache
         behind(options.Of, function)
         && (options.Pattern != CachePattern.WriteBehind || function is KvFunction.Read or KvFunction.Write);
 
-    private static PlacementNeed PlacementOf(CacheOptions options) =>
-        options.Nodes is { } nodes && (options.Replicas == 1 || nodes < options.Replicas)
-            ? new(options.Placement, options.RunsOn, nodes, "nodes")
-            : new(options.Placement, options.RunsOn, options.Replicas, "replicas");
+    private static PlacementNeed PlacementOf(CacheOptions options)
+    {
+        var nodes = new ReplicaCount("nodes", options.Nodes);
+        var copies = new ReplicaCount("replicas", options.Replicas) { Within = nodes };
+        ReplicaCount apart =
+            options.Nodes is not null && (options.Replicas == 1 || options.Nodes < options.Replicas)
+                ? nodes
+                : copies;
+        return new(options.Placement, options.RunsOn, apart.Count, apart.Key) { Counts = [nodes, copies] };
+    }
 
     private static Component Deploy(ComponentDeployment deployment, CacheOptions options)
     {

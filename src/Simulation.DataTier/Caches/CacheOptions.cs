@@ -148,7 +148,7 @@ public sealed record CacheOptions : IValidatedOptions
     /// <summary>How many cache nodes hold an entry.</summary>
     [Option(
         "The number of cache nodes that hold each entry. Reads use the nearest copy that responds. Fills and "
-            + "invalidations go to all copies.",
+            + "invalidations go to all copies. A value above 1 requires pattern cache-aside or write-around.",
         Min = "1",
         Max = "16"
     )]
@@ -223,7 +223,11 @@ public sealed record CacheOptions : IValidatedOptions
     {
         if (Replicas > 1 && IsThrough)
         {
-            yield return ("replicas", "copies are set by the application: use pattern cache-aside");
+            yield return (
+                "replicas",
+                "'replicas' above 1 requires 'pattern: cache-aside' or 'write-around', "
+                    + $"not '{KebabCase.Of(Pattern.ToString())}': change 'pattern', or remove 'replicas'"
+            );
         }
 
         if (Replicas > 1 && Defence == CacheDefence.Leases)

@@ -106,6 +106,7 @@ internal static class ShardedDatabase
         return FailoverPreset.Validate(
             options.Failover,
             given,
+            replication.Protocol is null ? level : null,
             replication,
             options.PrimaryBackup,
             options.Raft

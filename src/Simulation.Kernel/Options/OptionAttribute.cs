@@ -21,6 +21,9 @@ public sealed class OptionAttribute(string summary) : Attribute
     /// <summary>The key, where it is not the property's name in kebab-case.</summary>
     public string? Key { get; init; }
 
+    /// <summary>A key that users may write by mistake for this option. Error messages then suggest this one.</summary>
+    public string? SuggestedFor { get; init; }
+
     /// <summary>What the texts of the option name, so that the reader can check that it exists.</summary>
     public NameKind Names { get; init; }
 

@@ -34,7 +34,13 @@ public static class EventStore
                 (((EventStoreOptions)options).RunsOn, ((EventStoreOptions)options).Replicas),
             PlacementsOf = options =>
                 options is EventStoreOptions own
-                    ? [new(own.Placement, own.RunsOn, own.Replicas, "replicas")]
+                    ?
+                    [
+                        new(own.Placement, own.RunsOn, own.Replicas, "replicas")
+                        {
+                            Counts = [new("replicas", own.Replicas)],
+                        },
+                    ]
                     : [],
             PromiseOf = options =>
                 (EventStoreOptions)options switch

@@ -42,7 +42,15 @@ public static class Saga
                     )
                 ),
             PlacementsOf = options =>
-                options is SagaOptions own ? [new(own.Placement, own.RunsOn, own.Replicas, "replicas")] : [],
+                options is SagaOptions own
+                    ?
+                    [
+                        new(own.Placement, own.RunsOn, own.Replicas, "replicas")
+                        {
+                            Counts = [new("replicas", own.Replicas)],
+                        },
+                    ]
+                    : [],
             CopiesOf = options => (((SagaOptions)options).RunsOn, ((SagaOptions)options).Replicas),
             Roles = [RaftStore.LeaderRole, RaftStore.ReplicaRole],
             Metrics = SagaMeters.All,

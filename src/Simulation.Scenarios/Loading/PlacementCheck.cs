@@ -7,12 +7,12 @@ using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 
-/// <summary>Reports <c>placement</c> keys that have no effect or that the topology cannot satisfy.</summary>
+/// <summary>Reports placements and replica counts that have no effect or that the topology cannot satisfy.</summary>
 internal sealed class PlacementCheck(TopologyOptions topology, ProblemList problems)
 {
     private const int NamesMax = 6;
 
-    /// <summary>Checks every <c>placement</c> key in the <c>components</c> block.</summary>
+    /// <summary>Checks every <c>placement</c> key and replica count in the <c>components</c> block.</summary>
     public void Check(IReadOnlyList<PlannedComponent> components, YamlNode? block)
     {
         NodeSite[] servers =
@@ -37,13 +37,60 @@ internal sealed class PlacementCheck(TopologyOptions topology, ProblemList probl
                 YamlNode? owner = need
                     .Path.Prepend(component.Name)
                     .Aggregate(block, (node, key) => (node as YamlMap)?[key]);
+                string name = string.Join('.', need.Path.Skip(1).Prepend(component.Name));
+                int errorsBefore = problems.ErrorCount;
                 if ((owner as YamlMap)?.EntryOf("placement") is { } entry)
                 {
-                    Check(string.Join('.', need.Path.Skip(1).Prepend(component.Name)), need, entry);
+                    Check(name, need, entry);
+                }
+
+                if (problems.ErrorCount == errorsBefore)
+                {
+                    CheckCounts(name, need, owner);
                 }
             }
         }
     }
+
+    /// <summary>Warns about each replica count in the file that a run reduces to the number of nodes.</summary>
+    private void CheckCounts(string name, PlacementNeed need, YamlNode? owner)
+    {
+        foreach (ReplicaCount count in need.Counts)
+        {
+            if (
+                count.Key.Split('.').Aggregate(owner, (node, key) => (node as YamlMap)?[key]) is not { } value
+            )
+            {
+                continue;
+            }
+
+            int candidates = NodesOf(need).Length;
+            int nodes = Math.Min(candidates, count.Within?.Count ?? candidates);
+            if (nodes > 0 && count.Count > nodes)
+            {
+                string remedy =
+                    nodes < candidates ? $"increase '{count.Within?.Key}'"
+                    : need.Places.Count > 0 ? "add nodes to 'runs-on'"
+                    : "add nodes to the topology";
+                problems.Warning(
+                    ProblemCode.DoesNotFit,
+                    value.Span,
+                    $"'{count.Key}' is reduced from {count.Count} to {nodes}, because '{name}' has only "
+                        + $"{nodes} {(nodes == 1 ? "node" : "nodes")} for its replicas",
+                    $"set '{count.Key}' to {nodes}, or {remedy}"
+                );
+            }
+        }
+    }
+
+    private (string Name, Place Place)[] NodesOf(PlacementNeed need) =>
+        [
+            .. TopologyBuilder
+                .NodesOf(topology)
+                .Where(node =>
+                    (need.Places.Count == 0 || IsIn(node, need.Places)) && !IsIn(node, need.Excluded)
+                ),
+        ];
 
     private void Check(string name, PlacementNeed need, YamlEntry entry)
     {
@@ -82,14 +129,7 @@ internal sealed class PlacementCheck(TopologyOptions topology, ProblemList probl
 
     private void CheckDomains(string name, PlacementNeed need, FailureDomain level, SourceSpan where)
     {
-        (string Name, Place Place)[] nodes =
-        [
-            .. TopologyBuilder
-                .NodesOf(topology)
-                .Where(node =>
-                    (need.Places.Count == 0 || IsIn(node, need.Places)) && !IsIn(node, need.Excluded)
-                ),
-        ];
+        (string Name, Place Place)[] nodes = NodesOf(need);
         string[] domains =
         [
             .. nodes

@@ -24,7 +24,7 @@ public sealed record OptionProperty
     }
 
     /// <summary>The key in the scenario file.</summary>
-    public string Key { get; }
+    public string Key { get; internal init; }
 
     /// <summary>The property that takes the value.</summary>
     public PropertyInfo Property { get; }

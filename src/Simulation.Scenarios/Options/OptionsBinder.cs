@@ -105,7 +105,7 @@ public sealed class OptionsBinder
             else if (!ignoredKeys.Contains(entry.Key.Text, StringComparer.Ordinal))
             {
                 string[] known = [.. options.Select(known => known.Key), .. ignoredKeys];
-                ReportUnknown(entry.Key, known, owner);
+                ReportUnknown(entry, type, known, owner);
                 string meant = Suggestion.Nearest(entry.Key.Text, known) ?? entry.Key.Text;
                 if (options.FirstOrDefault(one => IsMissing(map, one) && one.Key == meant) is { } misspelt)
                 {
@@ -229,6 +229,12 @@ public sealed class OptionsBinder
         {
             if (node is YamlScalar && OptionProperty.ShorthandOf(type) is { } main)
             {
+                // Errors name the key that the user wrote, not the one that it is short for.
+                if (BindValue(node, main.Type, main with { Key = option.Key }) is null)
+                {
+                    return null;
+                }
+
                 node = new YamlMap(
                     node.Span,
                     [new(new YamlScalar(node.Span, main.Key, IsPlain: true), node)]
@@ -347,12 +353,15 @@ public sealed class OptionsBinder
         : entry.Value is YamlScalar ? entry.Value.Span
         : entry.Key.Span;
 
-    private void ReportUnknown(YamlScalar key, IReadOnlyList<string> known, string? ownerName)
+    private void ReportUnknown(YamlEntry entry, Type type, IReadOnlyList<string> known, string? ownerName)
     {
+        YamlScalar key = entry.Key;
+        bool isTypo = known.Any(other => Suggestion.Distance(key.Text, other) <= 1);
         string owner = ownerName is null ? "here" : $"of {ownerName}";
         string? topic = ownerName?.StartsWith('\'') == true ? ownerName.Trim('\'') : _context.Topic;
         string? suggestion =
-            Suggestion.DidYouMean(key.Text, known)
+            (isTypo ? null : KeySuggestions.Nested(type, key.Text, entry.Value))
+            ?? Suggestion.DidYouMean(key.Text, known)
             ?? (
                 known.Count is > 0 and <= KeysMax ? "the keys are " + string.Join(", ", known)
                 : topic is null ? null

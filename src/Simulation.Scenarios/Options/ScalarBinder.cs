@@ -16,7 +16,7 @@ internal sealed class ScalarBinder(BindContext context)
     {
         object? value = type switch
         {
-            _ when type == typeof(string) => CheckName(scalar, option.Attribute.Names) ? scalar.Text : null,
+            _ when type == typeof(string) => ReadText(scalar, option),
             _ when type == typeof(bool) => ReadBoolean(scalar, option),
             _ when type == typeof(int) => ReadNumber(scalar, option, int.MinValue, int.MaxValue) is { } number
                 ? (int)number
@@ -44,18 +44,42 @@ internal sealed class ScalarBinder(BindContext context)
             return true;
         }
 
-        string noun = kind == NameKind.Place ? "region, zone, cloud or node" : KebabCase.Of(kind.ToString());
         string? suggestion =
             Suggestion.DidYouMean(scalar.Text, names)
             ?? (names.Count is > 0 and <= 12 ? "there are " + string.Join(", ", names) : null);
         context.Problems.Error(
             ProblemCode.UnknownPlace,
             scalar.Span,
-            $"no {noun} '{scalar.Text}'",
+            $"no {NounOf(kind)} '{scalar.Text}'",
             suggestion
         );
         return false;
     }
+
+    private string? ReadText(YamlScalar scalar, OptionProperty option)
+    {
+        NameKind kind = option.Attribute.Names;
+        if (
+            kind != NameKind.None
+            && MeasureText.IsDigits(scalar.Text)
+            && context.NamesOf?.Invoke(kind).Contains(scalar.Text, StringComparer.Ordinal) == false
+            && KeySuggestions.Nested(option.Property.DeclaringType!, option.Key, scalar) is { } suggestion
+        )
+        {
+            context.Problems.Error(
+                ProblemCode.UnknownPlace,
+                scalar.Span,
+                $"'{option.Key}' takes the name of a {NounOf(kind)}, not a count",
+                suggestion
+            );
+            return null;
+        }
+
+        return CheckName(scalar, kind) ? scalar.Text : null;
+    }
+
+    private static string NounOf(NameKind kind) =>
+        kind == NameKind.Place ? "region, zone, cloud or node" : KebabCase.Of(kind.ToString());
 
     private object? ReadBoolean(YamlScalar scalar, OptionProperty option)
     {
@@ -117,7 +141,9 @@ internal sealed class ScalarBinder(BindContext context)
             ProblemCode.UnknownChoice,
             scalar.Span,
             $"'{scalar.Text}' is no choice for '{option.Key}'",
-            Suggestion.DidYouMean(scalar.Text, choices) ?? "write " + string.Join(", ", choices)
+            KeySuggestions.ForChoice(option, scalar.Text)
+                ?? Suggestion.DidYouMean(scalar.Text, choices)
+                ?? "write " + string.Join(", ", choices)
         );
         return null;
     }

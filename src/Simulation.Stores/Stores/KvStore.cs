@@ -95,13 +95,22 @@ public static class KvStore
     /// <summary>Returns what <c>placement</c> applies to in a store with resolved options.</summary>
     internal static PlacementNeed PlacementOf(KvStoreOptions options)
     {
-        var need = new PlacementNeed(
-            options.Placement,
-            options.RunsOn,
-            options.Replication.Factor,
-            "replication.factor"
-        );
-        return Choose(options).Name switch
+        string protocol = Choose(options).Name;
+        var factor = new ReplicaCount("replication.factor", options.Replication.Factor);
+        var need = new PlacementNeed(options.Placement, options.RunsOn, factor.Count, factor.Key)
+        {
+            Counts = protocol switch
+            {
+                "quorum" => [factor, new("quorum.copies", options.Quorum.Copies) { Within = factor }],
+                "chain" or "craq" =>
+                [
+                    factor,
+                    new("chain.masters", options.Chain.Masters) { Within = factor },
+                ],
+                _ => [factor],
+            },
+        };
+        return protocol switch
         {
             "quorum" when !(need.Replicas <= options.Quorum.Copies) => need with
             {

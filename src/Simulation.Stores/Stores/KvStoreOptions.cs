@@ -149,6 +149,7 @@ public sealed record KvStoreOptions : IValidatedOptions, IPresetOptions
             (string, string) problem in FailoverPreset.Validate(
                 Failover,
                 protocol,
+                Protocol is null ? Consistency : null,
                 Replication,
                 PrimaryBackup,
                 Raft

@@ -88,6 +88,7 @@ public static class Database
         {
             Excluded = options.PrimaryBackup.Witnesses,
             HasSeveralGroups = true,
+            Counts = options.Primary is null ? [new("replication.factor", options.Replication.Factor)] : [],
             Unused = options.Primary is null ? null : "'primary' and 'replicas' already choose its nodes",
         };
 

@@ -75,6 +75,7 @@ public sealed record FailoverPreset(
     internal static IEnumerable<(string Key, string Message)> Validate(
         string? name,
         string? protocol,
+        string? consistency,
         ReplicationOptions replication,
         PrimaryBackupOptions primaryBackup,
         RaftOptions raft
@@ -95,7 +96,7 @@ public sealed record FailoverPreset(
         string own = preset.ProtocolFor(replication);
         if (protocol is not null && protocol != own)
         {
-            yield return ("failover", $"'{name}' is a failover of protocol '{own}', not '{protocol}'");
+            yield return ("failover", ProtocolConflict(name, own, protocol, consistency));
         }
 
         PrimaryBackupOptions? shipping = preset.ShippingFor(replication);
@@ -122,6 +123,13 @@ public sealed record FailoverPreset(
             yield return ("primary-backup", $"'failover: {name}' is on raft: its settings are under 'raft'");
         }
     }
+
+    /// <summary>Describes a conflict with the protocol, which a non-null consistency level has selected.</summary>
+    private static string ProtocolConflict(string name, string own, string protocol, string? consistency) =>
+        consistency is null
+            ? $"'{name}' is a failover of protocol '{own}', not '{protocol}': remove 'protocol' or 'failover'"
+            : $"'consistency: {consistency}' selects a protocol that 'failover: {name}' does not use: "
+                + "remove 'consistency' or 'failover'";
 
     /// <summary>The protocol that stands for the system when its data is replicated in a way.</summary>
     internal string ProtocolFor(ReplicationOptions replication) =>

@@ -13,7 +13,8 @@ public record ReplicationOptions
     /// <summary>How many replicas; null is one on each node.</summary>
     [Option(
         "How many replicas there are, of each shard where there are several; off: one on each node.",
-        Min = "1"
+        Min = "1",
+        SuggestedFor = "replicas"
     )]
     public int? Factor { get; init; }
 
@@ -72,8 +73,11 @@ public record ReplicationOptions
     /// <param name="failover">The failover preset, which knows what writes wait for; null for none.</param>
     internal string? Misfit(string? protocol, string? consistency, string? failover) =>
         Lag is not null && !IsShipped && failover is null ? "a 'lag' goes with 'mode: async'"
-        : IsShipped && (protocol is not (null or "primary-backup") || consistency is not null)
-            ? "only the protocol primary-backup ships a log: leave out 'mode', or the other"
+        : IsShipped && consistency is not null
+            ? $"'mode' and 'consistency: {consistency}' both choose how writes are replicated: "
+                + "remove 'mode' or 'consistency'"
+        : IsShipped && protocol is not (null or "primary-backup")
+            ? $"'mode' requires protocol 'primary-backup', not '{protocol}': remove 'mode' or 'protocol'"
         : null;
 }
 

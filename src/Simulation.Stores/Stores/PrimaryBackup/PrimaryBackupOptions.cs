@@ -208,7 +208,7 @@ public sealed record PrimaryBackupOptions : IValidatedOptions
         {
             yield return (
                 "go-alone-after",
-                "only mode semi-sync waits and then gives up; sync has a view-timeout"
+                "'go-alone-after' requires 'mode: semi-sync' under 'primary-backup'; sync uses 'view-timeout'"
             );
         }
 

@@ -1,0 +1,65 @@
+using Simulation.Kernel.Options;
+using Simulation.Scenarios.Yaml;
+
+namespace Simulation.Scenarios.Options;
+
+/// <summary>Suggests the right key for a value that was written under another key or at another level.</summary>
+internal static class KeySuggestions
+{
+    private const int DepthMax = 3;
+    private const int SuggestionsMax = 3;
+
+    /// <summary>Returns how to write the nested options that <paramref name="key"/> may mean, or null.</summary>
+    public static string? Nested(Type record, string key, YamlNode value)
+    {
+        string text = value is YamlScalar { IsPlain: true, IsNull: false } scalar ? scalar.Text : "...";
+        List<(string Path, OptionProperty Option)> level =
+        [
+            .. OptionProperty.Of(record).Select(option => ("", option)),
+        ];
+        for (int depth = 0; depth < DepthMax; depth++)
+        {
+            string[] forms =
+            [
+                .. from one in level
+                where one.Option.Attribute.SuggestedFor == key || (depth > 0 && one.Option.Key == key)
+                select $"'{one.Path}{one.Option.Key}: {text}{new string('}', depth)}'",
+            ];
+            if (forms.Length > 0)
+            {
+                return forms.Length > SuggestionsMax ? null : $"write {string.Join(" or ", forms)}";
+            }
+
+            level =
+            [
+                .. from outer in level
+                where OptionProperty.IsRecord(outer.Option.Type)
+                from inner in OptionProperty.Of(outer.Option.Type)
+                select ($"{outer.Path}{outer.Option.Key}: {{", inner),
+            ];
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Returns how to write a choice that belongs to another key of a record with a short form, or null.
+    /// </summary>
+    /// <param name="option">The option that rejected the choice, under the key that the user wrote.</param>
+    /// <param name="choice">The rejected choice.</param>
+    public static string? ForChoice(OptionProperty option, string choice)
+    {
+        if (option.Property.DeclaringType is not { } record || OptionProperty.ShorthandOf(record) is null)
+        {
+            return null;
+        }
+
+        IReadOnlyList<OptionProperty> options = OptionProperty.Of(record);
+        OptionProperty? meant = options.FirstOrDefault(other =>
+            other.Type.IsEnum && Enum.GetNames(other.Type).Any(name => KebabCase.Of(name) == choice)
+        );
+        return meant is null ? null
+            : options.Contains(option) ? $"write '{meant.Key}: {choice}'"
+            : $"write '{option.Key}: {{{meant.Key}: {choice}}}'";
+    }
+}
