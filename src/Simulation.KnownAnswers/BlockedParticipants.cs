@@ -129,6 +129,7 @@ internal static class BlockedParticipants
                 kind: database
                 runs-on: [shards, coordinator]
                 shards: 2
+                placement: in-order
                 replication: {factor: {{factor}} }
                 isolation: strict-serializable
                 disk: {fsync: 100ms}

@@ -44,7 +44,9 @@ internal sealed class HostMonitor(ProcessRef client)
     private readonly Process _process = client.Living!;
     private Dictionary<ProcessRef, Suspect>? _suspects;
 
-    /// <summary>Whether every host is known to be up, which allows callers to skip <see cref="Check(ProcessRef)"/>.</summary>
+    /// <summary>
+    /// Whether every host is known to be up, which allows callers to skip <see cref="Check(ProcessRef)"/>.
+    /// </summary>
     public bool AreAllUp => _suspects is not { Count: > 0 };
 
     /// <summary>The monotonic time.</summary>
@@ -59,19 +61,37 @@ internal sealed class HostMonitor(ProcessRef client)
     public bool IsUnreachable(ProcessRef host, bool isAwaited = false) =>
         Check(host, isAwaited ? ReconnectInterval : ProbeInterval) >= HostHealth.Failed;
 
-    /// <summary>Records that a host served a request, which clears all suspicion.</summary>
-    public void OnServed(ProcessRef host) => _suspects?.Remove(host);
+    /// <summary>
+    /// Records that a host served a read or a write. Timeouts of the other kind still count, because a replica that is
+    /// cut off from its peers may serve reads while all its writes time out.
+    /// </summary>
+    public void OnServed(ProcessRef host, bool isRead)
+    {
+        if (AreAllUp || !_suspects!.TryGetValue(host, out Suspect? suspect))
+        {
+            return;
+        }
+
+        suspect.Timeouts(isRead) = 0;
+        if (suspect.Timeouts(!isRead) < TimeoutsBeforeEjection)
+        {
+            suspect.EjectedUntil = SimTime.Zero;
+            suspect.NextEjection = FirstEjection;
+        }
+
+        OnReply(host);
+    }
 
     /// <summary>Avoids a host until it replies to a probe.</summary>
     public void OnFailure(ProcessRef host) => Doubt(host, HostHealth.Failed);
 
     /// <summary>Avoids a host at which a request timed out, and ejects it after several timeouts in a row.</summary>
-    public void OnTimeout(ProcessRef host)
+    public void OnTimeout(ProcessRef host, bool isRead)
     {
         Suspect suspect = SuspectOf(host);
 
         // A dead host is not ejected as well, so that it returns as soon as it replies to a probe.
-        if (suspect.Liveness != HostHealth.Failed && ++suspect.Timeouts >= TimeoutsBeforeEjection)
+        if (suspect.Liveness != HostHealth.Failed && ++suspect.Timeouts(isRead) >= TimeoutsBeforeEjection)
         {
             Eject(suspect);
         }
@@ -128,7 +148,7 @@ internal sealed class HostMonitor(ProcessRef client)
         }
     }
 
-    private void OnProbeReply(ProcessRef host)
+    private void OnReply(ProcessRef host)
     {
         if (!_suspects!.TryGetValue(host, out Suspect? suspect))
         {
@@ -137,7 +157,10 @@ internal sealed class HostMonitor(ProcessRef client)
 
         suspect.Liveness = HostHealth.Up;
         suspect.ProbedAt = null;
-        if (suspect.Timeouts == 0 && Now >= suspect.EjectedUntil)
+        if (
+            suspect.Timeouts(isRead: true) + suspect.Timeouts(isRead: false) == 0
+            && Now >= suspect.EjectedUntil
+        )
         {
             _suspects.Remove(host);
         }
@@ -148,7 +171,7 @@ internal sealed class HostMonitor(ProcessRef client)
         if (_suspects is null)
         {
             _suspects = [];
-            _process.ProbeReplied += (replied, _) => OnProbeReply(replied);
+            _process.ProbeReplied += (replied, _) => OnReply(replied);
         }
 
         if (!_suspects.TryGetValue(host, out Suspect? suspect))
@@ -161,6 +184,9 @@ internal sealed class HostMonitor(ProcessRef client)
 
     private sealed class Suspect
     {
+        private int _readTimeouts;
+        private int _writeTimeouts;
+
         /// <summary>Up, or else unconfirmed or failed while a probe is outstanding.</summary>
         public HostHealth Liveness { get; set; }
 
@@ -170,11 +196,11 @@ internal sealed class HostMonitor(ProcessRef client)
         /// <summary>The time of the latest unanswered probe; null for none.</summary>
         public SimTime? ProbedAt { get; set; }
 
-        /// <summary>The number of times that the host failed with a timeout since it last served a request.</summary>
-        public int Timeouts { get; set; }
-
         public SimTime EjectedUntil { get; set; }
 
         public SimDuration NextEjection { get; set; } = FirstEjection;
+
+        /// <summary>The number of timeouts of reads or of writes since the host last served one.</summary>
+        public ref int Timeouts(bool isRead) => ref isRead ? ref _readTimeouts : ref _writeTimeouts;
     }
 }

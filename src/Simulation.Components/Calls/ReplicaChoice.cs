@@ -69,7 +69,7 @@ internal sealed class ReplicaChoice(ProcessRef[] candidates, HostMonitor hosts)
     /// Records a timeout. The other replicas are probed too, so that the loss of a whole zone or cloud costs one
     /// timeout instead of one per replica.
     /// </summary>
-    public void OnTimeout(ProcessRef replica)
+    public void OnTimeout(ProcessRef replica, bool isRead)
     {
         ForgetLeader(isRead: true, replica);
         ForgetLeader(isRead: false, replica);
@@ -78,7 +78,7 @@ internal sealed class ReplicaChoice(ProcessRef[] candidates, HostMonitor hosts)
             return;
         }
 
-        hosts.OnTimeout(replica);
+        hosts.OnTimeout(replica, isRead);
         if (hosts.Now >= _nextConfirm)
         {
             _nextConfirm = hosts.Now + ConfirmInterval;

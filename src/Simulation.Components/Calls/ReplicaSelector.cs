@@ -80,7 +80,7 @@ internal sealed class ReplicaSelector(CallLine line, int number, ProcessRef[] ne
     /// <summary>Records that a replica served a call.</summary>
     public void OnServed(RoutedCall call, ProcessRef replica)
     {
-        line.Hosts.OnServed(replica);
+        line.Hosts.OnServed(replica, call.IsRead);
         if (call.NeedsLeader)
         {
             GroupOf(call).SetLeader(call.IsRead, replica);
@@ -96,7 +96,7 @@ internal sealed class ReplicaSelector(CallLine line, int number, ProcessRef[] ne
         }
         else
         {
-            GroupOf(call).OnTimeout(call.Asked!);
+            GroupOf(call).OnTimeout(call.Asked!, call.IsRead);
         }
     }
 

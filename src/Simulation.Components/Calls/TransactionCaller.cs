@@ -79,7 +79,7 @@ internal sealed class TransactionCaller(CallLine line, ProcessRef[] coordinators
         bool isAsked = ReferenceEquals(source, call.Asked);
         if (reply.Status == TransactionStatus.Done)
         {
-            line.Hosts.OnServed(source);
+            line.Hosts.OnServed(source, isRead: false);
             end = End(call, TransactionStatus.Done, source, reply.Results, null) with
             {
                 Position = reply.Position,
@@ -127,7 +127,7 @@ internal sealed class TransactionCaller(CallLine line, ProcessRef[] coordinators
             return true;
         }
 
-        _choice.OnTimeout(call.Asked);
+        _choice.OnTimeout(call.Asked, isRead: false);
         if (call.Expire(line.Now) != CallStep.GiveUp)
         {
             Ask(call, call.Request.FirstStep == 0 ? _choice.After(call.Asked!) : call.Asked!);

@@ -53,7 +53,7 @@ internal sealed class LogCaller(CallLine line, ProcessRef[] replicas)
 
         if (reply is not EventReply.NotLeading elsewhere)
         {
-            line.Hosts.OnServed(source);
+            line.Hosts.OnServed(source, isRead: false);
             if (call.Redirects > 0)
             {
                 _choice.SetLeader(isRead: false, source);
@@ -89,7 +89,7 @@ internal sealed class LogCaller(CallLine line, ProcessRef[] replicas)
 
         if (call.IsWaiting)
         {
-            _choice.OnTimeout(call.Asked!);
+            _choice.OnTimeout(call.Asked!, isRead: false);
         }
 
         if (call.Expire(line.Now) != CallStep.GiveUp)
