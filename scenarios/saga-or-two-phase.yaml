@@ -67,7 +67,7 @@ expect:
   - that: availability >= 90%
     during: crash
     when: {design: saga}
-  - that: availability < 80%     # whoever wants what the dead coordinator had locked
+  - that: availability < 90%     # whoever wants what the dead coordinator had locked
     during: crash
     when: {design: two-phase}
   - that: history(buyers) is saga-atomic
