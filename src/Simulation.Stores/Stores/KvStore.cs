@@ -1,4 +1,3 @@
-using Simulation.Components.Calls;
 using Simulation.Components.Placement;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Stores.Raft;
