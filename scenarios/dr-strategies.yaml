@@ -14,7 +14,7 @@ seed: 12
 duration: 12m
 warmup: 30s
 
-params: {strategy: warm-standby, protocol: primary-backup, lag: 1s, decision: 5s, takes: 10s, standby: $0.10/h}
+params: {strategy: warm-standby, protocol: primary-backup, lag: 1s, detect: 10s, decision: 5s, takes: 10s, standby: $0.10/h}
 
 matrix:
   strategy: [backup-restore, pilot-light, warm-standby, active-active]
@@ -24,7 +24,8 @@ matrix:
     - {strategy: backup-restore, protocol: primary-backup, lag: 60s, decision: 60s, takes: 5m, standby: $0.01/h}
     - {strategy: pilot-light, protocol: primary-backup, lag: 2s, decision: 60s, takes: 90s, standby: $0.03/h}
     - {strategy: warm-standby, protocol: primary-backup, lag: 1s, decision: 5s, takes: 10s, standby: $0.10/h}
-    - {strategy: active-active, protocol: multi-leader, lag: 1s, decision: 0s, takes: 0s, standby: $0.40/h}
+    # multi-leader does not use the primary-backup settings, so they are at their defaults
+    - {strategy: active-active, protocol: multi-leader, lag: off, detect: 1s, decision: 0s, takes: 0s, standby: $0.40/h}
 
 topology:
   regions:
@@ -49,7 +50,7 @@ components:
     runs-on: [primary, standby, witness]
     primary-backup:
       lag: ${lag}
-      election-timeout: 10s
+      election-timeout: ${detect}
       witnesses: [witness]
       promotion: {decision: "${decision}", takes: "${takes}"}
 

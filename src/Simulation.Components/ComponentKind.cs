@@ -215,6 +215,9 @@ public sealed record Component(
     /// <summary>What the data was that its own is made from; null where its own is nobody's copy.</summary>
     public GroundTruth? Origin { get; init; }
 
+    /// <summary>Tests whether writes to a key reach the store of <see cref="Truth"/>; null if all do.</summary>
+    public Func<string, bool>? IsKeyTracked { get; init; }
+
     /// <summary>Tells what it would leave if the run ended now; null where that is not compared.</summary>
     public Func<EndState>? EndState { get; init; }
 

@@ -12,7 +12,7 @@ public sealed class GroundTruth
     private readonly ObservedList _observed = new();
     private readonly List<(SimTime Time, int Writes)> _rolledBack = [];
     private readonly HashSet<int> _rolledBackWrites = [];
-    private readonly List<int> _buffered = [];
+    private readonly List<WriteBuffer> _buffers = [];
 
     /// <summary>Begins with replicas that show nothing.</summary>
     public GroundTruth() => Changes = Log.From(0);
@@ -44,8 +44,11 @@ public sealed class GroundTruth
     /// many.</summary>
     public IReadOnlyList<(SimTime Time, int Writes)> RolledBack => _rolledBack;
 
-    /// <summary>The writes that a surviving node still buffered for this store after the aftermath.</summary>
-    public IReadOnlyList<int> Buffered => _buffered;
+    /// <summary>The writes that a surviving node still buffers at the end, and can flush to this store.</summary>
+    public IReadOnlyList<int> Buffered { get; set; } = [];
+
+    /// <summary>The write-behind buffers in front of this store, in the order in which they started.</summary>
+    public IReadOnlyList<WriteBuffer> Buffers => _buffers;
 
     /// <summary>The number of copies of each key in a primary-backup store; 0 for every other protocol.</summary>
     public int PrimaryBackupCopies { get; set; }
@@ -154,9 +157,8 @@ public sealed class GroundTruth
         }
     }
 
-    /// <summary>Adds to <see cref="Buffered"/>.</summary>
-    /// <param name="writes">The operation numbers of the writes.</param>
-    public void Buffer(IEnumerable<int> writes) => _buffered.AddRange(writes);
+    /// <summary>Adds to <see cref="Buffers"/>.</summary>
+    public void AddBuffer(WriteBuffer buffer) => _buffers.Add(buffer);
 
     private sealed class ObservedList : ArchivedList<Observed>
     {

@@ -30,8 +30,16 @@ internal sealed class CacheNode(CacheLayout layout) : Process
     /// <inheritdoc/>
     public override string Describe() => $"{_table.Count} entries, {_writes.DirtyCount} dirty";
 
-    /// <inheritdoc/>
-    protected override void OnSalvage() => layout.Store.Truth.Buffer(_writes.Unflushed);
+    private WriteBuffer DescribeBuffer()
+    {
+        (ProcessRef self, int incarnation) = (Address, Address.Incarnation);
+        return new WriteBuffer(
+            self.Node.Index,
+            World.Loop.Now,
+            _writes.Unflushed,
+            () => self.IsAlive && self.Incarnation == incarnation
+        );
+    }
 
     /// <inheritdoc/>
     protected override void OnStart()
@@ -53,6 +61,11 @@ internal sealed class CacheNode(CacheLayout layout) : Process
         );
         var toStore = new KeyedWrites(_caller, _options.StoreTimeout, _metrics);
         _writes = new WriteBack(toStore, line, _options, numbers);
+        if (_options.Pattern == CachePattern.WriteBehind)
+        {
+            layout.Store.Truth.AddBuffer(DescribeBuffer());
+        }
+
         if ((_options.ServiceTime ?? _options.Latency) is { } serviceTime)
         {
             _station = new WorkStation<(ProcessRef Source, object Message)>(

@@ -19,10 +19,10 @@ internal sealed class WriteBack(KeyedWrites writes, CallLine line, CacheOptions 
     private readonly Dictionary<string, (int Client, long Sequence)> _sessions = new(StringComparer.Ordinal);
     private readonly TimerPool<Action> _timers = new(line, "flush");
     private readonly Dictionary<string, (Value Value, int Count)> _dirty = new(StringComparer.Ordinal);
-    private readonly HashSet<int> _unflushed = [];
+    private readonly Dictionary<int, string> _unflushed = [];
 
-    /// <summary>The operation numbers of the acknowledged writes that the store has not confirmed.</summary>
-    public IReadOnlyCollection<int> Unflushed => _unflushed;
+    /// <summary>The keys of the acknowledged writes that the store has not confirmed, by operation number.</summary>
+    public IReadOnlyDictionary<int, string> Unflushed => _unflushed;
 
     /// <summary>How many promised writes the store does not have yet.</summary>
     public int DirtyCount { get; private set; }
@@ -48,7 +48,7 @@ internal sealed class WriteBack(KeyedWrites writes, CallLine line, CacheOptions 
 
         _promised[request.Client] = request.Sequence;
         DirtyCount++;
-        _unflushed.Add(request.Operation);
+        _unflushed[request.Operation] = request.Key;
         int count = _dirty.TryGetValue(request.Key, out (Value, int Count) dirty) ? dirty.Count : 0;
         _dirty[request.Key] = (request.Argument, count + 1);
         _timers.Start(() => writes.Add(client: null, InOwnName(request)), options.FlushAfter);

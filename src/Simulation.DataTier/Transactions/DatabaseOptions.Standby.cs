@@ -38,6 +38,9 @@ public sealed partial record DatabaseOptions
     /// <inheritdoc/>
     public object? StartOf(string key) => FailoverPreset.StartOf(Failover, key, Replication);
 
+    /// <inheritdoc/>
+    public IEnumerable<(string Key, string Message)> Doubts() => ShardedDatabase.Doubts(this);
+
     /// <summary>The places with a vote and no data.</summary>
     private IEnumerable<string> Voters => Promote.Quorum.Except([Primary!, .. Replicas]);
 

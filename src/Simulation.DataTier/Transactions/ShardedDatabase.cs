@@ -3,6 +3,7 @@ using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Failover;
+using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 
@@ -159,6 +160,20 @@ internal static class ShardedDatabase
             Planted = options.Planted,
         };
         return ShardedStore.Deploy(deployment, plan, nodes, options.Shards);
+    }
+
+    /// <summary>Warns of <c>primary-backup</c> settings that the shards do not use.</summary>
+    public static IEnumerable<(string Key, string Message)> Doubts(DatabaseOptions options)
+    {
+        if (
+            options is { Primary: null, Isolation: null }
+            && options.PrimaryBackup.HasProtocolSettings
+            && !options.Validate().Any()
+            && StoreOf(options).Protocol is { } protocol and not PrimaryBackupStore.Name
+        )
+        {
+            yield return KvStoreOptions.UnusedPrimaryBackup(protocol);
+        }
     }
 
     /// <summary>The store that each of its shards is; only of valid options.</summary>

@@ -31,7 +31,7 @@ internal static class Consequences
         [
             .. new[]
             {
-                Say(without, "leader lost at", "elected at", "leaders lost", "without for"),
+                Say(without, "leader lost at", "elected at", "leaders lost", "leaderless for"),
                 Say(twice, "two led from", "until", "groups with two leaders", "both leading for"),
             }.Where(text => text.Length > 0),
         ];
@@ -87,7 +87,7 @@ internal static class Consequences
     {
         if (open is { } spell)
         {
-            spells.Add(spell with { Last = end });
+            spells.Add(spell with { Last = end > spell.Start ? end : spell.Start });
         }
     }
 
@@ -104,9 +104,12 @@ internal static class Consequences
         }
 
         long longest = spells.Max(spell => ((spell.End ?? spell.Last) - spell.Start).Nanoseconds);
+        int open = spells.Count(spell => spell.End is null);
+        string unresolved =
+            open == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $" ({open:N0} never recovered)");
         string first = Tenths(spells.Min(spell => spell.Start.Nanoseconds));
         string count = spells.Count.ToString("N0", CultureInfo.InvariantCulture);
-        return $"{count} {many} from {first} on, {lasting} {Tenths(longest)} at most";
+        return $"{count} {many} from {first} on, {lasting} up to {Tenths(longest)}{unresolved}";
     }
 
     /// <summary>Says both ends of a spell, or its length where they read the same.</summary>

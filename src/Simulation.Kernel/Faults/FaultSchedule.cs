@@ -80,26 +80,7 @@ public sealed class ScheduledFault
     /// What it did, and what became of those who led meanwhile: <c>1,284 messages dropped, leader lost at
     /// 20.4s</c>.
     /// </summary>
-    public string EffectLine
-    {
-        get
-        {
-            if (Plan.Upon is { } trigger && _activations.Count == 0)
-            {
-                return $"never began: nothing told of '{trigger.Signal}'";
-            }
-
-            string consequences =
-                Effect.IsEmpty || !_fault.ReachesLeaders
-                    ? ""
-                    : Consequences.Of(_world.Roles.LeaderChanges, _leaderSpans, _world.Loop.Now);
-            string times =
-                _activations.Count > 1
-                    ? string.Create(CultureInfo.InvariantCulture, $"{_activations.Count} times: ")
-                    : "";
-            return times + (consequences.Length == 0 ? Effect.Line : $"{Effect.Line}, {consequences}");
-        }
-    }
+    public string EffectLine => DescribeEffect(_world.Loop.Now);
 
     /// <summary>Whom the last activation was aimed at.</summary>
     public string Target => _fault.Target;
@@ -109,6 +90,25 @@ public sealed class ScheduledFault
 
     /// <summary>The nodes that this fault has stopped and that the scenario never brings back.</summary>
     public IReadOnlyList<Node> PermanentlyLostNodes => _hasEnd ? [] : _fault.NodesDownUntilHealed;
+
+    /// <summary>Returns <see cref="EffectLine"/> for a run whose load ended at <paramref name="end"/>.</summary>
+    public string DescribeEffect(SimTime end)
+    {
+        if (Plan.Upon is { } trigger && _activations.Count == 0)
+        {
+            return $"never began: nothing told of '{trigger.Signal}'";
+        }
+
+        string consequences =
+            Effect.IsEmpty || !_fault.ReachesLeaders
+                ? ""
+                : Consequences.Of(_world.Roles.LeaderChanges, _leaderSpans, end);
+        string times =
+            _activations.Count > 1
+                ? string.Create(CultureInfo.InvariantCulture, $"{_activations.Count} times: ")
+                : "";
+        return times + (consequences.Length == 0 ? Effect.Line : $"{Effect.Line}, {consequences}");
+    }
 
     /// <summary>Puts a fault on the world's schedule.</summary>
     /// <param name="world">The world to hurt.</param>

@@ -192,13 +192,16 @@ public sealed record ClientView(
         );
 
     /// <summary>
-    /// The lost writes of a run's workload that were asked for after the warm-up, as for all numbers.
+    /// Returns the lost writes of a workload that were sent after the warm-up or destroyed by a fault after it.
     /// </summary>
     public static IEnumerable<Operation> LostWritesOf(RunResult run, string workload) =>
         run
             .Workloads.Where(outcome => string.Equals(outcome.Name, workload, StringComparison.Ordinal))
-            .SelectMany(outcome => outcome.LostWrites)
-            .Where(write => write.Invoked >= SimTime.Zero + run.Warmup);
+            .SelectMany(outcome =>
+                outcome.LostWarmupWrites.Concat(
+                    outcome.LostWrites.Where(write => write.Invoked >= SimTime.Zero + run.Warmup)
+                )
+            );
 
     internal static List<WorkloadOutcome> Outcomes(Design design, string workload) =>
         [

@@ -9,6 +9,21 @@ namespace Simulation.Reports.Designs;
 /// <param name="Worst">The run that was longest without service, and of equal ones lost most.</param>
 public sealed record RecoveryView(Design Design, string Workload, RecoveryOutcome Worst)
 {
+    /// <summary>The RTO as reports show it.</summary>
+    internal string TimeText =>
+        !Worst.IsTimeKnown ? ClientView.Unknown
+        : IsNever ? "never"
+        : Figures.Length(Worst.Time);
+
+    /// <summary>Whether clients were never served again.</summary>
+    internal bool IsNever => Worst is { Time: null, IsTimeKnown: true };
+
+    /// <summary>The number of lost writes as reports show it.</summary>
+    internal string LostText =>
+        Worst.AreAllLossesKnown ? Figures.Count(Worst.LostWrites)
+        : Worst.LostWrites > 0 ? $"at least {Figures.Count(Worst.LostWrites)}"
+        : ClientView.Unknown;
+
     /// <summary>One for each design, fault and workload, if the scenario expects something of recovery.</summary>
     public static IReadOnlyList<RecoveryView> Of(Report report) =>
         [
@@ -33,5 +48,9 @@ public sealed record RecoveryView(Design Design, string Workload, RecoveryOutcom
             ?.Length;
 
     private static (long, long, int) Badness(RecoveryOutcome recovery) =>
-        (recovery.Time?.Nanoseconds ?? long.MaxValue, recovery.Point?.Nanoseconds ?? 0, recovery.LostWrites);
+        (
+            recovery.Time?.Nanoseconds ?? (recovery.IsTimeKnown ? long.MaxValue : long.MaxValue - 1),
+            recovery.Point?.Nanoseconds ?? 0,
+            recovery.LostWrites
+        );
 }

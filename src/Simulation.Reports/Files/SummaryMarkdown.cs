@@ -179,8 +179,8 @@ public static class SummaryMarkdown
                     view.Workload,
                     view.Worst.Fault,
                     Figures.Length(view.Worst.Point),
-                    Figures.Count(view.Worst.LostWrites),
-                    view.Worst.Time is null ? "never" : Figures.Length(view.Worst.Time),
+                    view.LostText,
+                    view.TimeText,
                     .. phases.Select(phase => Figures.Length(view.Phase(phase))),
                 ]
             );

@@ -168,7 +168,9 @@ public static class RunJson
             .With("rpo_ns", recovery.Point?.Nanoseconds)
             .With("rto_ns", recovery.Time?.Nanoseconds)
             .With("struck_ns", recovery.Struck.Nanoseconds)
-            .With("workload", recovery.Workload);
+            .With("workload", recovery.Workload)
+            .WithOnly(!recovery.AreAllLossesKnown, "are_all_losses_known", false)
+            .WithOnly(!recovery.IsTimeKnown, "is_rto_known", false);
 
     private static JsonMap Slo(SloOutcome slo) =>
         new JsonMap()

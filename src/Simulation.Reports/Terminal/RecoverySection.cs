@@ -29,8 +29,8 @@ internal static class RecoverySection
     {
         var table = Table.Of([.. views.Select(view => view.Design)]);
         table.Add("data", "RPO", false, views.Select(view => Point(view.Worst)));
-        table.Add("data", "lost writes", false, views.Select(view => Lost(view.Worst)));
-        table.Add("time", "RTO", false, views.Select(view => Time(view.Worst)));
+        table.Add("data", "lost writes", false, views.Select(Lost));
+        table.Add("time", "RTO", false, views.Select(Time));
         foreach (string phase in RecoveryView.Phases(views))
         {
             table.Add(
@@ -47,9 +47,8 @@ internal static class RecoverySection
     private static Span Point(RecoveryOutcome recovery) =>
         new(Figures.Length(recovery.Point), recovery.LostWrites > 0 ? Tone.Bad : Tone.Good);
 
-    private static Span Lost(RecoveryOutcome recovery) =>
-        new(Figures.Count(recovery.LostWrites), recovery.LostWrites > 0 ? Tone.Bad : Tone.Plain);
+    private static Span Lost(RecoveryView view) =>
+        new(view.LostText, view.Worst.LostWrites > 0 ? Tone.Bad : Tone.Plain);
 
-    private static Span Time(RecoveryOutcome recovery) =>
-        recovery.Time is null ? new Span("never", Tone.Bad) : new Span(Figures.Length(recovery.Time));
+    private static Span Time(RecoveryView view) => new(view.TimeText, view.IsNever ? Tone.Bad : Tone.Plain);
 }

@@ -23,8 +23,14 @@ public sealed record RecoveryOutcome
     /// </summary>
     public required SimDuration? Point { get; init; }
 
-    /// <summary>The recovery time: from the disaster until clients are served again; null for never.</summary>
+    /// <summary>The time from the fault until clients are served again; null for never or unknown.</summary>
     public required SimDuration? Time { get; init; }
+
+    /// <summary>Whether <see cref="Time"/> was measured. It is not if no client was sending requests.</summary>
+    public bool IsTimeKnown { get; init; } = true;
+
+    /// <summary>Whether <see cref="LostWrites"/> is exact. Otherwise it is a lower bound.</summary>
+    public bool AreAllLossesKnown { get; init; } = true;
 
     /// <summary>What the recovery time went into, in order; together they are as long.</summary>
     public required IReadOnlyList<RecoveryPhase> Phases { get; init; }

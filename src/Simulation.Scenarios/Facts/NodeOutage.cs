@@ -8,4 +8,8 @@ namespace Simulation.Scenarios.Facts;
 /// <param name="End">When it ran again; null if it was still stopped at the end of the run.</param>
 /// <param name="Fault">The id of the fault that stopped it; null if no fault did so directly.</param>
 /// <param name="IsPermanent">Whether the scenario never brings the node back.</param>
-internal sealed record NodeOutage(int Node, SimTime Start, SimTime? End, string? Fault, bool IsPermanent);
+internal sealed record NodeOutage(int Node, SimTime Start, SimTime? End, string? Fault, bool IsPermanent)
+{
+    /// <summary>Whether the node's data is gone, because it was wiped or never returns.</summary>
+    public bool DestroysData { get; init; }
+}

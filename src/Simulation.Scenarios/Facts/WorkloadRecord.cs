@@ -106,6 +106,24 @@ public sealed class WorkloadRecord
     /// <summary>The replicas that the scenario does not lose permanently, by node number.</summary>
     internal IReadOnlyList<int> SurvivingReplicas => Surviving(Replicas);
 
+    /// <summary>The nodes that run no part of the target or of the components behind it.</summary>
+    internal IReadOnlySet<int> UnrelatedNodes { get; set; } = new HashSet<int>();
+
+    /// <summary>The outage that destroyed each write that a write-behind cache never flushed.</summary>
+    internal IReadOnlyDictionary<int, NodeOutage> DroppedWrites { get; set; } =
+        new Dictionary<int, NodeOutage>();
+
+    /// <summary>Tests whether writes to a key reach the store of <see cref="Truth"/>; null if all do.</summary>
+    internal Func<string, bool>? IsKeyTracked { get; set; }
+
+    /// <summary>Whether a gateway sent acknowledged writes to another store than that of <see cref="Truth"/>.</summary>
+    internal bool HasUntrackedWrites =>
+        IsKept
+        && IsKeyTracked is not null
+        && History
+            .Lend()
+            .Any(one => one is { Outcome: Outcome.Succeeded, OnlyReads: false } && !IsTracked(one));
+
     /// <summary>The number of nodes in the topology.</summary>
     internal int NodeCount { get; set; }
 
@@ -119,6 +137,9 @@ public sealed class WorkloadRecord
                 startedAgain: null
             )
             : new(Whole.Operations.Count, store, LiveReplicas, SurvivingReplicas);
+
+    /// <summary>Returns whether a write went to the store of <see cref="Truth"/>.</summary>
+    internal bool IsTracked(Operation write) => IsKeyTracked?.Invoke(write.Key ?? "") != false;
 
     private IReadOnlyList<int> Surviving(IEnumerable<int> nodes) =>
         [.. nodes.Except(Outages.Where(outage => outage.IsPermanent).Select(outage => outage.Node))];

@@ -6,7 +6,11 @@ namespace Simulation.Scenarios.Loading;
 internal static class DataBehind
 {
     /// <summary>Their names, the nearest first; none where nothing keeps what is written.</summary>
-    public static IReadOnlyList<string> Of(IReadOnlyList<PlannedComponent> components, string target)
+    public static IReadOnlyList<string> Of(IReadOnlyList<PlannedComponent> components, string target) =>
+        [.. Reached(components, target).Where(name => Planned(components, name)?.Kind.HoldsData == true)];
+
+    /// <summary>Returns the target and all components that it uses, directly or not, the nearest first.</summary>
+    public static IReadOnlyList<string> Reached(IReadOnlyList<PlannedComponent> components, string target)
     {
         List<string> reached = [target];
         for (int place = 0; place < reached.Count; place++)
@@ -15,7 +19,7 @@ internal static class DataBehind
             reached.AddRange(next.Where(name => !reached.Contains(name)).Distinct());
         }
 
-        return [.. reached.Where(name => Planned(components, name)?.Kind.HoldsData == true)];
+        return reached;
     }
 
     /// <summary>

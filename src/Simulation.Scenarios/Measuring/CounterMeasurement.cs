@@ -68,8 +68,8 @@ internal static class CounterMeasurement
                 filters.All(filter => filter.Key != "workload" || filter.Value == record.History.Name)
             ),
         ];
-        return asked.Any(record => record.Truth is null)
-            ? new Measurement.Untold(Unseen.Replicas)
+        return asked.Any(record => record.Truth is null) ? new Measurement.Untold(Unseen.Replicas)
+            : asked.Any(record => record.HasUntrackedWrites) ? new Measurement.Untold(Unseen.OtherStores)
             : new Measurement.Total(
                 asked
                     .SelectMany(record => new[] { record.Truth, record.Origin })

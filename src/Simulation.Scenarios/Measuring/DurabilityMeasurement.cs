@@ -16,8 +16,8 @@ internal static class DurabilityMeasurement
         int acknowledged = run.WorkloadsOf(question).Sum(workload => workload.AcknowledgedWrites);
         var lost = new Measurement.Total(Lost(run, question).Count());
         return acknowledged == 0 ? null
-            : run.WorkloadsOf(question).All(workload => workload.AreAllLossesKnown) ? lost
-            : new Measurement.AtLeast(lost, Unseen.Losses);
+            : run.WhyLossesAreUnknown(question) is { } reason ? new Measurement.AtLeast(lost, reason)
+            : lost;
     }
 
     /// <summary>The first write of a window that is gone.</summary>
@@ -96,10 +96,13 @@ internal static class DurabilityMeasurement
         return new Convergence.After(longest);
     }
 
+    /// <summary>Returns the lost writes sent in the window or destroyed by a fault that began in it.</summary>
     private static IEnumerable<Operation> Lost(RunEvidence run, MetricQuestion question) =>
         run.WorkloadsOf(question)
-            .SelectMany(workload => workload.LostWrites)
-            .Where(write => IsIn(write, question.Window));
+            .SelectMany(workload =>
+                run.Recoveries.EarlierWritesLostIn(question.Window, workload.Name)
+                    .Concat(workload.LostWrites.Where(write => IsIn(write, question.Window)))
+            );
 
     private static bool IsIn(Operation write, Window window) =>
         write.Invoked >= window.Start && write.Invoked < window.End;

@@ -11,17 +11,26 @@ internal static class RecoveryMeasurement
     /// <summary>The length of time whose acknowledged writes are not all there; null without a
     /// disaster.</summary>
     public static Measurement? Point(RunEvidence run, MetricQuestion question) =>
-        run.WorkloadsOf(question).Any(workload => !workload.AreAllLossesKnown)
-            ? new Measurement.Untold(Unseen.Losses)
+        run.WhyLossesAreUnknown(question) is { } reason
+            ? new Measurement.Untold(reason)
             : Length(In(run, question).Max(recovery => recovery.Point));
 
     /// <summary>How long clients went without service.</summary>
     public static Measurement? Time(RunEvidence run, MetricQuestion question)
     {
         IReadOnlyList<RecoveryOutcome> recoveries = In(run, question);
-        return recoveries.Any(recovery => recovery.Time is null)
-            ? new Measurement.Endless()
-            : Length(recoveries.Max(recovery => recovery.Time));
+        if (recoveries.Any(recovery => recovery is { Time: null, IsTimeKnown: true }))
+        {
+            return new Measurement.Endless();
+        }
+
+        Measurement? longest = Length(recoveries.Max(recovery => recovery.Time));
+        bool areAllObserved = recoveries
+            .GroupBy(recovery => recovery.Fault, StringComparer.Ordinal)
+            .All(fault => fault.Any(recovery => recovery.IsTimeKnown));
+        return areAllObserved ? longest
+            : longest is null ? new Measurement.Untold(Unseen.Requests)
+            : new Measurement.AtLeast(longest, Unseen.Requests);
     }
 
     /// <summary>Measures a part of that time; null where service never came back.</summary>

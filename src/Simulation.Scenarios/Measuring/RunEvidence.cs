@@ -51,6 +51,12 @@ internal sealed record RunEvidence(
     public IEnumerable<WorkloadRecord> RecordsOf(MetricQuestion question) =>
         Facts.Records.Where(record => question.Allows("workload", record.History.Name));
 
+    /// <summary>Returns why the lost writes of the selected workloads are not all known, or null if they are.</summary>
+    public string? WhyLossesAreUnknown(MetricQuestion question) =>
+        WorkloadsOf(question).All(workload => workload.AreAllLossesKnown) ? null
+        : RecordsOf(question).Any(record => record.Truth is null) ? Unseen.Losses
+        : Unseen.OtherStores;
+
     /// <summary>The operations that are asked about, by the instant of invocation.</summary>
     public IEnumerable<Operation> Invoked(MetricQuestion question) =>
         RecordsOf(question)

@@ -29,8 +29,8 @@ internal enum Harm
 /// <param name="Node">The number of the stopped node; null unless <paramref name="Harm"/> is <c>Stops</c>.</param>
 internal sealed record Incident(string Fault, SimTime Start, SimTime End, Harm Harm, int? Node = null);
 
-/// <summary>The incidents of a run, ordered by their start.</summary>
-internal sealed class FaultTimeline(IReadOnlyList<FaultOutcome> faults, IReadOnlyList<NodeOutage> outages)
+/// <summary>The incidents that can affect a workload, ordered by their start.</summary>
+internal sealed class FaultTimeline(IReadOnlyList<FaultOutcome> faults, WorkloadRecord record)
 {
     private static readonly string[] Disconnecting =
     [
@@ -46,7 +46,7 @@ internal sealed class FaultTimeline(IReadOnlyList<FaultOutcome> faults, IReadOnl
     private readonly Incident[] _incidents =
     [
         .. faults
-            .Where(fault => !fault.TouchedNothing && !outages.Any(outage => outage.Fault == fault.Id))
+            .Where(fault => !fault.TouchedNothing && !record.Outages.Any(outage => outage.Fault == fault.Id))
             .SelectMany(fault =>
                 ActivationsOf(fault)
                     .Select(active => new Incident(
@@ -57,8 +57,10 @@ internal sealed class FaultTimeline(IReadOnlyList<FaultOutcome> faults, IReadOnl
                     ))
             )
             .Concat(
-                outages
-                    .Where(outage => outage.Fault is not null)
+                record
+                    .Outages.Where(outage =>
+                        outage.Fault is not null && !record.UnrelatedNodes.Contains(outage.Node)
+                    )
                     .Select(outage => new Incident(
                         outage.Fault!,
                         outage.Start,

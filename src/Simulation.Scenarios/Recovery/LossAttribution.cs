@@ -22,6 +22,9 @@ internal sealed class LossAttribution
     private readonly IReadOnlyDictionary<int, Disappearance> _disappearances;
     private readonly Dictionary<int, SimTime> _overtaken;
 
+    /// <summary>The replicas that accepted each lost write and each write that replaced one.</summary>
+    private readonly ILookup<int, int> _acceptors;
+
     /// <summary>Two writes that are at most this far apart can conflict without a fault.</summary>
     private readonly SimDuration _routineGap;
 
@@ -36,9 +39,10 @@ internal sealed class LossAttribution
     {
         _record = record;
         _truth = record.Truth ?? new GroundTruth();
-        _timeline = new FaultTimeline(faults, record.Outages);
+        _timeline = new FaultTimeline(faults, record);
         _disappearances = Disappearances.Of(lost, _truth, record.Outages);
         _overtaken = Overtaken(lost.Where(write => !_disappearances.ContainsKey(write.Index)));
+        _acceptors = Acceptors();
         SimDuration gap = ReplicationDelay();
         foreach (Operation write in lost)
         {
@@ -83,7 +87,8 @@ internal sealed class LossAttribution
         }
 
         return write.Invoked - rival > _routineGap ? CauseOfRollback(write, incidents)
-            : rival - write.Invoked > _routineGap ? CauseOfConflict(_timeline.During(write.Invoked, rival))
+            : rival - write.Invoked > _routineGap
+                ? CauseOfConflict(write, _record.Whole.Operations[last.Successor!.Value])
             : null;
     }
 
@@ -94,16 +99,43 @@ internal sealed class LossAttribution
         ?? incidents.MaxBy(one => one.Harm);
 
     /// <summary>
-    /// A much later write won without having seen this one. If a restarted replica took that write before it had caught
-    /// up, this is an ordinary overwrite and the outage destroyed nothing.
+    /// A much later write won without having seen this one. If a replica that accepted either write was down
+    /// between the two, this is an ordinary overwrite and the outage destroyed nothing.
     /// </summary>
-    private static Incident? CauseOfConflict(Incident[] incidents) =>
-        incidents.FirstOrDefault(one => one.Harm == Harm.Disconnects)
-        ?? (incidents.Any(one => one.Harm == Harm.Stops) ? null : incidents.MaxBy(one => one.Harm));
+    private Incident? CauseOfConflict(Operation write, Operation rival)
+    {
+        Incident[] incidents = _timeline.During(write.Invoked, rival.Invoked);
+        int[] involved = [.. _acceptors[write.Index], .. _acceptors[rival.Index]];
+        return incidents.FirstOrDefault(one => one.Harm == Harm.Disconnects)
+            ?? (
+                incidents.Any(one => one.Node is { } node && involved.Contains(node))
+                    ? null
+                    : incidents.Where(one => one.Harm != Harm.Stops).MaxBy(one => one.Harm)
+            );
+    }
+
+    private ILookup<int, int> Acceptors()
+    {
+        HashSet<int> writes =
+        [
+            .. _disappearances.Keys,
+            .. _disappearances.Values.Select(last => last.Successor).OfType<int>(),
+        ];
+        HashSet<int> seen = [];
+        return _truth
+            .Log.Between(0, _truth.Log.Count)
+            .Where(change => writes.Contains(change.Write) && (seen.Add(change.Write) || change.IsAcceptance))
+            .ToLookup(change => change.Write, change => change.Replica);
+    }
 
     /// <summary>The write was acknowledged from a buffer and no replica ever showed it.</summary>
     private Incident? CauseOfDrop(Operation write)
     {
+        if (_record.DroppedWrites.GetValueOrDefault(write.Index) is { Fault: { } fault } outage)
+        {
+            return new Incident(fault, outage.Start, outage.End ?? SimTime.MaxValue, Harm.Stops, outage.Node);
+        }
+
         Incident[] incidents = IncidentsBeforeShown(write);
         Incident? cause =
             incidents.FirstOrDefault(one => one.Harm == Harm.Stops && one.Start >= write.Invoked)

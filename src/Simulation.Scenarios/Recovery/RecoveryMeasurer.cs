@@ -26,17 +26,51 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
                 .SelectMany(fault => workloads.Select((_, workload) => Measure(fault, workload))),
         ];
 
+    /// <summary>Returns the writes sent before a window and destroyed by a fault that began in it.</summary>
+    public IReadOnlyList<Operation> EarlierWritesLostIn(Window window, string workload)
+    {
+        int index = workloads.Select(outcome => outcome.Name).ToList().IndexOf(workload);
+        return workloads[index].LostWrites.Any(write => write.Invoked < window.Start)
+            ?
+            [
+                .. LossesOf(index)
+                    .Where(loss =>
+                        loss.Key.Fault == window.Fault
+                        || (loss.Key.Struck >= window.Start && loss.Key.Struck < window.End)
+                    )
+                    .SelectMany(loss => loss)
+                    .Where(write => write.Invoked < window.Start)
+                    .OrderBy(write => write.Index),
+            ]
+            : [];
+    }
+
+    private ILookup<(string Fault, SimTime Struck), Operation> LossesOf(int index) =>
+        _losses.GetValueOrDefault(index)
+        ?? (
+            _losses[index] = LossAttribution.Of(
+                facts.Records[index],
+                workloads[index].LostWrites,
+                facts.Faults
+            )
+        );
+
+    /// <summary>Returns whether a client was running at an instant, and any request was sent from then on.</summary>
+    private static bool WasObserved(WorkloadRecord record, SimTime time) =>
+        record.History.InvokedIn(time, SimTime.MaxValue).Any()
+        && (
+            record.ClientOutages.Count == 0
+            || !record.ClientOutages.All(outages =>
+                outages.Any(outage => outage.Start <= time && time < (outage.End ?? SimTime.MaxValue))
+            )
+        );
+
     private RecoveryOutcome Measure(FaultOutcome fault, int index)
     {
         (WorkloadOutcome workload, WorkloadRecord record) = (workloads[index], facts.Records[index]);
-        if (!_losses.TryGetValue(index, out ILookup<(string Fault, SimTime Struck), Operation>? losses))
-        {
-            losses = _losses[index] = LossAttribution.Of(record, workload.LostWrites, facts.Faults);
-        }
-
         IGrouping<(string Fault, SimTime Struck), Operation>[] own =
         [
-            .. losses.Where(loss => loss.Key.Fault == fault.Id),
+            .. LossesOf(index).Where(loss => loss.Key.Fault == fault.Id),
         ];
         SimTime struck = fault.Start;
         SimTime? restored = RecoveryTime.Restored(
@@ -45,6 +79,8 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
             record.End,
             [.. facts.Faults.SelectMany(FaultTimeline.ActivationsOf)]
         );
+        bool isTimeKnown = restored != struck || WasObserved(record, struck);
+        restored = isTimeKnown ? restored : null;
         return new RecoveryOutcome
         {
             Workload = workload.Name,
@@ -56,6 +92,8 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
                     ? null
                     : own.Select(loss => RecoveryPoint.Of([.. loss], loss.Key.Struck)).DefaultIfEmpty().Max(),
             Time = restored is { } time ? time - struck : null,
+            IsTimeKnown = isTimeKnown,
+            AreAllLossesKnown = workload.AreAllLossesKnown,
             Phases =
                 restored is { } known && facts.Happenings is { } happenings
                     ? RecoveryPhases.Of(happenings, facts.Recovery, struck, known)

@@ -28,6 +28,9 @@ internal static class FaultOutages
                 bool isCaused = isPermanent || (cause is not null && InForceSince(cause, start) is not null);
                 outages.Add(
                     new NodeOutage(node.Index, start, end, isCaused ? cause!.Plan.Id : null, isPermanent)
+                    {
+                        DestroysData = isPermanent || (isCaused && cause!.Plan.Kind == Wipe.Kind),
+                    }
                 );
             }
         }

@@ -20,6 +20,7 @@ internal sealed class LiveRun : IDisposable
     private readonly ScenarioCell _cell;
     private readonly LiveLoad _load;
     private readonly List<Component> _components = [];
+    private readonly DataPaths _paths;
     private Queue<SimTime> _looks = [];
     private IReadOnlyList<PlaceTraffic> _trafficBefore = [];
     private bool _isWarm;
@@ -31,6 +32,7 @@ internal sealed class LiveRun : IDisposable
         _load = new LiveLoad(cell);
         World = Simulator.Current.CreateWorld(cell.Seed);
         World.Trace.Sink = options.Sink;
+        _paths = new DataPaths(World, cell, _components);
         try
         {
             Faults = Build();
@@ -56,7 +58,7 @@ internal sealed class LiveRun : IDisposable
     public EarlyStop? Stopped { get; private set; }
 
     /// <summary>When it is over for the clients.</summary>
-    private SimTime End => Stopped?.End ?? _cell.End;
+    public SimTime End => Stopped?.End ?? _cell.End;
 
     /// <summary>A hash of the load of all workloads.</summary>
     public ulong LoadFingerprint =>
@@ -193,8 +195,12 @@ internal sealed class LiveRun : IDisposable
         {
             record.Outages = outages;
             record.NodeCount = World.Topology.Nodes.Count;
+            string target = _cell.Workloads.First(one => one.Name == record.History.Name).Target;
+            record.UnrelatedNodes = _paths.NodesOutside(target);
+            record.IsKeyTracked = _paths.TrackedKeys(target);
         }
 
+        PendingFlushes.Resolve(records);
         if (records.Any(record => Aftermath.IsNeeded(World, Faults, record)))
         {
             Aftermath.Run(
@@ -204,6 +210,7 @@ internal sealed class LiveRun : IDisposable
                 [.. _components.SelectMany(component => TruthsOf(component)).Distinct()],
                 [.. _load.Workloads.SelectMany(one => one.Clients).Select(client => client.Node)]
             );
+            PendingFlushes.Resolve(records);
         }
 
         if (Faults.Count > 0)
@@ -235,9 +242,11 @@ internal sealed class LiveRun : IDisposable
         {
             var deployment = new ComponentDeployment(World, planned.Name, new GroundTruth(), _components);
             _components.Add(planned.Kind.Deploy(deployment, planned.Options));
+            _paths.Assign(planned.Name);
         }
 
         _load.Deploy(World, _components);
+        _paths.Assign(component: null);
         SimTime? healAt = _cell.Options.Liveness is { } liveness ? SimTime.Zero + liveness.HealAt : null;
         return [.. _cell.Faults.Select(fault => ScheduledFault.Schedule(World, Bounded(fault), healAt))];
     }

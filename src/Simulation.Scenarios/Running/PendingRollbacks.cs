@@ -29,7 +29,7 @@ internal static class PendingRollbacks
         }
     }
 
-    /// <summary>Returns the lost writes that had reached some replicas, but not all.</summary>
+    /// <summary>Returns the lost writes that would have survived if they had reached another replica.</summary>
     private static IEnumerable<int> Unreplicated(WorkloadRecord record, GroundTruth store)
     {
         WriteFates fates = record.FatesIn(store);
@@ -39,13 +39,51 @@ internal static class PendingRollbacks
         }
 
         HashSet<int> lost = [.. fates.Lost.Select(write => write.Index)];
-        return store
-            .Log.Between(0, lost.Count == 0 ? 0 : store.Log.Count)
+        if (lost.Count == 0)
+        {
+            return [];
+        }
+
+        IEnumerable<Applied> Changes() => store.Log.Between(0, store.Log.Count);
+        IReadOnlyList<int> replicas =
+            store == record.Truth
+                ? record.Replicas
+                : [.. Changes().Select(change => change.Replica).Distinct()];
+        return Changes()
             .Where(change => lost.Contains(change.Write))
-            .Select(change => (change.Write, change.Replica))
-            .Distinct()
-            .CountBy(copy => copy.Write)
-            .Where(copies => copies.Value < store.PrimaryBackupCopies)
+            .GroupBy(change => change.Write)
+            .Where(copies => copies.DistinctBy(copy => copy.Replica).Count() < store.PrimaryBackupCopies)
+            .Where(copies =>
+                (store.HomesOf?.Invoke(copies.First().Key) ?? replicas)
+                    .Except(copies.Select(copy => copy.Replica))
+                    .Any(standby => Outlived(standby, copies.First(), record, store))
+            )
             .Select(copies => copies.Key);
+    }
+
+    /// <summary>
+    /// Returns whether a standby kept its data, or at least took over from the primary that accepted a write.
+    /// </summary>
+    private static bool Outlived(int standby, Applied accepted, WorkloadRecord record, GroundTruth store)
+    {
+        SimTime? DestroyedAt(int node) =>
+            record
+                .Outages.FirstOrDefault(outage =>
+                    outage.Node == node
+                    && outage.DestroysData
+                    && (outage.IsPermanent || outage.Start >= accepted.Time)
+                )
+                ?.Start;
+
+        if (DestroyedAt(standby) is not { } until)
+        {
+            return true;
+        }
+
+        SimTime since = DestroyedAt(accepted.Replica) ?? accepted.Time;
+        return since < until
+            && store
+                .Log.Between(store.Log.CountUntil(since), store.Log.CountUntil(until))
+                .Any(change => change.Replica == standby && change.IsAcceptance);
     }
 }

@@ -29,6 +29,8 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         [
             .. facts.Records.Select(record => Measure(record, models, facts.Faults, notes)),
         ];
+        var recoveries = new RecoveryMeasurer(facts, workloads);
+        var measured = new Window(SimTime.Zero + cell.Options.Warmup, cell.End);
         IReadOnlyList<SloOutcome> slos = SloMeasurer.Measure(
             cell,
             facts.Records,
@@ -50,15 +52,11 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             EventCount = facts.EventCount,
             StoppedBecause = facts.StoppedBecause,
             Faults = facts.Faults,
-            Workloads = workloads,
+            Workloads = [.. workloads.Select(one => WithWarmupLosses(one, recoveries, measured))],
             Models = models,
             Expectations = IsCut ? [] : ExpectationJudge.Judge(cell, facts, models, workloads, slos),
-            Recoveries = IsAboutRecovery()
-                ? new RecoveryMeasurer(facts, workloads).In(
-                    new Window(SimTime.Zero + cell.Options.Warmup, cell.End)
-                )
-                : [],
-            Notes = [.. WriteTargets()],
+            Recoveries = IsAboutRecovery() ? recoveries.In(measured) : [],
+            Notes = [.. WriteTargets(), .. UntrackedWrites(facts)],
             Slos = slos,
             Cost = facts.Cost,
             Unlinked = facts.Unlinked,
@@ -140,6 +138,17 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             }
         }
     }
+
+    private static WorkloadOutcome WithWarmupLosses(
+        WorkloadOutcome workload,
+        RecoveryMeasurer recoveries,
+        Window measured
+    ) => workload with { LostWarmupWrites = recoveries.EarlierWritesLostIn(measured, workload.Name) };
+
+    private static IEnumerable<string> UntrackedWrites(RunFacts facts) =>
+        facts
+            .Records.Where(record => record.HasUntrackedWrites)
+            .Select(record => $"The lost writes of {record.History.Name} are unknown. {Unseen.OtherStores}");
 
     private bool IsAboutRecovery() =>
         cell.Expectations.Any(expectation =>

@@ -61,7 +61,9 @@ public static class ScenarioRunner
             [
                 .. live
                     .Faults.Where(fault => live.Stopped is null || fault.Activations.Count > 0)
-                    .Select(Outcome),
+                    .Select(fault =>
+                        Outcome(fault, live.End < live.World.Loop.Now ? live.End : live.World.Loop.Now)
+                    ),
             ],
             Metrics = MetricOutcomes.Of(live.World.Metrics, SimTime.Zero + cell.Options.Warmup),
             Series = [.. live.World.Metrics.Series],
@@ -112,7 +114,7 @@ public static class ScenarioRunner
     private static NodeOutcome Outcome(Node node) =>
         new(node.Name, node.Place, node.IsClient, [.. node.Processes.Select(process => process.Name)]);
 
-    private static FaultOutcome Outcome(ScheduledFault fault)
+    private static FaultOutcome Outcome(ScheduledFault fault, SimTime end)
     {
         bool isHealed = fault.Activations.Count > 0 && fault.Activations[^1].End is not null;
 
@@ -124,7 +126,7 @@ public static class ScenarioRunner
             fault.Activations.Count > 0 ? fault.Activations[0].Start : planned,
             isHealed ? fault.Activations[^1].End : null,
             fault.Target,
-            fault.EffectLine,
+            fault.DescribeEffect(end),
             fault.Effect.IsEmpty
         )
         {

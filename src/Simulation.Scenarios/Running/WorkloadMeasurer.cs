@@ -35,6 +35,9 @@ internal static class WorkloadMeasurer
         WriteFates? writes = known is null && run.IsKept ? run.FatesIn(run.Truth ?? new GroundTruth()) : null;
         var clients = ClientCounts.Of(run, faults, stale.Select(read => read.Read.Index).ToHashSet(), writes);
         SimDuration? converged = Converged(run, faults);
+        IReadOnlyList<Operation>? lost = run is { IsKept: true, Truth: null }
+            ? run.Losses?.Lost
+            : NotInSource(run, writes?.Lost);
         return new WorkloadOutcome
         {
             Name = run.History.Name,
@@ -48,10 +51,8 @@ internal static class WorkloadMeasurer
             Seconds = clients.Seconds,
             AcknowledgedWrites = known?.Acknowledged ?? writes?.Acknowledged ?? 0,
             // By what replicas held; where nobody knows, what a look at the data has shown.
-            LostWrites =
-                (run is { IsKept: true, Truth: null } ? run.Losses?.Lost : NotInSource(run, writes?.Lost))
-                ?? [],
-            AreAllLossesKnown = run.Truth is not null || !run.IsKept || run.Losses is { AreAll: true },
+            LostWrites = [.. lost?.Where(run.IsTracked) ?? []],
+            AreAllLossesKnown = AreAllLossesKnown(run),
             IsKept = run.IsKept,
             AreReadsJudged =
                 run.IsKept
@@ -79,6 +80,9 @@ internal static class WorkloadMeasurer
             Aborted = clients.Aborted,
         };
     }
+
+    private static bool AreAllLossesKnown(WorkloadRecord run) =>
+        run.Truth is null ? !run.IsKept || run.Losses is { AreAll: true } : !run.HasUntrackedWrites;
 
     /// <summary>Each stale query once, with the longest time for which a key of its answer had been
     /// wrong.</summary>

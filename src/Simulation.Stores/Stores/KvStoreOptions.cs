@@ -178,6 +178,29 @@ public sealed record KvStoreOptions : IValidatedOptions, IPresetOptions
         }
     }
 
+    /// <inheritdoc/>
+    public IEnumerable<(string Key, string Message)> Doubts()
+    {
+        if (
+            PrimaryBackup.HasProtocolSettings
+            && !Validate().Any()
+            && (Resolved.Protocol ?? ConsistencyLevel.Find(Consistency!)!.Protocols[0])
+                is var protocol
+                    and not PrimaryBackupStore.Name
+        )
+        {
+            yield return UnusedPrimaryBackup(protocol);
+        }
+    }
+
+    /// <summary>Returns the warning for <c>primary-backup</c> settings beside another protocol.</summary>
+    internal static (string Key, string Message) UnusedPrimaryBackup(string protocol) =>
+        (
+            "primary-backup",
+            $"the 'primary-backup' settings have no effect because the protocol is {protocol}: "
+                + "remove them, or use the primary-backup protocol"
+        );
+
     private IEnumerable<(string Key, string Message)> Names()
     {
         ConsistencyLevel? level = Consistency is null ? null : ConsistencyLevel.Find(Consistency);

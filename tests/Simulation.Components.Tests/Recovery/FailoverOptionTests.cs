@@ -1,4 +1,7 @@
+using Simulation.Components;
 using Simulation.Components.Stores.Failover;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
@@ -53,7 +56,7 @@ public sealed class FailoverOptionTests
     {
         ThreeRegions(kind, "", RegionLoss).Expect("lost_writes > 0");
         ThreeRegions(kind, ", ack-across: region", RegionLoss)
-            .Expect("lost_writes == 0", "availability > 80%, during: 20s..30s");
+            .Expect("lost_writes == 0", "availability == 100%, during: 20s..30s");
     }
 
     [Theory]
@@ -112,6 +115,32 @@ public sealed class FailoverOptionTests
             TestScenario.Problems(new RecoveryScenario($"db: {{kind: {kind}}}").Text()),
             problem => problem.Contains(message, StringComparison.Ordinal)
         );
+
+    [Theory]
+    [InlineData("kv-store, consistency: linearizable", 1)]
+    [InlineData("kv-store, protocol: quorum", 1)]
+    [InlineData("kv-store, failover: etcd", 1)]
+    [InlineData("database, shards: 2", 1)]
+    [InlineData("kv-store, failover: patroni", 0)]
+    [InlineData("kv-store, replication: {mode: async}", 0)]
+    [InlineData("database, shards: 2, failover: patroni", 0)]
+    [InlineData("database, primary: a, replicas: [b, c]", 0)]
+    public void Primary_backup_settings_beside_another_protocol_give_a_warning(string kind, int warnings)
+    {
+        string text = new RecoveryScenario(
+            $"db: {{kind: {kind}, primary-backup: {{step-down-after: 100ms}}}}"
+        ).Text();
+
+        Problem[] problems =
+        [
+            .. ScenarioLoader
+                .Load("test.yaml", text, new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null })
+                .Problems,
+        ];
+
+        Assert.Equal(warnings, problems.Length);
+        Assert.All(problems, problem => Assert.Equal(ProblemSeverity.Warning, problem.Severity));
+    }
 
     [Fact]
     public void The_report_names_the_store_that_takes_the_writes_of_a_service()

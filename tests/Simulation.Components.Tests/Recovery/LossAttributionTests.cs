@@ -22,6 +22,22 @@ public sealed class LossAttributionTests
             )
             .Expect("rpo == 0s, during: slow", "rpo > 8s, during: cut", "rpo < 11s");
 
+    [Theory]
+    [InlineData("a, g")]
+    [InlineData("a, g, z")]
+    public void A_stopped_node_that_accepted_neither_write_does_not_excuse_a_conflict(string replicas) =>
+        new RecoveryScenario(
+            $"db: {{kind: kv-store, protocol: multi-leader, runs-on: [{replicas}]}}",
+            "{id: lag, at: 10s, for: 20s, inject: replication-lag, add: 8s}, "
+                + "{id: other, at: 9s, for: 30s, inject: crash, regions: [z]}"
+        )
+        {
+            Regions = "a: {nodes: 1}, g: {nodes: 1}, z: {nodes: 1}",
+            Links = "",
+            Workload = "clients: {a: 3, g: 3}, rate: 50/s, keys: {count: 200}, mix: {write: 100%}",
+            Duration = "40s",
+        }.Expect("rpo > 15s, during: lag", "rpo == 0s, during: other");
+
     [Fact]
     public void Each_failover_has_its_own_rpo_and_rto() =>
         new RecoveryScenario(

@@ -37,13 +37,8 @@ internal static class RecoverySection
                         view.Design.Label,
                         view.Workload,
                         Figures.Length(view.Worst.Point),
-                        new HtmlCell(
-                            Figures.Count(view.Worst.LostWrites),
-                            view.Worst.LostWrites > 0 ? "bad" : ""
-                        ),
-                        view.Worst.Time is null
-                            ? new HtmlCell("never", "bad")
-                            : Figures.Length(view.Worst.Time),
+                        new HtmlCell(view.LostText, view.Worst.LostWrites > 0 ? "bad" : ""),
+                        new HtmlCell(view.TimeText, view.IsNever ? "bad" : ""),
                         .. phases.Select(phase => (HtmlCell)Figures.Length(view.Phase(phase))),
                     ]
             )

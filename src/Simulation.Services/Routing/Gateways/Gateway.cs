@@ -59,16 +59,23 @@ public static class Gateway
                     )
             ),
         ];
+        GatewayRoute[] writable = [.. options.Routes.Where(route => route.Together.Count == 0)];
+        Component store = writable.Length == 0 ? behind[0] : deployment.Find(writable[0].To);
+        bool IsToStore(GatewayRoute? route) =>
+            route is null || deployment.Find(route.To).Truth == store.Truth;
         return new Component(
             deployment.Name,
             $"routes to {string.Join(" ", options.Behind)}",
             replicas,
-            behind[0].Truth
+            store.Truth
         )
         {
             AnswersProbes = true,
             Endpoints = new Endpoints(replicas),
-            Holders = behind[0].Holders,
+            Holders = store.Holders,
+            IsKeyTracked = writable.All(IsToStore)
+                ? null
+                : key => IsToStore(options.Routes.FirstOrDefault(route => route.Takes(key))),
         };
     }
 }

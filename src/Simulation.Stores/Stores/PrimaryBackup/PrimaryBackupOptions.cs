@@ -26,7 +26,8 @@ public sealed record PrimaryBackupOptions : IValidatedOptions
     /// <summary>With semi-sync, when the primary goes on without silent backups; null for never.</summary>
     [Option(
         "With mode: semi-sync, how long a silent backup keeps writes waiting before the primary goes on without it, as "
-            + "MySQL does after 10s; off: for ever.",
+            + "MySQL does after 10s; off: indefinitely, except that replication.mode: semi-sync without ack-across "
+            + "implies 10s.",
         Min = "10ms"
     )]
     public SimDuration? GoAloneAfter { get; init; }
@@ -156,6 +157,11 @@ public sealed record PrimaryBackupOptions : IValidatedOptions
     /// <summary>The value of <c>replication.ack-across</c>; null if any backup may acknowledge a write.</summary>
     internal FailureDomain? AckAcross { get; init; }
 
+    /// <summary>Whether a setting other than witnesses is changed. Those affect placement in any protocol.</summary>
+    internal bool HasProtocolSettings =>
+        !Promotion.IsImmediate
+        || this with { Witnesses = [], Promotion = new() } != new PrimaryBackupOptions();
+
     /// <summary>After which silence writes no longer wait for a backup; null where they never do, or always.</summary>
     internal SimDuration? SilenceMax =>
         Mode switch
@@ -261,6 +267,11 @@ public sealed record PromotionOptions
             + "forced-split-brain promotes another."
     )]
     public bool ByHand { get; init; }
+
+    /// <summary>Whether promotion is automatic and takes no time, as by default.</summary>
+    internal bool IsImmediate => !ByHand && IsZero(Decision) && IsZero(Takes);
+
+    private static bool IsZero(Distribution time) => time.Describe(value => value == 0 ? "0" : "?") == "0";
 }
 
 /// <summary>What a write waits for before it is visible and acknowledged.</summary>

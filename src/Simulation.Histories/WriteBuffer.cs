@@ -1,0 +1,15 @@
+using Simulation.Kernel.Time;
+
+namespace Simulation.Histories;
+
+/// <summary>The memory in which one incarnation of a process holds acknowledged writes for a store.</summary>
+/// <param name="Node">The number of the process's node.</param>
+/// <param name="Started">When the incarnation started.</param>
+/// <param name="Writes">The keys of the writes that the store has not confirmed, by operation number.</param>
+/// <param name="IsAlive">Returns whether the incarnation still exists.</param>
+public sealed record WriteBuffer(
+    int Node,
+    SimTime Started,
+    IReadOnlyDictionary<int, string> Writes,
+    Func<bool> IsAlive
+);
