@@ -182,7 +182,7 @@ public sealed class InvalidationTests
     }
 
     [Theory]
-    [InlineData("pattern: read-through, replicas: 2", "use pattern cache-aside")]
+    [InlineData("pattern: read-through, replicas: 2", "requires 'pattern: cache-aside'")]
     [InlineData("defence: leases, replicas: 2", "a lease is given by one cache node")]
     [InlineData("invalidate: {by: lossy}", "give a 'near'")]
     [InlineData("pattern: read-through, invalidate: {by: reliable}", "give a 'near'")]
