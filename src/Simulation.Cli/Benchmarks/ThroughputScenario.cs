@@ -7,15 +7,18 @@ internal static class ThroughputScenario
 {
     /// <summary>What the numbers rest on, in Markdown.</summary>
     public const string Preface = """
-        Load is raised until the 99th percentile of latency passes 100 ms in one region, 500 ms in three, or more than
-        one operation in a hundred fails; what is *sustained* is the highest rate before. Every node takes one message
-        at a time and works 1 ms for each (`message-cost: 1ms`), so a node that takes twice the messages gives half the
-        throughput; with a processor ten times faster multiply by ten. Links take 0.5 ms (p99 2 ms) within a region and
-        20 ms (p99 30 ms) between regions. Twelve clients stand beside the replicas and ask for single keys of 1,000,
-        or transactions of one to three steps on 1,000 lists; one seed, 6 s measured. *Under faults*: half the sustained
-        rate while one replica crashes for 2 s and another is cut off for 2 s, out of 10 s. A
-        message has a header of 64 bytes; a letter of a key takes 1 byte, a number 8, a list 8 and its items, an entry
-        of a log, a version or a clock 16 more. Heartbeats and repairs count, so idle seconds cost bytes, too.
+        The load rises until p99 latency exceeds 100 ms in one region or 500 ms in three, or until more than 1% of the
+        operations fail. The highest rate before that is *sustained*.
+
+        - Each node handles one message at a time and takes 1 ms for it (`message-cost: 1ms`). A node that receives
+          twice the messages gives half the throughput. For a processor ten times faster, multiply by ten.
+        - Links take 0.5 ms (p99 2 ms) within a region and 20 ms (p99 30 ms) between regions.
+        - Twelve clients run in the replicas' regions. They use 1,000 keys, or run transactions of one to three steps on
+          1,000 lists. They start after the first election, and 6 s are measured with one seed.
+        - *Under faults*, the load is half the sustained rate for 10 s. Three replicas in turn crash or are cut off for
+          2 s each, so the leader is affected too. Clients retry at another replica after 500 ms.
+        - A message has a 64-byte header. A character of a key takes 1 byte, a number 8, a list 8 plus its items, and
+          a log entry, version or clock 16 more. Heartbeats and repairs count, so idle seconds also cost bytes.
 
         Rows for one region and for three regions are not comparable. Their latency limits differ, and longer round
         trips let Raft put more operations into each message, so three regions can show the higher rate.
@@ -63,6 +66,7 @@ internal static class ThroughputScenario
             {Kind(setup)}
                 clients: {"{"}{load}{"}"}
                 target: store
+                starts: 1s
                 rate: {rate}/s
                 keys: {"{count: 1000, pick: uniform}"}
                 mix: {"{"}read: {setup.ReadPercent}%, write: {100 - setup.ReadPercent}%{"}"}
@@ -84,18 +88,16 @@ internal static class ThroughputScenario
             ? "    kind: register"
             : "    kind: list-append\n    min-txn-length: 1\n    max-txn-length: 3";
 
-    private static string Faults(string[] regions) =>
-        $"""
+    /// <summary>Returns the clients' retry policy and the faults, which strike three replicas in turn.</summary>
+    private static string Faults(string[] regions)
+    {
+        string Replica(int index) => $"{regions[index % regions.Length]}-{(index / regions.Length) + 1}";
+        return $$"""
+                retry: {max: 3, attempt-timeout: 500ms}
             faults:
-              - id: crash
-                at: 4s
-                for: 2s
-                inject: crash
-                nodes: [{regions[0]}-1]
-              - id: cut
-                at: 8s
-                for: 2s
-                inject: partition
-                nodes: [{regions[^1]}-{(regions.Length == 1 ? 2 : 1)}]
+              - {id: crash, at: 3s, for: 2s, inject: crash, nodes: [{{Replica(0)}}]}
+              - {id: cut, at: 6s, for: 2s, inject: partition, nodes: [{{Replica(1)}}]}
+              - {id: second-crash, at: 9s, for: 2s, inject: crash, nodes: [{{Replica(2)}}]}
             """;
+    }
 }
