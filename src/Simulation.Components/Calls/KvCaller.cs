@@ -216,7 +216,7 @@ internal sealed class KvCaller(
                 Ask(call, target!);
                 break;
             case CallStep.Pause:
-                call.Timer.Set(call.Pause(line.Now, RedirectBackOff));
+                call.Timer.Set(call.BackOff(line.Now, RedirectBackOff, !line.Hosts.AreAllUp));
                 break;
         }
     }

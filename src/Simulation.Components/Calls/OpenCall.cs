@@ -10,6 +10,10 @@ namespace Simulation.Components.Calls;
 internal class OpenCall<TTarget>
     where TTarget : class
 {
+    private const int DoublingsMax = 4;
+
+    private int _backOffs;
+
     /// <summary>When the caller gives up, by its own clock.</summary>
     public SimTime Deadline { get; private set; }
 
@@ -36,6 +40,7 @@ internal class OpenCall<TTarget>
         IsWaiting = false;
         UnansweredCount = 0;
         Redirects = 0;
+        _backOffs = 0;
         Reason = null;
     }
 
@@ -98,6 +103,16 @@ internal class OpenCall<TTarget>
         IsWaiting = false;
         return AtMost(length, now);
     }
+
+    /// <summary>
+    /// Pauses the call because no leader is available, and returns the time to wait. While a host is failing, an outage
+    /// may be long, so each pause doubles up to 16 times the first.
+    /// </summary>
+    /// <param name="now">The caller's time.</param>
+    /// <param name="first">The first pause.</param>
+    /// <param name="isOutage">Whether the caller knows of a failing host.</param>
+    public SimDuration BackOff(SimTime now, SimDuration first, bool isOutage) =>
+        Pause(now, isOutage ? first * (1L << Math.Min(_backOffs++, DoublingsMax)) : first);
 
     /// <summary>What is to be done when a wait is over.</summary>
     public CallStep Expire(SimTime now) =>

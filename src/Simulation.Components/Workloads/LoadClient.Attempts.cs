@@ -47,7 +47,7 @@ internal abstract partial class LoadClient<TOpen>
                 Ask(open, target!);
                 break;
             case CallStep.Pause:
-                Pause(open, Plan.RedirectBackOff);
+                open.Timer.Set(open.BackOff(Now, Plan.RedirectBackOff, !_hosts.AreAllUp));
                 break;
         }
     }

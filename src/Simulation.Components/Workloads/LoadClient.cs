@@ -22,6 +22,7 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     private readonly Stack<TOpen> _idle = new();
     private readonly Queue<TOpen> _unresolved = new();
     private ReplicaSelector _selector = null!;
+    private HostMonitor _hosts = null!;
     private RandomStream _jitter = null!;
     private readonly IdleConnections _connections = new(workload.Plan.Transport);
     private RetryBudget? _budget;
@@ -46,6 +47,7 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
         TakeRole("client");
         var line = new CallLine((target, message) => Send(target, message), CreateTimer, Address);
         var client = new RouteClient(Address, number, line, Random.Split("dns"));
+        _hosts = line.Hosts;
         Route = workload.RouteOf(client);
         ProcessRef[] nearest = CandidateOrder.ByNearness(Address.Node.Place, number, workload.Replicas);
         _selector = new ReplicaSelector(line, number, nearest, Route);

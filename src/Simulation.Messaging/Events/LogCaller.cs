@@ -71,7 +71,7 @@ internal sealed class LogCaller(CallLine line, ProcessRef[] replicas)
                 break;
             case CallStep.Pause:
                 _choice.ForgetLeader(isRead: false, source);
-                call.Timer.Set(call.Pause(line.Now, Pause));
+                call.Timer.Set(call.BackOff(line.Now, Pause, !line.Hosts.AreAllUp));
                 break;
         }
 

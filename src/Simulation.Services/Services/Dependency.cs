@@ -360,6 +360,6 @@ internal sealed class Dependency(
             return;
         }
 
-        attempt.Timer.Set(attempt.Pause(line.Now, RedirectBackOff));
+        attempt.Timer.Set(attempt.BackOff(line.Now, RedirectBackOff, !line.Hosts.AreAllUp));
     }
 }

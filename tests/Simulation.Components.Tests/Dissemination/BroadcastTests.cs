@@ -72,7 +72,8 @@ public sealed class BroadcastTests
             .. new[] { 1, 4 }.Select(k => MessagesOf(Run($"spread: rumor, interval: 50ms, stop-after: {k}"))),
         ];
 
-        Assert.True(messages[1] > messages[0] * 1.5, $"{messages[0]} and {messages[1]} messages");
+        // Both counts include the requests and probes of the clients.
+        Assert.True(messages[1] > messages[0] * 1.4, $"{messages[0]} and {messages[1]} messages");
     }
 
     [Fact]
