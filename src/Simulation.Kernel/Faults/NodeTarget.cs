@@ -67,7 +67,7 @@ public abstract record NodeTarget : IValidatedOptions
         "Nodes by the role they play when the fault begins: client; of stores leader, replica, primary, backup, "
             + "witness, head, tail; of a message-broker controller; of sharded databases server; of caches and "
             + "derived stores cache, application, relay; of clusters control-plane, store-leader; of pipelines "
-            + "master, worker, sink; name-server; member; operator.",
+            + "master, worker, sink; map-keeper; name-server; member; operator.",
         Names = NameKind.Role
     )]
     public IReadOnlyList<string> Roles { get; init; } = [];
