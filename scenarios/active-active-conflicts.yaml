@@ -77,7 +77,7 @@ expect:
     when: {design: raft}
   - that: lost_writes == 0
     when: {design: raft}
-  - that: availability{region=gcp-eu} < 20%  # the side without a majority
+  - that: availability{region=gcp-eu} < 25%  # no majority; requests of the last 2 s outlast the cut
     during: clouds-apart
     when: {design: raft}
   - that: converged within 10s

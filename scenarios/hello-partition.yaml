@@ -57,7 +57,7 @@ check:
 expect:
   - that: availability(region=big) >= 75%
     during: cut
-  - that: availability(region=small) < 10%      # consensus refuses without a majority
+  - that: availability(region=small) < 15%      # no majority; requests of the last second outlast the cut
     during: cut
     when: {protocol: raft}
   - that: availability(region=small) >= 99%     # this one goes on
