@@ -67,7 +67,7 @@ expect:
   - that: availability >= 90%
     during: crash
     when: {design: saga}
-  - that: availability < 90%     # whoever wants what the dead coordinator had locked
+  - that: availability < 90%     # buyers wait for the locks of the dead coordinator
     during: crash
     when: {design: two-phase}
   - that: history(buyers) is saga-atomic

@@ -233,12 +233,12 @@ public sealed record KvReply(
     internal static KvReply RedirectOnce(int operation, ProcessRef? target) =>
         new(operation, KvStatus.Redirect, default, target, null) { Hint = RedirectHint.Temporary };
 
-    /// <summary>Returns the redirect that stands for a refused connection.</summary>
+    /// <summary>Returns the redirect that represents a refused connection.</summary>
     internal static KvReply Unreachable(int operation) =>
         new(operation, KvStatus.Redirect, default, null, null) { Hint = RedirectHint.Unreachable };
 
     /// <summary>
-    /// Returns the failure that stands for a refused connection, for a caller that need not try another host.
+    /// Returns the failure that represents a refused connection, for a caller that need not try another host.
     /// </summary>
     internal static KvReply ConnectionRefused(int operation) =>
         new(operation, KvStatus.Refused, default, null, "refused on the way")
