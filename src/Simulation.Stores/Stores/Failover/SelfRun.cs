@@ -17,7 +17,8 @@ internal static class SelfRun
             "MongoDB Manual, \"Replica Set Elections\": electionTimeoutMillis 10 s, heartbeats every 2 s, a new "
                 + "primary within 12 s at the median",
             "raft",
-            10.Seconds,
+            // The timeout runs from the last heartbeat, which may be 2 s older than the failure.
+            8.Seconds,
             14.Seconds
         )
         {
