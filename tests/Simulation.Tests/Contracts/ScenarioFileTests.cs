@@ -36,7 +36,7 @@ public sealed class ScenarioFileTests
     [SlowTheory]
     [InlineData("raft", "linearizable")]
     [InlineData("quorum", "at least causal + causal-convergence")]
-    [InlineData("primary-backup", "pram")]
+    [InlineData("primary-backup", "monotonic-reads + read-your-writes")]
     [InlineData("multi-leader", "pram")]
     public void Consistency_under_partition_holds_for_every_design(string protocol, string observed)
     {
