@@ -95,8 +95,7 @@ public static class MessageBroker
             _ => options.Replicas,
         };
 
-    /// <summary>Controllers have nodes of their own where the scenario says which, and else share those of some
-    /// brokers.</summary>
+    /// <summary>Deploys a log. Controllers run on the nodes in <c>masters-on</c>, or else on broker nodes.</summary>
     private static Component DeployLog(
         ComponentDeployment deployment,
         MessageBrokerOptions options,

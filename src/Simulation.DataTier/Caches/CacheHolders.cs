@@ -61,12 +61,12 @@ internal sealed class CacheHolders(CacheLayout layout, Node home, HostMonitor ho
     public void Hear(ProcessRef holder) => _heardAt[holder] = home.Clock.Now;
 
     /// <summary>
-    /// A node has not answered such a request. It is gone if it has answered no other one for as long; else only the
-    /// store is slow.
+    /// Records that a request through a cache node timed out. The node is avoided only if it has answered no other
+    /// request within the timeout. Otherwise the store behind it is slow.
     /// </summary>
-    public void Miss(ProcessRef holder, SimDuration patience)
+    public void Miss(ProcessRef holder, SimDuration timeout)
     {
-        if (home.Clock.Now - _heardAt.GetValueOrDefault(holder) >= patience)
+        if (home.Clock.Now - _heardAt.GetValueOrDefault(holder) >= timeout)
         {
             Avoid(holder);
         }

@@ -100,7 +100,7 @@ internal sealed class MapFollower
                 Acknowledge();
                 break;
             case ShardingMessage.AskMap or ShardingMessage.MapChanged or ShardingMessage.Freeze:
-                // A wiped server cannot tell a current announcement from a delayed one. The keeper repeats them.
+                // A wiped server cannot distinguish a current announcement from a delayed one. The keeper repeats them.
                 break;
             default:
                 throw new InvariantViolation($"a shard server handles {message.GetType().Name}");

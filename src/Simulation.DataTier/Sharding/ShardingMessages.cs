@@ -30,7 +30,7 @@ internal abstract record ShardingMessage
     /// <summary>A server has the map of an epoch on its disk.</summary>
     public sealed record MapNoted(long Epoch) : ShardingMessage;
 
-    /// <summary>Tells a shard's servers to stop serving a part. Includes the map, which a server may lack.</summary>
+    /// <summary>Orders a shard's servers to stop serving a part. Includes the map, which a server may lack.</summary>
     public sealed record Freeze(MapState State) : ShardingMessage, ISized
     {
         /// <inheritdoc/>

@@ -32,7 +32,7 @@ public sealed record ClusterOptions : IValidatedOptions
     )]
     public int ControlPlane { get; init; } = 1;
 
-    /// <summary>The rule that places the control plane, added nodes, and pods without a rule of their own.</summary>
+    /// <summary>The rule that places the control plane, added nodes, and pods whose deployment sets none.</summary>
     [Option(
         "How to place the control plane, added nodes and pods: spread (the default; across clouds, regions and "
             + "zones) or in-order (pods are spread across nodes only). 'across' applies to the control plane only."

@@ -32,7 +32,7 @@ public sealed record WorkloadOutcome
         init;
     }
 
-    /// <summary>The same for whoever judges it elsewhere: with what the keys held from the start.</summary>
+    /// <summary>The whole history for external checkers, including the initial value of each key.</summary>
     public History Told
     {
         get => field ?? Whole;
@@ -62,8 +62,8 @@ public sealed record WorkloadOutcome
     public IReadOnlyList<Operation> LostWarmupWrites { get; init; } = [];
 
     /// <summary>
-    /// Whether <see cref="LostWrites"/> are all that are lost; else there may be more, since nobody knows what
-    /// replicas held.
+    /// Whether <see cref="LostWrites"/> is complete. If false, the contents of the replicas are unknown and
+    /// more writes may be lost.
     /// </summary>
     public bool AreAllLossesKnown { get; init; } = true;
 
@@ -73,7 +73,7 @@ public sealed record WorkloadOutcome
     /// <summary>Reads of values that were already replaced, with the age of what they returned.</summary>
     public required IReadOnlyList<(Operation Read, SimDuration Age)> StaleReads { get; init; }
 
-    /// <summary>Whether anybody behind the target keeps what is written: else nothing can be lost or stale.</summary>
+    /// <summary>Whether a component behind the target stores writes. If not, nothing can be lost or stale.</summary>
     public bool IsKept { get; init; } = true;
 
     /// <summary>Whether stale reads are looked for; those of transactions are not, nor where no data is kept.</summary>
@@ -88,7 +88,7 @@ public sealed record WorkloadOutcome
     /// </summary>
     public required SimDuration? ConvergedAfter { get; init; }
 
-    /// <summary>Whether anybody knows what replicas held, and so whether they agreed.</summary>
+    /// <summary>Whether the contents of the replicas are known, so that convergence can be checked.</summary>
     public bool IsConvergenceKnown { get; init; } = true;
 
     /// <summary>

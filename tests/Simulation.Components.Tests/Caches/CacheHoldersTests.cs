@@ -41,7 +41,7 @@ public sealed class CacheHoldersTests : IDisposable
         holders.Hear(owner);
 
         _test.RunTo(missedAt.Milliseconds);
-        holders.Miss(owner, patience: 1.Seconds);
+        holders.Miss(owner, timeout: 1.Seconds);
 
         Assert.Equal(isGone, holders.IsSilent(owner));
     }
