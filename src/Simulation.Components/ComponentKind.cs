@@ -235,6 +235,9 @@ public sealed record Component(
     /// </summary>
     internal bool IsSharded { get; init; }
 
+    /// <summary>Whether one replica may answer a request sent to another, as the tail of a chain does.</summary>
+    internal bool RepliesFromAnyReplica { get; init; }
+
     /// <summary>Whether its replicas answer shallow health checks.</summary>
     internal bool AnswersProbes { get; init; }
 

@@ -76,6 +76,7 @@ public static class TrafficRouter
         {
             Holders = target.Holders,
             IsDataStore = target.IsDataStore,
+            RepliesFromAnyReplica = target.RepliesFromAnyReplica,
             HeedsDeadlines = target.HeedsDeadlines,
             SpeaksRpc = target.SpeaksRpc,
             RouteOf = client => new StubResolver(service, client),

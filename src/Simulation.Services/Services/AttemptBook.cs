@@ -50,6 +50,10 @@ internal sealed class AttemptBook(CallLine line)
         return null;
     }
 
+    /// <summary>Returns the oldest attempt of an operation that awaits a reply from any replica, or null.</summary>
+    public Attempt? FindWaiting(int operation) =>
+        _byOperation.GetValueOrDefault(operation)?.Find(attempt => attempt.IsWaiting);
+
     /// <summary>An attempt that is under way for a request; null where there is none.</summary>
     public Attempt? For(Job job) =>
         _byOperation

@@ -40,6 +40,9 @@ internal sealed class Dependency(
     /// <summary>Whether replicas are told how long their answer is waited for.</summary>
     public bool TellsTimeLeft { get; init; }
 
+    /// <inheritdoc cref="Component.RepliesFromAnyReplica"/>
+    public bool RepliesFromAnyReplica { get; init; }
+
     /// <summary>Numbers that cancel abandoned attempts; null where replicas ignore cancellation.</summary>
     public CallNumbers? Numbers { get; init; }
 
@@ -130,6 +133,15 @@ internal sealed class Dependency(
         }
 
         Attempt? attempt = _book.Find(source, reply);
+        if (
+            RepliesFromAnyReplica
+            && reply.Status is KvStatus.Done or KvStatus.Mismatch
+            && balancer.PlaceOf(source) >= 0
+        )
+        {
+            attempt ??= _book.FindWaiting(reply.Operation);
+        }
+
         if (attempt is null)
         {
             return null;

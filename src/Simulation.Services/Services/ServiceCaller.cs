@@ -101,6 +101,7 @@ internal sealed class ServiceCaller(
         return new Dependency(line, balancer, routing, options.CallTimeout, AttemptTimeout, attempts, route)
         {
             TellsTimeLeft = tells,
+            RepliesFromAnyReplica = component.RepliesFromAnyReplica,
             Numbers = tells && component.HeedsDeadlines ? CallNumbers.Of(world) : null,
             Rules = rules,
             Checks = options.Balance.Check is { } check

@@ -78,6 +78,7 @@ public static class KvStore
         )
         {
             IsDataStore = true,
+            RepliesFromAnyReplica = protocol.Name is "chain" or "craq",
         };
     }
 

@@ -164,6 +164,8 @@ public sealed class DataStackTests
 
     private static void AssertAlike(StackRun one, StackRun other)
     {
+        // Two runs that serve nothing would be alike too.
+        Assert.True(one.RecoveredAvailability > 0.99, one.ToString());
         double difference = Math.Abs(one.RecoveredAvailability - other.RecoveredAvailability);
         Assert.True(difference <= AvailabilityNoise, $"{one}\n{other}");
         Assert.False(IsSlower(one, other) || IsSlower(other, one), $"{one}\n{other}");
