@@ -24,7 +24,17 @@ internal sealed class AssertionMonitor
         "Shouldly.ShouldAssertException",
     ];
 
+    /// <summary>The name prefixes of the assemblies that catch the exceptions of handlers, services and actors.</summary>
+    private static readonly string[] Servers =
+    [
+        "Microsoft.AspNetCore.",
+        "Grpc.AspNetCore.",
+        "Microsoft.Extensions.Hosting,",
+        "Akka,",
+    ];
+
     private readonly World _world;
+    private readonly List<(Exception Failure, SimTime Time)> _thrownInBody = [];
 
     public AssertionMonitor(World world)
     {
@@ -35,8 +45,18 @@ internal sealed class AssertionMonitor
     /// <summary>The first such assertion, or null if there was none.</summary>
     public (string Place, string Exception, SimTime Time)? First { get; private set; }
 
-    /// <summary>Stops watching the nodes.</summary>
-    public void Stop() => AppDomain.CurrentDomain.FirstChanceException -= OnThrown;
+    /// <summary>Stops watching the nodes, and checks whether a server in the body has caught an assertion.</summary>
+    public void Stop()
+    {
+        AppDomain.CurrentDomain.FirstChanceException -= OnThrown;
+        if (
+            _thrownInBody.Find(thrown => HasReachedServer(thrown.Failure)) is ({ } failure, var time)
+            && !(First?.Time <= time)
+        )
+        {
+            First = ("an assertion in a server of the test body", failure.ToString(), time);
+        }
+    }
 
     /// <summary>Checks the tasks of the test body. Must be called on its thread, when it has returned.</summary>
     public void CheckUnawaitedTasks()
@@ -61,15 +81,29 @@ internal sealed class AssertionMonitor
         return type is not null;
     }
 
+    private static bool HasReachedServer(Exception failure) =>
+        new StackTrace(failure)
+            .GetFrames()
+            .Select(frame => frame.GetMethod()?.Module.Assembly.FullName ?? "")
+            .Any(assembly => Servers.Any(server => assembly.StartsWith(server, StringComparison.Ordinal)));
+
     /// <summary>Records an assertion of a node. The body may catch its own assertions, for example to retry.</summary>
     private void OnThrown(object? sender, FirstChanceExceptionEventArgs thrown)
     {
         if (
-            First is null
-            && ApplicationProcess.CurrentOrNull
-                is { HasEnded: false, Ref.Name: not BodyProtocol.Node } process
-            && IsAssertion(thrown.Exception)
+            First is not null
+            || ApplicationProcess.CurrentOrNull is not { HasEnded: false } process
+            || !IsAssertion(thrown.Exception)
         )
+        {
+            return;
+        }
+
+        if (process.Ref.Name == BodyProtocol.Node)
+        {
+            _thrownInBody.Add((thrown.Exception, _world.Loop.Now));
+        }
+        else
         {
             First = (
                 $"an assertion in {process.Ref.Name}",

@@ -49,7 +49,18 @@ internal sealed partial class TestBody : ITestBody
 
     public string ProcessName => BodyProtocol.Node;
 
-    public bool HasEnded => _endedAt is not null;
+    public bool IsOver =>
+        HasEnded
+        && (
+            !_messages.ContainsKey(BodyProtocol.Returned)
+            || DeployedApplications
+                .Of(_world)
+                .Applications.Where(application => application.Options.MustFinish)
+                .SelectMany(application => application.Instances)
+                .All(instance => instance.HasFinished)
+        );
+
+    private bool HasEnded => _endedAt is not null;
 
     public IReadOnlyDictionary<string, string> Files =>
         _messages

@@ -27,7 +27,7 @@ internal sealed class TrialRunner : IDisposable
     /// <param name="checksRepeat">Whether a failing or sampled seed is repeated in a second worker.</param>
     public RunReply Run(Trial trial, bool checksRepeat = false) =>
         trial.Cell.HasPrograms
-            ? new RemoteRun(_pool.Value, trial.Cell, trial.Request) { ChecksRepeat = checksRepeat }.Execute()!
+            ? RunInWorker(trial, checksRepeat)
             : new RunReply(
                 ScenarioRunner.Run(
                     trial.Cell,
@@ -49,12 +49,25 @@ internal sealed class TrialRunner : IDisposable
         string[] arguments = DebugSession.IsRequested
             ? [WorkerArgument, Environment.ProcessId.ToString(CultureInfo.InvariantCulture)]
             : [WorkerArgument];
-        var pool = WorkerPool.ForProgram(typeof(TrialRunner).Assembly.Location, arguments);
-        if (DebugSession.IsRequested)
+        return WorkerPool.ForProgram(
+            typeof(TrialRunner).Assembly.Location,
+            arguments,
+            DebugSession.IsRequested,
+            progress: null
+        );
+    }
+
+    private RunReply RunInWorker(Trial trial, bool checksRepeat)
+    {
+        if (DebugSession.IsRequested && !_pool.IsValueCreated)
         {
-            Console.Error.WriteLine($"simlab: attach a debugger to process {pool.Use(worker => worker.Id)}");
+            int id = _pool.Value.Use(RemoteRun.NeedsOf(trial.Cell), worker => worker.Id);
+            Console.Error.WriteLine($"simlab: attach a debugger to process {id}");
         }
 
-        return pool;
+        return new RemoteRun(_pool.Value, trial.Cell, trial.Request)
+        {
+            ChecksRepeat = checksRepeat,
+        }.Execute()!;
     }
 }

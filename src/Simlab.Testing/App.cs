@@ -41,6 +41,26 @@ public sealed class App
     /// <returns>This instance.</returns>
     public App MayCrash() => Change(() => _settings.MayCrash = true);
 
+    /// <summary>
+    /// Requires every instance to exit with code 0. The run continues after the body has returned until they have, and
+    /// fails at <see cref="Lab.TimeLimit"/> otherwise.
+    /// </summary>
+    /// <returns>This instance.</returns>
+    public App MustFinish() => Change(() => _settings.MustFinish = true);
+
+    /// <summary>Sets the number of processors that the process sees. The default is 4.</summary>
+    /// <param name="count">The value of <see cref="Environment.ProcessorCount"/>, from 1 to 1,024.</param>
+    /// <returns>This instance.</returns>
+    public App Processors(int count) => Change(() => _settings.Processors = count);
+
+    /// <summary>Sets the code in which the seed may switch threads. The default is <c>projects</c>.</summary>
+    /// <param name="places">
+    /// Any of <c>projects</c>, <c>packages</c> and single places from the log, such as <c>Bank.cs:12</c>. Without any,
+    /// a thread runs until it waits.
+    /// </param>
+    /// <returns>This instance.</returns>
+    public App ThreadSwitches(params string[] places) => Change(() => _settings.ThreadSwitches = [.. places]);
+
     private App Change(Action change)
     {
         _lab.Declare(_ => change());

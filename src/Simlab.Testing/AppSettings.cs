@@ -17,4 +17,10 @@ internal sealed class AppSettings(string name, string path)
     public TimeSpan? RestartAfter { get; set; }
 
     public bool MayCrash { get; set; }
+
+    public bool MustFinish { get; set; }
+
+    public int? Processors { get; set; }
+
+    public IReadOnlyList<string>? ThreadSwitches { get; set; }
 }

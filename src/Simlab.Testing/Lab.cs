@@ -42,6 +42,13 @@ public sealed class Lab
             );
     }
 
+    /// <summary>The date at which the clocks of all nodes start, in whole seconds. Default: 2030-01-01 in UTC.</summary>
+    public DateTimeOffset StartDate
+    {
+        get => _scenario.StartDate ?? new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero);
+        set => Declare(scenario => scenario.StartDate = value);
+    }
+
     private TimeSpan Elapsed => Stopwatch.GetElapsedTime(_startTimestamp);
 
     /// <summary>Runs a built application, unmodified, on a dedicated node.</summary>

@@ -18,6 +18,8 @@ internal sealed class ScenarioBuilder(DelegateReference body)
 
     public TimeSpan TimeLimit { get; set; } = TimeSpan.FromMinutes(10);
 
+    public DateTimeOffset? StartDate { get; set; }
+
     /// <summary>Returns a name after checking that it can be a host name.</summary>
     public static string CheckName(string name) =>
         name is [>= 'a' and <= 'z', ..] and not (BodyProtocol.Node or "localhost" or "node")
@@ -106,6 +108,9 @@ internal sealed class ScenarioBuilder(DelegateReference body)
         _applications.ForEach(application => Append(text, application));
         text.Append(_faults.Count == 0 ? "" : "faults:\n");
         _faults.ForEach(fault => text.Append($"  - {fault}\n"));
+        text.Append(
+            StartDate is { } date ? FormattableString.Invariant($"start-date: {date.UtcDateTime:s}Z\n") : ""
+        );
         return text.Append(_swarm).ToString();
     }
 
@@ -114,6 +119,13 @@ internal sealed class ScenarioBuilder(DelegateReference body)
         text.Append($"  {Quote(application.Name)}:\n    kind: dotnet\n    app: {Quote(application.Path)}\n");
         text.Append($"    runs-on: {List(application.Nodes)}\n    args: {List(application.Arguments)}\n");
         text.Append(application.RestartAfter is { } delay ? $"    restart-after: {Format(delay)}\n" : "");
+        text.Append(
+            application.Processors is { } count
+                ? FormattableString.Invariant($"    processors: {count}\n")
+                : ""
+        );
+        text.Append(application.ThreadSwitches is { } places ? $"    thread-switches: {List(places)}\n" : "");
+        text.Append(application.MustFinish ? "    must-finish: true\n" : "");
         text.Append(application.MayCrash ? "    may-crash: true\n" : "").Append("    env:\n");
         foreach ((string name, string value) in application.Variables)
         {

@@ -33,17 +33,20 @@ internal static class ApplicationFiles
     public static string DependenciesPath(string path) => Path.ChangeExtension(path, ".deps.json");
 
     /// <summary>Returns the names of the application's assemblies that do not come from packages.</summary>
-    public static HashSet<string> ProjectAssemblies(string path)
+    public static HashSet<string> ProjectAssemblies(string path) =>
+        Assemblies(path, type => type is "project" or "reference");
+
+    /// <summary>Returns the names of the assemblies of the application's projects and packages.</summary>
+    public static HashSet<string> Assemblies(string path) => Assemblies(path, _ => true);
+
+    private static HashSet<string> Assemblies(string path, Func<string?, bool> hasType)
     {
         using JsonDocument file = JsonDocument.Parse(File.ReadAllText(DependenciesPath(path)));
         JsonElement libraries = file.RootElement.GetProperty("libraries");
         IEnumerable<string> names =
             from target in file.RootElement.GetProperty("targets").EnumerateObject()
             from library in target.Value.EnumerateObject()
-            where
-                libraries.GetProperty(library.Name).GetProperty("type").GetString()
-                    is "project"
-                        or "reference"
+            where hasType(libraries.GetProperty(library.Name).GetProperty("type").GetString())
             from assets in library.Value.EnumerateObject()
             where assets.Name == "runtime"
             from asset in assets.Value.EnumerateObject()
@@ -102,40 +105,27 @@ internal static class ApplicationFiles
 
     private static string? CheckFrameworks(string path)
     {
-        string configPath = Path.ChangeExtension(path, ".runtimeconfig.json");
-        if (!File.Exists(configPath))
+        int newest = DotnetInstallation.SupportedMajorVersions[^1];
+        foreach ((string name, int major) in RuntimeConfig.Of(path)?.Frameworks ?? [])
         {
-            return null;
-        }
-
-        using JsonDocument file = JsonDocument.Parse(File.ReadAllText(configPath));
-        IEnumerable<JsonElement> frameworks = file
-            .RootElement.GetProperty("runtimeOptions")
-            .EnumerateObject()
-            .SelectMany<JsonProperty, JsonElement>(option =>
-                option.Name switch
-                {
-                    "framework" => [option.Value],
-                    "frameworks" or "includedFrameworks" => [.. option.Value.EnumerateArray()],
-                    _ => [],
-                }
-            );
-        foreach (JsonElement framework in frameworks)
-        {
-            string? name = framework.GetProperty("name").GetString();
-            string? version = framework.GetProperty("version").GetString();
-            bool isAvailable =
-                name == "Microsoft.NETCore.App"
-                || (name == "Microsoft.AspNetCore.App" && DotnetInstallation.AspNetCoreDirectory is not null);
-            if (!isAvailable)
+            if (major > newest)
             {
-                return $"{path} needs the framework {name}, which is not available in the simulation.";
+                return $"{path} needs .NET {major}, but simlab supports versions up to .NET {newest}. "
+                    + $"Build it for net{newest}.0.";
             }
 
-            if (int.TryParse(version?.Split('.')[0], out int major) && major > Environment.Version.Major)
+            if (DotnetInstallation.For(major) is not { } runtime)
             {
-                return $"{path} needs .NET {major}, but simlab runs on .NET {Environment.Version.Major}. "
-                    + $"Build it for net{Environment.Version.Major}.0.";
+                return $"{path} needs .NET {major}. Install the ASP.NET Core {major} runtime in "
+                    + $"{DotnetInstallation.Current.Root}, or set DOTNET_ROOT to the folder that has it.";
+            }
+
+            if (
+                name != "Microsoft.NETCore.App"
+                && (name != "Microsoft.AspNetCore.App" || runtime.AspNetCoreDirectory is null)
+            )
+            {
+                return $"{path} needs the framework {name}, which is not available in the simulation.";
             }
         }
 

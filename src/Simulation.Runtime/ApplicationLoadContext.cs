@@ -12,18 +12,11 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
     private static readonly Dictionary<string, ApplicationLoadContext> Contexts = [];
     private static string? _sqlitePath;
 
-    /// <summary>The framework assemblies whose public APIs use types that a newer package can replace.</summary>
-    private static readonly Dictionary<string, string[]> ExposedPackages = new(StringComparer.Ordinal)
-    {
-        ["System.Net.Http.Json"] = ["System.Text.Json"],
-        ["System.Text.Json"] = ["System.IO.Pipelines", "System.Text.Encodings.Web"],
-        ["System.Reflection.Emit"] = ["System.Reflection.Metadata"],
-        ["System.Reflection.Metadata"] = ["System.Collections.Immutable"],
-    };
-
     private readonly string _path;
     private readonly AssemblyDependencyResolver _resolver;
     private readonly HashSet<string> _projects;
+    private readonly Dictionary<string, string> _plugIns = new(StringComparer.OrdinalIgnoreCase);
+    private readonly HashSet<string> _privateFramework;
     private readonly AssemblyRewriter _rewriter;
 
     private ApplicationLoadContext(string path, IEnumerable<string> isolatedAssemblies)
@@ -32,15 +25,36 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
         _path = path;
         _resolver = new AssemblyDependencyResolver(path);
         _projects = ApplicationFiles.ProjectAssemblies(path);
-        _rewriter = new AssemblyRewriter(_projects, isolatedAssemblies, FindFile, RuntimeCache.Default);
+        Config = RuntimeConfig.Of(path);
+        string[] replaced =
+        [
+            .. ApplicationFiles
+                .Assemblies(path)
+                .Where(name => Runtime.FindAssembly(name) is { } file && FindFile(name) != file),
+        ];
+        _privateFramework = FrameworkBinding.Exposing(replaced, RuntimeCache.Default);
+        _rewriter = new AssemblyRewriter(
+            _projects,
+            [.. replaced, .. isolatedAssemblies.Where(IsOfAspNetCore)],
+            FindFile,
+            RuntimeCache.Default
+        );
     }
+
+    /// <summary>The application's settings for .NET, or null if it has none.</summary>
+    public RuntimeConfig? Config { get; }
+
+    /// <summary>Why an assembly or a native library could not be loaded in isolation, or null if all could.</summary>
+    public string? Problem { get; private set; }
+
+    private static DotnetInstallation Runtime => DotnetInstallation.Current;
 
     /// <summary>The application's main assembly.</summary>
     public Assembly EntryAssembly => field ??= LoadFile(_path);
 
     /// <summary>Returns the context of an application. It is created once and never unloaded.</summary>
     /// <param name="path">The path of the application's main assembly.</param>
-    /// <param name="isolatedAssemblies">The libraries that get separate static fields in each process.</param>
+    /// <param name="isolatedAssemblies">The assemblies of ASP.NET Core whose static fields are all separate.</param>
     public static ApplicationLoadContext For(string path, IReadOnlyList<string>? isolatedAssemblies = null)
     {
         using var _ = HookTable.Suspend();
@@ -62,6 +76,14 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
     public static bool IsUserCode(Assembly assembly) =>
         GetLoadContext(assembly) is ApplicationLoadContext context
         && context._projects.Contains(Path.GetFileNameWithoutExtension(assembly.ManifestModule.ScopeName));
+
+    /// <summary>Returns whether each process has its own copy of all static fields of an assembly.</summary>
+    public static bool IsIsolated(Assembly assembly)
+    {
+        using var _ = HookTable.Suspend();
+        return GetLoadContext(assembly) is ApplicationLoadContext context
+            && context._rewriter.IsIsolated(assembly.GetName().Name!);
+    }
 
     /// <summary>
     /// Resets the counter from which Kestrel takes connection and request ids, so that they do not depend on
@@ -86,14 +108,30 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
 
     /// <summary>Returns the path of the application's file with a simple name, or null if there is none.</summary>
     public string? FindOwnFile(string name) =>
-        _resolver.ResolveAssemblyToPath(new AssemblyName { Name = name });
+        _resolver.ResolveAssemblyToPath(new AssemblyName { Name = name }) ?? _plugIns.GetValueOrDefault(name);
 
-    /// <summary>Loads an assembly file into this context. A dependency of the application is loaded by name.</summary>
+    /// <summary>Loads an assembly file into this context. A dependency of the same name has priority.</summary>
     public Assembly LoadFile(string path)
     {
         using var _ = HookTable.Suspend();
         AssemblyName name = AssemblyName.GetAssemblyName(path);
-        return FindOwnFile(name.Name!) is null ? LoadFromAssemblyPath(path) : LoadFromAssemblyName(name);
+        _plugIns.TryAdd(name.Name!, path);
+        return LoadFromAssemblyName(new AssemblyName { Name = name.Name });
+    }
+
+    /// <summary>Returns whether a loaded assembly is one that the application gets when it asks for that name.</summary>
+    public bool Uses(Assembly assembly)
+    {
+        using var _ = HookTable.Suspend();
+        AssemblyLoadContext? owner = GetLoadContext(assembly);
+        return owner == this || (owner == Default && IsShared(assembly.GetName().Name!));
+    }
+
+    /// <summary>Returns an assembly of the application or of the framework, or null if there is none.</summary>
+    public Assembly? TryLoad(AssemblyName name)
+    {
+        using var _ = HookTable.Suspend();
+        return FindFile(name.Name!) is null ? null : LoadFromAssemblyName(name);
     }
 
     /// <summary>Returns the handle of a native library as the application would load it, or 0 if it has none.</summary>
@@ -117,7 +155,7 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
 
         if (FindFile(name) is { } path)
         {
-            return IsShared(name) ? null : LoadFromAssemblyPath(_rewriter.Prepare(name, path));
+            return IsShared(name) ? null : LoadFromAssemblyPath(Prepare(name, path));
         }
 
         // The default context is next, and must not answer with one of simlab's own packages.
@@ -134,25 +172,44 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
             return 0;
         }
 
+        // Such a library would also use the real network.
+        if (File.ReadAllBytes(path).AsSpan().IndexOf("getaddrinfo"u8) >= 0)
+        {
+            Problem ??=
+                $"The native library {Path.GetFileName(path)} opens its own sockets, which simlab cannot simulate.";
+            throw new PlatformNotSupportedException(Problem);
+        }
+
         // Applications share an in-memory database, and see each other's file locks, only in one copy of SQLite.
         return LoadUnmanagedDllFromPath(unmanagedDllName == "e_sqlite3" ? _sqlitePath ??= path : path);
     }
 
-    /// <summary>
-    /// Returns whether the application uses simlab's copy of a framework assembly. It needs a separate copy if the
-    /// assembly's API must bind to a package that is newer than the framework.
-    /// </summary>
+    private static bool IsOfAspNetCore(string name) =>
+        DotnetInstallation.FindAssembly(Runtime.AspNetCoreDirectory, name) is not null;
+
+    private string Prepare(string name, string path)
+    {
+        try
+        {
+            return _rewriter.Prepare(name, path);
+        }
+        catch (RuntimeSetupException failure)
+        {
+            Problem ??= $"simlab {failure.Message}";
+            throw;
+        }
+    }
+
+    /// <summary>Returns whether the application uses simlab's copy of a framework assembly.</summary>
     private bool IsShared(string name) =>
-        Path.GetDirectoryName(FindFile(name)) == DotnetInstallation.FrameworkDirectory
-        && ExposedPackages.GetValueOrDefault(name, []).All(IsShared);
+        Path.GetDirectoryName(FindFile(name)) == Runtime.FrameworkDirectory
+        && !_privateFramework.Contains(name);
 
     /// <summary>Finds an assembly as the .NET host does, which prefers the framework unless it is older.</summary>
     private string? FindFile(string name)
     {
         string? own = FindOwnFile(name);
-        string? framework =
-            DotnetInstallation.FindAssembly(DotnetInstallation.FrameworkDirectory, name)
-            ?? DotnetInstallation.FindAssembly(DotnetInstallation.AspNetCoreDirectory, name);
+        string? framework = Runtime.FindAssembly(name);
         if (own is null || framework is null)
         {
             return own ?? framework;

@@ -4,119 +4,123 @@ using Mono.Cecil.Cil;
 
 namespace Simulation.Runtime;
 
-/// <summary>Decides which of an application's assemblies are rewritten, and keeps the results in the cache.</summary>
-internal sealed class AssemblyRewriter
+/// <summary>
+/// Rewrites every assembly that an application brings with it, so that each process has its own static fields, and
+/// keeps the results in the cache.
+/// </summary>
+/// <param name="projects">The names of the user's own assemblies.</param>
+/// <param name="frameworkAssemblies">The names in the framework that are also rewritten, such as newer packages.</param>
+/// <param name="findFile">Returns the path of the assembly with a simple name, or null.</param>
+/// <param name="cache">The cache for rewritten assemblies.</param>
+internal sealed class AssemblyRewriter(
+    IReadOnlySet<string> projects,
+    IEnumerable<string> frameworkAssemblies,
+    Func<string, string?> findFile,
+    RuntimeCache cache
+)
 {
-    /// <summary>Libraries whose static fields hold a process's resources, such as its connections or logger.</summary>
-    private static readonly string[] StatefulLibraries =
-    [
-        SqliteRewriter.AssemblyName,
-        DataProtectionRewriter.AssemblyName,
-        "NLog",
-        "Serilog",
-    ];
+    private readonly SortedSet<string> _frameworkAssemblies = new(
+        frameworkAssemblies.Append(DataProtectionRewriter.AssemblyName),
+        StringComparer.OrdinalIgnoreCase
+    );
+    private readonly Dictionary<string, bool> _isIsolated = new(StringComparer.Ordinal);
 
-    /// <summary>
-    /// The name prefixes of libraries whose static counters appear in messages. Other libraries keep shared
-    /// counters, because some use them as indexes into shared tables.
-    /// </summary>
-    private static readonly string[] LibrariesWithCounters = ["Akka", "Orleans"];
-
-    private readonly HashSet<string> _isolated;
-    private readonly IReadOnlySet<string> _projects;
-    private readonly Func<string, string?> _findFile;
-    private readonly RuntimeCache _cache;
-
-    /// <summary>Creates the rewriter for one application.</summary>
-    /// <param name="projects">The names of the user's own assemblies.</param>
-    /// <param name="libraries">The names of further assemblies that get separate static fields.</param>
-    /// <param name="findFile">Returns the path of the assembly with a simple name, or null.</param>
-    /// <param name="cache">The cache for rewritten assemblies.</param>
-    public AssemblyRewriter(
-        IReadOnlySet<string> projects,
-        IEnumerable<string> libraries,
-        Func<string, string?> findFile,
-        RuntimeCache cache
-    )
+    /// <summary>Returns whether all static fields of the assembly with a simple name are separate.</summary>
+    public bool IsIsolated(string name)
     {
-        _isolated = new HashSet<string>(
-            [.. projects, .. libraries, .. StatefulLibraries],
-            StringComparer.OrdinalIgnoreCase
-        );
-        _projects = projects;
-        _findFile = findFile;
-        _cache = cache;
-    }
+        if (!_isIsolated.TryGetValue(name, out bool isIsolated))
+        {
+            isIsolated =
+                _frameworkAssemblies.Contains(name) || DotnetInstallation.Current.FindAssembly(name) is null;
+            _isIsolated.Add(name, isIsolated);
+        }
 
-    /// <summary>The cache key of all isolated assemblies, which call each other's field accessors.</summary>
-    private string IsolatedKey =>
-        field ??= RuntimeCache.KeyOf(
-            _isolated
-                .Order(StringComparer.Ordinal)
-                .Select(name => $"{_projects.Contains(name)} {HashOf(name)}")
-        );
+        return isIsolated;
+    }
 
     /// <summary>Returns the file to load for an assembly: a rewritten copy, or else the original.</summary>
     /// <exception cref="RuntimeSetupException">The assembly cannot be rewritten.</exception>
     public string Prepare(string name, string originalPath)
     {
-        bool isIsolated = _isolated.Contains(name);
-        if (!isIsolated && !LibrariesWithCounters.Contains(name.Split('.')[0]))
+        if (!IsIsolated(name))
         {
             return originalPath;
         }
 
-        string key = isIsolated ? IsolatedKey : RuntimeCache.KeyOf(HashOf(name));
+        // A project's symbols have the line numbers, which can change while its assembly stays the same.
+        bool isProject = projects.Contains(name);
+        string key = RuntimeCache.KeyOf([
+            HashOf(originalPath),
+            isProject ? "project " + HashOf(Path.ChangeExtension(originalPath, ".pdb")) : "package",
+            DotnetInstallation.Current.Version,
+            .. _frameworkAssemblies,
+        ]);
         string fileName = Path.GetFileName(originalPath);
-        string entry = _cache.GetOrBuild(
+        string entry = cache.GetOrBuild(
             $"{name}-{key}",
             folder => Rewrite(name, Path.Combine(folder, fileName))
         );
-        string rewritten = Path.Combine(entry, fileName);
-        return File.Exists(rewritten) ? rewritten : originalPath;
+        return Path.Combine(entry, fileName);
     }
 
-    private string HashOf(string name) =>
-        _findFile(name) is { } path ? Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(path))) : "";
+    private static string HashOf(string path) =>
+        File.Exists(path) ? Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(path))) : "";
 
     private void Rewrite(string name, string output)
     {
-        using var reader = new ModuleReader(_findFile);
+        using var reader = new ModuleReader(findFile);
         try
         {
             ModuleDefinition module = reader.Find(name)!;
-            if (_projects.Contains(name))
+            bool isProject = projects.Contains(name);
+            if (isProject)
             {
                 ReadSymbols(module);
-                UserCodeRewriter.Rewrite(module);
             }
 
-            bool isSqlite = name == SqliteRewriter.AssemblyName;
-            if (isSqlite)
+            new SwitchPointRewriter(module, isProject).Rewrite();
+            if (isProject)
+            {
+                UserCodeRewriter.Rewrite(module);
+            }
+            else if (name == SqliteRewriter.AssemblyName)
             {
                 SqliteRewriter.Rewrite(module);
             }
-
-            bool isDataProtection = name == DataProtectionRewriter.AssemblyName;
-            if (isDataProtection)
+            else if (name == DataProtectionRewriter.AssemblyName)
             {
                 DataProtectionRewriter.Rewrite(module);
             }
 
-            if (new StaticsRewriter(module, _isolated).Rewrite() || isSqlite || isDataProtection)
-            {
-                AllowAccessToThisAssembly(module);
-                ModuleReader.DropPrecompiledCode(module);
-                bool isPortable = module.SymbolReader is PortablePdbReader or EmbeddedPortablePdbReader;
-                module.Write(output, new WriterParameters { WriteSymbols = isPortable });
-            }
+            new StaticsRewriter(module).Rewrite(module.GetTypes(), IsIsolatedField);
+            DisableFinalizers(module);
+            ModuleReader.Write(module, output);
         }
         catch (Exception failure) when (failure is not (IOException or UnauthorizedAccessException))
         {
             throw new RuntimeSetupException(
-                $"cannot give each process its own static fields of {_findFile(name)}: {failure.Message}",
+                $"cannot give each process its own static fields of the assembly {name}: {failure.Message}",
                 failure
             );
+        }
+    }
+
+    private bool IsIsolatedField(FieldReference field) =>
+        field.Resolve() is { } found
+            ? StaticsRewriter.IsState(found) && IsIsolated(found.Module.Assembly.Name.Name)
+            : IsIsolated(field.DeclaringType.Scope.Name);
+
+    /// <summary>A finalizer could run only after the run, outside the simulation.</summary>
+    private static void DisableFinalizers(ModuleDefinition module)
+    {
+        foreach (MethodDefinition method in ModuleReader.MethodsWithCode(module))
+        {
+            if (
+                method is { Name: "Finalize", IsVirtual: true, HasParameters: false, ReturnType.Name: "Void" }
+            )
+            {
+                method.Body.Instructions.Insert(0, Instruction.Create(OpCodes.Ret));
+            }
         }
     }
 
@@ -127,40 +131,5 @@ internal sealed class AssemblyRewriter
         {
             module.ReadSymbols(symbols, throwIfSymbolsAreNotMaching: false);
         }
-    }
-
-    /// <summary>Adds the attribute with which .NET lets a module call internal members of another assembly.</summary>
-    private static void AllowAccessToThisAssembly(ModuleDefinition module)
-    {
-        const string Namespace = "System.Runtime.CompilerServices";
-        const string Name = "IgnoresAccessChecksToAttribute";
-        if (module.GetType(Namespace, Name) is null)
-        {
-            var definition = new MethodDefinition(
-                ".ctor",
-                MethodAttributes.Public | MethodAttributes.SpecialName | MethodAttributes.RTSpecialName,
-                module.TypeSystem.Void
-            );
-            definition.Parameters.Add(new ParameterDefinition(module.TypeSystem.String));
-            definition.Body.GetILProcessor().Emit(OpCodes.Ret);
-            TypeReference baseType = module.ImportReference(typeof(Attribute));
-            module.Types.Add(
-                new TypeDefinition(Namespace, Name, TypeAttributes.Sealed, baseType)
-                {
-                    Methods = { definition },
-                }
-            );
-        }
-
-        MethodReference constructor = module
-            .GetType(Namespace, Name)
-            .Methods.First(method => method.IsConstructor);
-        var argument = new CustomAttributeArgument(
-            module.TypeSystem.String,
-            typeof(AssemblyRewriter).Assembly.GetName().Name
-        );
-        module.Assembly.CustomAttributes.Add(
-            new CustomAttribute(constructor) { ConstructorArguments = { argument } }
-        );
     }
 }

@@ -1,32 +1,68 @@
+using System.Reflection;
+using System.Reflection.Metadata;
+using System.Reflection.PortableExecutable;
 using System.Runtime.InteropServices;
 
 namespace Simulation.Runtime;
 
-/// <summary>The folders of the .NET installation that runs this process.</summary>
-internal static class DotnetInstallation
+/// <summary>The folders of one installed .NET runtime.</summary>
+/// <param name="frameworkDirectory">The folder of Microsoft.NETCore.App.</param>
+internal sealed class DotnetInstallation(string frameworkDirectory)
 {
-    /// <summary>The major version of .NET whose private members the hooks name.</summary>
-    public const int SupportedMajorVersion = 10;
+    /// <summary>The major versions of .NET whose private members the hooks name.</summary>
+    public static IReadOnlyList<int> SupportedMajorVersions { get; } = [10, 11];
 
-    /// <summary>The folder of Microsoft.NETCore.App.</summary>
-    public static string FrameworkDirectory { get; } =
-        Path.TrimEndingDirectorySeparator(RuntimeEnvironment.GetRuntimeDirectory());
-
-    /// <summary>The folder that contains the <c>dotnet</c> executable.</summary>
-    public static string Root { get; } = Path.GetFullPath(Path.Combine(FrameworkDirectory, "..", "..", ".."));
-
-    /// <summary>The folder of ASP.NET Core with the runtime's major version, or null if there is none.</summary>
-    public static string? AspNetCoreDirectory { get; } =
-        LatestVersionIn(
-            Path.Combine(Root, "shared", "Microsoft.AspNetCore.App"),
-            Environment.Version.Major + ".*"
-        );
-
-    /// <summary>The folder of the library that selects the runtime, or null if there is none.</summary>
-    public static string? HostResolverDirectory => LatestVersionIn(Path.Combine(Root, "host", "fxr"), "*");
+    /// <summary>The runtime of this process.</summary>
+    public static DotnetInstallation Current { get; } =
+        new(Path.TrimEndingDirectorySeparator(RuntimeEnvironment.GetRuntimeDirectory()));
 
     /// <summary>The file name of the <c>dotnet</c> executable.</summary>
     public static string HostName => OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
+
+    public string FrameworkDirectory => frameworkDirectory;
+
+    /// <summary>The full version, such as <c>10.0.12</c>.</summary>
+    public string Version => Path.GetFileName(frameworkDirectory);
+
+    public int MajorVersion { get; } =
+        AssemblyName.GetAssemblyName(CoreLibraryIn(frameworkDirectory)).Version!.Major;
+
+    /// <summary>The folder that contains the <c>dotnet</c> executable.</summary>
+    public string Root => Path.GetFullPath(Path.Combine(frameworkDirectory, "..", "..", ".."));
+
+    /// <summary>The folder of ASP.NET Core with the runtime's major version, or null if there is none.</summary>
+    public string? AspNetCoreDirectory =>
+        field ??= LatestVersionIn(Path.Combine(Root, "shared", "Microsoft.AspNetCore.App"), MajorVersion);
+
+    /// <summary>The folder of the library that selects the runtime, or null if there is none.</summary>
+    public string? HostResolverDirectory => LatestVersionIn(Path.Combine(Root, "host", "fxr"), major: null);
+
+    /// <summary>The id that the compiler gave to this build of the core library.</summary>
+    public Guid BuildId
+    {
+        get
+        {
+            using var file = new PEReader(File.OpenRead(CoreLibraryIn(frameworkDirectory)));
+            MetadataReader metadata = file.GetMetadataReader();
+            return metadata.GetGuid(metadata.GetModuleDefinition().Mvid);
+        }
+    }
+
+    /// <summary>
+    /// Returns the runtime for applications that target a major version, or null if none is installed. It is the
+    /// current one unless that is too old. A newer one is beside it, or in <c>DOTNET_ROOT</c>.
+    /// </summary>
+    public static DotnetInstallation? For(int major) =>
+        major <= Current.MajorVersion
+            ? Current
+            : new[] { Current.Root, Environment.GetEnvironmentVariable("DOTNET_ROOT") }
+                .Where(root => !string.IsNullOrEmpty(root))
+                .Select(root =>
+                    LatestVersionIn(Path.Combine(root!, "shared", "Microsoft.NETCore.App"), major)
+                )
+                .Where(folder => FindAssembly(folder, HookAttribute.CoreLibrary) is not null)
+                .Select(folder => new DotnetInstallation(Path.GetFullPath(folder!)))
+                .FirstOrDefault(found => found.AspNetCoreDirectory is not null);
 
     /// <summary>Returns the path of an assembly in a folder, or null if the folder or the file is missing.</summary>
     public static string? FindAssembly(string? directory, string name) =>
@@ -34,13 +70,36 @@ internal static class DotnetInstallation
             ? path
             : null;
 
-    private static string? LatestVersionIn(string directory, string pattern) =>
+    /// <summary>Returns the names of the managed assemblies in a folder, in a fixed order.</summary>
+    public static IEnumerable<string> AssembliesIn(string? directory) =>
+        from file in (directory is null ? [] : Directory.GetFiles(directory, "*.dll")).Order(
+            StringComparer.Ordinal
+        )
+        where IsManaged(file)
+        select Path.GetFileNameWithoutExtension(file);
+
+    /// <summary>Returns the path of an assembly of either framework, or null if there is none.</summary>
+    public string? FindAssembly(string name) =>
+        FindAssembly(frameworkDirectory, name) ?? FindAssembly(AspNetCoreDirectory, name);
+
+    private static bool IsManaged(string path)
+    {
+        using var file = new PEReader(File.OpenRead(path));
+        return file.HasMetadata;
+    }
+
+    private static string CoreLibraryIn(string directory) =>
+        Path.Combine(directory, HookAttribute.CoreLibrary + ".dll");
+
+    private static string? LatestVersionIn(string directory, int? major) =>
         Directory.Exists(directory)
             ? Directory
-                .GetDirectories(directory, pattern)
+                .GetDirectories(directory, major is null ? "*" : $"{major}.*")
                 .Order(StringComparer.Ordinal)
                 .MaxBy(path =>
-                    Version.TryParse(Path.GetFileName(path).Split('-')[0], out var number) ? number : null
+                    System.Version.TryParse(Path.GetFileName(path).Split('-')[0], out var number)
+                        ? number
+                        : null
                 )
             : null;
 }

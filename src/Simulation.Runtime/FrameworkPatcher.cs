@@ -5,28 +5,35 @@ using MethodInfo = System.Reflection.MethodInfo;
 namespace Simulation.Runtime;
 
 /// <summary>
-/// Adds a prologue to each hooked framework method, which calls the hook if the current thread has the hooks on.
+/// Adds a prologue to each hooked framework method, which calls the hook if the current thread has the hooks on. Also
+/// gives each process its own copy of the framework's <see cref="FrameworkState"/>.
 /// </summary>
 internal sealed class FrameworkPatcher : IDisposable
 {
     private readonly ModuleReader _reader;
+    private readonly DotnetInstallation _runtime;
     private readonly HookSet _hooks;
     private readonly List<(Hook Hook, MethodDefinition Target)> _targets = [];
     private readonly List<string> _problems = [];
 
-    /// <summary>Finds the hooks' targets in a folder of Microsoft.NETCore.App, which is only read.</summary>
-    public FrameworkPatcher(string frameworkDirectory, HookSet hooks)
+    /// <summary>Finds the hooks' targets in a runtime, which is only read.</summary>
+    public FrameworkPatcher(DotnetInstallation runtime, HookSet hooks)
     {
-        _hooks = hooks;
-        _reader = new ModuleReader(name => DotnetInstallation.FindAssembly(frameworkDirectory, name));
-        foreach (Hook hook in hooks.Hooks)
+        (_runtime, _hooks) = (runtime, hooks);
+        _reader = new ModuleReader(runtime.FindAssembly);
+        foreach (
+            Hook hook in hooks.Hooks.Where(hook =>
+                hook.Target.Version == 0 || hook.Target.Version == runtime.MajorVersion
+            )
+        )
         {
             FindTargets(hook);
         }
 
         _problems.AddRange(
             hooks
-                .PrivateMembers.Where(member => !Exists(member))
+                .PrivateMembers.Concat(hooks.ProcessFields)
+                .Where(member => !Exists(member))
                 .Select(member => $"{member.Type}.{member.Name} was not found")
         );
     }
@@ -37,19 +44,41 @@ internal sealed class FrameworkPatcher : IDisposable
     /// <summary>The number of framework methods that get a prologue.</summary>
     public int TargetCount => _targets.Count;
 
-    /// <summary>Writes the assemblies that change to a folder. There must be no <see cref="Problems"/>.</summary>
-    public void WriteTo(string directory)
+    /// <summary>Returns the fields of an assembly that hold process state, apart from those behind hooks.</summary>
+    public IEnumerable<FieldDefinition> StateIn(string assembly) =>
+        new FrameworkState([
+            .. _targets.Where(pair => !pair.Hook.Target.RunsBefore).Select(pair => pair.Target),
+        ]).FieldsIn(_reader.Find(assembly)!);
+
+    /// <summary>Writes the assemblies that change. There must be no <see cref="Problems"/>.</summary>
+    /// <param name="copyOf">Returns the path to write, given that of the original.</param>
+    public void WriteTo(Func<string, string> copyOf)
     {
+        HashSet<ModuleDefinition> changed = [.. _targets.Select(pair => pair.Target.Module)];
+        IEnumerable<string> libraries = DotnetInstallation
+            .AssembliesIn(_runtime.FrameworkDirectory)
+            .Union(DotnetInstallation.AssembliesIn(_runtime.AspNetCoreDirectory), StringComparer.Ordinal)
+            .Where(name => name != HookAttribute.CoreLibrary);
+        foreach (string library in libraries)
+        {
+            TypeDefinition[] types = [.. StateIn(library).Select(field => field.DeclaringType).Distinct()];
+            if (types.Length > 0)
+            {
+                changed.Add(types[0].Module);
+                new StaticsRewriter(types[0].Module).Rewrite(types, _ => false);
+            }
+        }
+
         TypeDefinition table = AddTable(_reader.Find(HookAttribute.CoreLibrary)!);
+        new ProcessFieldsRewriter(table).Rewrite(_hooks.ProcessFields);
         foreach ((Hook hook, MethodDefinition target) in _targets)
         {
             AddPrologue(target, hook, table);
         }
 
-        foreach (ModuleDefinition module in _targets.Select(pair => pair.Target.Module).Distinct())
+        foreach (ModuleDefinition module in changed)
         {
-            ModuleReader.DropPrecompiledCode(module);
-            module.Write(Path.Combine(directory, Path.GetFileName(module.FileName)));
+            ModuleReader.Write(module, copyOf(module.FileName));
         }
     }
 
@@ -128,12 +157,8 @@ internal sealed class FrameworkPatcher : IDisposable
             core.TypeSystem.Object
         );
         core.Types.Add(table);
-        var flag = new FieldDefinition(HookTable.FlagName, PublicStatic, core.TypeSystem.Boolean);
-        TypeDefinition threadStatic = core.GetType(typeof(ThreadStaticAttribute).FullName);
-        flag.CustomAttributes.Add(
-            new CustomAttribute(threadStatic.Methods.First(method => method.IsConstructor))
-        );
-        table.Fields.Add(flag);
+        AddThreadStatic(HookTable.FlagName, core.TypeSystem.Boolean);
+        AddThreadStatic(HookTable.FieldsName, core.TypeSystem.Object);
         foreach (MethodInfo entryPoint in _hooks.EntryPoints)
         {
             table.Fields.Add(
@@ -142,6 +167,18 @@ internal sealed class FrameworkPatcher : IDisposable
         }
 
         return table;
+
+        void AddThreadStatic(string name, TypeReference type)
+        {
+            MethodDefinition attribute = core.GetType(typeof(ThreadStaticAttribute).FullName)
+                .Methods.First(method => method.IsConstructor);
+            table.Fields.Add(
+                new FieldDefinition(name, PublicStatic, type)
+                {
+                    CustomAttributes = { new CustomAttribute(attribute) },
+                }
+            );
+        }
     }
 
     private static void AddPrologue(MethodDefinition target, Hook hook, TypeDefinition table)

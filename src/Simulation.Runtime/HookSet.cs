@@ -21,6 +21,9 @@ internal sealed record HookSet(IReadOnlyList<Hook> Hooks, IReadOnlyList<PrivateM
     private const BindingFlags Declared =
         BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
+    /// <summary>The static fields of the core library of which each process has its own copy.</summary>
+    public IReadOnlyList<PrivateMember> ProcessFields { get; init; } = [];
+
     /// <summary>The methods that the patched framework calls: all handlers and conditions.</summary>
     public IEnumerable<MethodInfo> EntryPoints =>
         Hooks.SelectMany(hook => new[] { hook.Handler, hook.Condition }).OfType<MethodInfo>().Distinct();
@@ -28,27 +31,36 @@ internal sealed record HookSet(IReadOnlyList<Hook> Hooks, IReadOnlyList<PrivateM
     /// <summary>Collects the hooks and unsafe accessors in the static classes of an assembly.</summary>
     public static HookSet In(Assembly assembly)
     {
+        Type[] classes = Array.FindAll(assembly.GetTypes(), type => type.IsAbstract && type.IsSealed);
         MethodInfo[] methods =
         [
-            .. assembly
-                .GetTypes()
-                .Where(type => type.IsAbstract && type.IsSealed)
+            .. classes
                 .SelectMany(type => type.GetMethods(Declared))
                 .OrderBy(HookTable.SlotOf, StringComparer.Ordinal),
         ];
         return new HookSet(
             [.. methods.SelectMany(HooksOf)],
             [.. methods.Select(PrivateMemberOf).OfType<PrivateMember>()]
-        );
+        )
+        {
+            ProcessFields =
+            [
+                .. classes
+                    .SelectMany(type => type.GetCustomAttributes<ProcessFieldAttribute>())
+                    .Select(field => new PrivateMember(HookAttribute.CoreLibrary, field.Type, field.Name)),
+            ],
+        };
     }
 
     /// <summary>Returns a string that changes whenever the patched framework would change.</summary>
     public string Signature() =>
         string.Join(
             '\n',
-            Hooks.Select(hook =>
-                $"{hook} {hook.Target.RunsBefore} {HookTable.SlotOf(hook.Handler)} {hook.Handler} {hook.Condition}"
-            )
+            Hooks
+                .Select(hook =>
+                    $"{hook} {hook.Target.RunsBefore} {HookTable.SlotOf(hook.Handler)} {hook.Handler} {hook.Condition}"
+                )
+                .Concat(ProcessFields.Select(field => field.ToString()))
         );
 
     private static IEnumerable<Hook> HooksOf(MethodInfo handler) =>

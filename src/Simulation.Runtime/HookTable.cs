@@ -13,6 +13,9 @@ internal static class HookTable
     public const string TypeName = "HookTable";
     public const string FlagName = "IsEnabled";
 
+    /// <summary>The name of the class with one process's copies of static fields, and of the field that holds it.</summary>
+    public const string FieldsName = "ProcessFields";
+
     private const string QualifiedName = $"{Namespace}.{TypeName}, {HookAttribute.CoreLibrary}";
 
     private static readonly Type? Table = typeof(object).Assembly.GetType($"{Namespace}.{TypeName}");
@@ -22,6 +25,13 @@ internal static class HookTable
 
     /// <summary>Whether the hooks are on for the current thread. Requires a patched runtime.</summary>
     public static ref bool IsEnabled => ref Flag(null);
+
+    /// <summary>The copies of static fields that the current thread uses while its hooks are on.</summary>
+    public static ref object ProcessFields => ref Fields(null);
+
+    /// <summary>Returns a new value for <see cref="ProcessFields"/>. Its fields have the names of the originals.</summary>
+    public static object CreateProcessFields() =>
+        RuntimeHelpers.GetUninitializedObject(typeof(object).Assembly.GetType($"{Namespace}.{FieldsName}")!);
 
     /// <summary>Returns the name of the field that holds a hook's function pointer.</summary>
     public static string SlotOf(MethodInfo entryPoint) =>
@@ -56,6 +66,9 @@ internal static class HookTable
 
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = FlagName)]
     private static extern ref bool Flag([UnsafeAccessorType(QualifiedName)] object? table);
+
+    [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = FieldsName)]
+    private static extern ref object Fields([UnsafeAccessorType(QualifiedName)] object? table);
 
     /// <summary>Turns the hooks back on when disposed, if they were on before.</summary>
     internal readonly struct Suspension(bool wasEnabled) : IDisposable

@@ -1,4 +1,5 @@
 using Mono.Cecil;
+using Mono.Cecil.Cil;
 
 namespace Simulation.Runtime;
 
@@ -8,11 +9,25 @@ internal sealed class ModuleReader(Func<string, string?> findFile) : IAssemblyRe
 {
     private readonly Dictionary<string, ModuleDefinition?> _modules = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Drops a module's precompiled (ReadyToRun) code, which would not contain changes to its IL.</summary>
-    public static void DropPrecompiledCode(ModuleDefinition module)
+    /// <summary>Returns the methods of a module that have IL.</summary>
+    public static MethodDefinition[] MethodsWithCode(ModuleDefinition module) =>
+        [.. module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody)];
+
+    /// <summary>Returns whether other assemblies can use a type.</summary>
+    public static bool IsVisible(TypeDefinition type) =>
+        type.IsPublic
+        || (
+            (type.IsNestedPublic || type.IsNestedFamily || type.IsNestedFamilyOrAssembly)
+            && IsVisible(type.DeclaringType)
+        );
+
+    /// <summary>Writes a module without its precompiled (ReadyToRun) code, which lacks the changes to its IL.</summary>
+    public static void Write(ModuleDefinition module, string path)
     {
         module.Attributes = (module.Attributes & ~ModuleAttributes.ILLibrary) | ModuleAttributes.ILOnly;
         module.Architecture = TargetArchitecture.I386;
+        bool isPortable = module.SymbolReader is PortablePdbReader or EmbeddedPortablePdbReader;
+        module.Write(path, new WriterParameters { WriteSymbols = isPortable });
     }
 
     /// <summary>Returns the module with a simple name, or null if there is none.</summary>
@@ -29,10 +44,10 @@ internal sealed class ModuleReader(Func<string, string?> findFile) : IAssemblyRe
         return module;
     }
 
-    public AssemblyDefinition Resolve(AssemblyNameReference name) =>
-        Find(name.Name)?.Assembly ?? throw new AssemblyResolutionException(name);
+    /// <summary>Returns null if the assembly is missing, as the optional dependencies of a package can be.</summary>
+    public AssemblyDefinition? Resolve(AssemblyNameReference name) => Find(name.Name)?.Assembly;
 
-    public AssemblyDefinition Resolve(AssemblyNameReference name, ReaderParameters parameters) =>
+    public AssemblyDefinition? Resolve(AssemblyNameReference name, ReaderParameters parameters) =>
         Resolve(name);
 
     public void Dispose()

@@ -1,3 +1,6 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
 
@@ -5,7 +8,7 @@ namespace Simulation.Runtime;
 
 /// <summary>
 /// The user's private folder for patched runtimes and rewritten assemblies. An entry is built in a temporary folder
-/// and then renamed, so concurrent processes never see half of one.
+/// and then renamed, so concurrent processes never see half of one. An entry with a damaged file is built again.
 /// </summary>
 /// <param name="root">The folder that contains the cache's own subfolder.</param>
 internal sealed class RuntimeCache(string root)
@@ -13,10 +16,9 @@ internal sealed class RuntimeCache(string root)
     /// <summary>The environment variable that overrides the location of the cache.</summary>
     public const string LocationVariable = "SIMLAB_CACHE";
 
-    /// <summary>The file that lists an entry's files. Its modification time is the entry's last use.</summary>
+    /// <summary>The file that lists an entry's files and checksums. It was last written at the entry's last use.</summary>
     private const string ManifestName = "files.txt";
-    private const UnixFileMode OwnerOnly =
-        UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+    private const string BuildPrefix = "building-";
     private static readonly TimeSpan UnusedLifetime = TimeSpan.FromDays(14);
 
     /// <summary>The cache in <see cref="LocationVariable"/>, or else in the user's cache folder.</summary>
@@ -37,7 +39,7 @@ internal sealed class RuntimeCache(string root)
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 10);
     }
 
-    /// <summary>Returns an entry's folder. Builds the entry first if it is missing or incomplete.</summary>
+    /// <summary>Returns an entry's folder. Builds the entry first if it is missing or damaged.</summary>
     /// <param name="name">The entry's name, which must include its key.</param>
     /// <param name="build">Fills an empty folder with the entry's files.</param>
     /// <exception cref="RuntimeSetupException">The cache is not writable.</exception>
@@ -47,6 +49,7 @@ internal sealed class RuntimeCache(string root)
         try
         {
             CreatePrivateDirectory();
+            ScratchFolder.DeleteAbandoned(EntriesDirectory, BuildPrefix);
             if (!IsComplete(entry))
             {
                 DeleteUnusedEntries();
@@ -93,46 +96,72 @@ internal sealed class RuntimeCache(string root)
             return;
         }
 
-        Directory.CreateDirectory(Root, OwnerOnly);
-        Directory.CreateDirectory(EntriesDirectory, OwnerOnly);
+        Directory.CreateDirectory(Root, ScratchFolder.OwnerOnly);
+        Directory.CreateDirectory(EntriesDirectory, ScratchFolder.OwnerOnly);
 
         // This also fails if the folder belongs to another user, who could have placed code in it.
-        File.SetUnixFileMode(EntriesDirectory, OwnerOnly);
+        File.SetUnixFileMode(EntriesDirectory, ScratchFolder.OwnerOnly);
     }
 
     private static bool IsComplete(string entry)
     {
-        string manifest = Path.Combine(entry, ManifestName);
-        return File.Exists(manifest)
-            && File.ReadLines(manifest).All(file => File.Exists(Path.Combine(entry, file)));
+        try
+        {
+            return File.ReadAllText(Path.Combine(entry, ManifestName)) == ManifestOf(entry);
+        }
+        catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return false;
+        }
+    }
+
+    private static string ManifestOf(string entry) =>
+        string.Concat(
+            from file in Directory
+                .GetFiles(entry, "*", SearchOption.AllDirectories)
+                .Order(StringComparer.Ordinal)
+            let name = Path.GetRelativePath(entry, file)
+            where name != ManifestName
+            select $"{ChecksumOf(file)} {name}\n"
+        );
+
+    /// <summary>Returns the length and the CRC-32C of a file. A whole runtime takes about 50 ms.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static string ChecksumOf(string path)
+    {
+        using FileStream file = File.OpenRead(path);
+        Span<ulong> words = stackalloc ulong[8_192];
+        Span<byte> bytes = MemoryMarshal.AsBytes(words);
+        uint checksum = 0;
+        while (file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false) is > 0 and int count)
+        {
+            bytes[count..].Clear();
+            foreach (ulong word in words)
+            {
+                checksum = BitOperations.Crc32C(checksum, word);
+            }
+        }
+
+        return FormattableString.Invariant($"{file.Length} {checksum:x8}");
     }
 
     private static void Build(string entry, Action<string> build)
     {
-        string temporary = $"{entry}.{Guid.NewGuid():N}.tmp";
+        using var temporary = new ScratchFolder(Path.GetDirectoryName(entry)!, BuildPrefix);
         try
         {
-            Directory.CreateDirectory(temporary);
-            build(temporary);
-            string[] files = Directory.GetFiles(temporary, "*", SearchOption.AllDirectories);
-            File.WriteAllLines(
-                Path.Combine(temporary, ManifestName),
-                files.Select(file => Path.GetRelativePath(temporary, file))
-            );
+            build(temporary.Path);
+            File.WriteAllText(Path.Combine(temporary.Path, ManifestName), ManifestOf(temporary.Path));
             if (Directory.Exists(entry) && !IsComplete(entry))
             {
-                TryDelete(entry);
+                ScratchFolder.TryDelete(entry);
             }
 
-            Directory.Move(temporary, entry);
+            Directory.Move(temporary.Path, entry);
         }
         catch (IOException) when (IsComplete(entry))
         {
             // Another process has built the same entry.
-        }
-        finally
-        {
-            TryDelete(temporary);
         }
     }
 
@@ -146,20 +175,8 @@ internal sealed class RuntimeCache(string root)
                 > UnusedLifetime
             )
             {
-                TryDelete(entry);
+                ScratchFolder.TryDelete(entry);
             }
-        }
-    }
-
-    private static void TryDelete(string directory)
-    {
-        try
-        {
-            Directory.Delete(directory, recursive: true);
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-        {
-            // The folder is already gone, or still in use.
         }
     }
 }

@@ -6,6 +6,11 @@ namespace Simulation.Runtime;
 /// <summary>The methods that Microsoft.Data.Sqlite calls after <see cref="SqliteRewriter"/> has changed it.</summary>
 internal static class SqliteCalls
 {
+    /// <summary>The start of the names of the in-memory databases that all processes share.</summary>
+    public const string SharedPrefix = "simlab-shared-";
+
+    private const string Scheme = "file:";
+
     /// <summary>Replaces the first <c>sqlite3_step</c> of each statement. Null runs all statements locally.</summary>
     public static Func<SqliteStep, int>? Interceptor { get; set; }
 
@@ -22,6 +27,25 @@ internal static class SqliteCalls
     /// </summary>
     public static object GetDataDirectory(AppDomain domain, string name) =>
         domain.GetData(name) ?? Environment.CurrentDirectory;
+
+    /// <summary>
+    /// Returns the name of a database. One that is in memory gets a prefix for the process, because SQLite finds it by
+    /// its name in the whole OS process.
+    /// </summary>
+    public static string GetDataSource(DbConnectionStringBuilder options)
+    {
+        string source = (string)options["Data Source"];
+        bool isUri = source.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase);
+        string name = isUri ? source[Scheme.Length..] : source;
+        bool isUnnamed = isUri && name.StartsWith(":memory:?", StringComparison.Ordinal);
+        bool isInMemory =
+            isUnnamed
+            || options["Mode"].ToString() == "Memory"
+            || (isUri && name.Contains("mode=memory", StringComparison.Ordinal));
+        return isInMemory && !name.StartsWith(SharedPrefix, StringComparison.Ordinal)
+            ? $"{Scheme}{StaticStorage.Current.Id}-{name}{(isUnnamed ? "&mode=memory" : "")}"
+            : source;
+    }
 
     /// <summary>Returns whether a database path must not be resolved. An empty path is a temporary database.</summary>
     public static bool IsRootedOrEmpty(string path) => path.Length == 0 || Path.IsPathRooted(path);

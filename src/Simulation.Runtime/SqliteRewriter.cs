@@ -17,6 +17,7 @@ internal static class SqliteRewriter
         {
             if (method.HasBody && method.Body.Instructions.Any(one => one.Operand is "DataDirectory"))
             {
+                Redirect(method, "get_DataSource", nameof(SqliteCalls.GetDataSource));
                 Redirect(method, nameof(AppDomain.GetData), nameof(SqliteCalls.GetDataDirectory));
                 Redirect(method, nameof(Path.IsPathRooted), nameof(SqliteCalls.IsRootedOrEmpty));
             }

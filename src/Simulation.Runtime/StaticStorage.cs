@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
@@ -22,6 +23,11 @@ internal sealed class StaticStorage
     [ThreadStatic]
     private static StaticStorage? _current;
 
+    [ThreadStatic]
+    private static int _initializerDepth;
+
+    private static long _count;
+
     private readonly Dictionary<nint, TypeStatics> _types = [];
 
     /// <summary>The current thread's storage. A thread outside the simulation has its own.</summary>
@@ -31,10 +37,25 @@ internal sealed class StaticStorage
         set => _current = value;
     }
 
-    /// <summary>Returns the name of the method that reads (<c>Get</c>) or writes (<c>Set</c>) a field.</summary>
+    /// <summary>A number that no other instance in this OS process has.</summary>
+    public long Id { get; } = Interlocked.Increment(ref _count);
+
+    /// <summary>Whether the current thread runs a static constructor of its process.</summary>
+    public static bool IsInitializing => _initializerDepth > 0;
+
+    /// <summary>
+    /// Returns whether the current thread runs the static constructor of a type that all processes share. It is slow.
+    /// </summary>
+    public static bool IsInitializingSharedType() =>
+        new StackTrace()
+            .GetFrames()
+            .Select(frame => frame.GetMethod()?.Name)
+            .FirstOrDefault(name => name is ".cctor" or InitializerName) == ".cctor";
+
+    /// <summary>Returns the name of the method for a field and <c>Get</c>, <c>Set</c> or <c>Address</c>.</summary>
     public static string AccessorName(string field, string access) => $"<{field}>{access}";
 
-    /// <summary>Returns the method that reads or writes a field, or null if the field was not rewritten.</summary>
+    /// <summary>Returns an accessor of a field, or null if the field was not rewritten.</summary>
     public static MethodInfo? FindAccessor(FieldInfo field, string access) =>
         field.IsStatic ? field.DeclaringType?.GetMethod(AccessorName(field.Name, access), Declared) : null;
 
@@ -53,19 +74,6 @@ internal sealed class StaticStorage
             CollectionsMarshal.GetValueRefOrAddDefault(copies, Thread.CurrentThread, out _) ??= new()
         ).Value!;
     }
-
-    /// <summary>Returns the current process's copy of a library's counter, which starts at a shared value.</summary>
-    public static ref T Counter<T>(T initial, Type owner, int index) =>
-        ref Unsafe.As<StrongBox<T>>(Current.Of(owner).Slot(index) ??= new StrongBox<T>(Copy(initial))).Value!;
-
-    /// <summary>
-    /// Returns the current process's copy of a counter that seeds random generators. It starts at a random value,
-    /// because a restarted Akka.NET node would otherwise get the UID of its predecessor.
-    /// </summary>
-    public static ref int Seed(Type owner, int index) =>
-        ref Unsafe
-            .As<StrongBox<int>>(Current.Of(owner).Slot(index) ??= new StrongBox<int>(Random.Shared.Next()))
-            .Value;
 
     /// <summary>Runs a type's static constructor, unless it has already run in the current process.</summary>
     public static void Initialize(Type type) => Initialized(type);
@@ -89,11 +97,6 @@ internal sealed class StaticStorage
 
         return statics;
     }
-
-    private static T Copy<T>(T value) => value is null or ValueType ? value : (T)Clone(value);
-
-    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = nameof(MemberwiseClone))]
-    private static extern object Clone(object value);
 
     private TypeStatics Of(Type type)
     {
@@ -135,6 +138,7 @@ internal sealed class StaticStorage
                 if (!_hasStarted)
                 {
                     _hasStarted = true;
+                    _initializerDepth++;
                     try
                     {
                         InitializeModule(type.Module);
@@ -144,6 +148,10 @@ internal sealed class StaticStorage
                     catch (Exception failure)
                     {
                         _failure = new TypeInitializationException(type.FullName, failure);
+                    }
+                    finally
+                    {
+                        _initializerDepth--;
                     }
                 }
             }

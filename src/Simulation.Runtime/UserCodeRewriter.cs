@@ -15,29 +15,19 @@ internal static class UserCodeRewriter
         MethodReference record = module.ImportReference(
             typeof(UserCodeRewriter).GetProperty(nameof(LastLocation))!.SetMethod
         );
-        foreach (MethodDefinition method in module.GetTypes().SelectMany(type => type.Methods))
+        foreach (MethodDefinition method in ModuleReader.MethodsWithCode(module))
         {
-            if (!method.HasBody)
-            {
-                continue;
-            }
-
             // Stack traces can reach the network, so they must not change when the JIT compiler optimizes a method.
             method.AggressiveInlining = false;
             method.AggressiveOptimization = false;
             method.NoInlining = true;
             method.NoOptimization = true;
 
-            string name = NameOf(method);
+            string name = SourceNames.Of(method);
             RecordNativeCalls(method.Body, name, record);
-            string location = name + LineOf(method.DebugInformation.SequencePoints.FirstOrDefault(IsVisible));
+            string location = name + SourceNames.LineOf(method, offset: 0);
             method.Body.Instructions.Insert(0, Instruction.Create(OpCodes.Ldstr, location));
             method.Body.Instructions.Insert(1, Instruction.Create(OpCodes.Call, record));
-            if (method is { Name: "Finalize", IsVirtual: true, HasParameters: false })
-            {
-                // A finalizer could run only after the run, outside the simulation.
-                method.Body.Instructions.Insert(0, Instruction.Create(OpCodes.Ret));
-            }
         }
     }
 
@@ -67,25 +57,4 @@ internal static class UserCodeRewriter
             body.Instructions.Insert(index + 2, Instruction.Create(OpCodes.Call, target));
         }
     }
-
-    /// <summary>Returns a method's name in the source. A lambda or state machine is named after its method.</summary>
-    private static string NameOf(MethodDefinition method)
-    {
-        string name = method.Name;
-        TypeDefinition type = method.DeclaringType;
-        for (; type.IsNested && type.Name.StartsWith('<'); type = type.DeclaringType)
-        {
-            name =
-                name.StartsWith('<') || type.Name.StartsWith("<>", StringComparison.Ordinal)
-                    ? name
-                    : type.Name;
-        }
-
-        return $"{type.FullName.Replace('/', '.')}.{name.TrimStart('<').Split('>')[0]}";
-    }
-
-    private static bool IsVisible(SequencePoint point) => !point.IsHidden;
-
-    private static string LineOf(SequencePoint? point) =>
-        point is null ? "" : $" ({point.Document.Url.Split('/', '\\')[^1]}:{point.StartLine})";
 }

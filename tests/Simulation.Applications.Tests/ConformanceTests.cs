@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using Simulation.Applications.Processes;
 using Simulation.Runtime;
 
 namespace Simulation.Applications.Tests;
@@ -18,7 +16,9 @@ public sealed class ConformanceTests
     public void Simulation_gives_the_output_and_exit_code_of_a_real_process(string suite, int lineCount)
     {
         Requirement.Linux("the real system as its reference");
-        string real = RunForReal(suite);
+        string real = RealProcess
+            .Run(DotnetInstallation.Current, TestCluster.ConformancePath, suite)
+            .ToString();
         Assert.Equal(lineCount, real.Count(letter => letter == '\n'));
 
         foreach (int seed in (int[])[1, 2, 3])
@@ -76,21 +76,6 @@ public sealed class ConformanceTests
                 descriptor.LinkTarget?.StartsWith("socket:", StringComparison.Ordinal) == true
             );
 
-    private static string RunForReal(string suite)
-    {
-        string host = Path.Combine(DotnetInstallation.Root, DotnetInstallation.HostName);
-        var start = new ProcessStartInfo(host, [TestCluster.ConformancePath, suite])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            UseShellExecute = false,
-        };
-        using Process process = Process.Start(start)!;
-        string output = process.StandardOutput.ReadToEnd();
-        process.WaitForExit();
-        return $"{output}exit code {process.ExitCode}";
-    }
-
     /// <summary>Runs the suite and the seed that a request names on both nodes, and returns their outputs.</summary>
     private static string Simulate(string request)
     {
@@ -100,21 +85,6 @@ public sealed class ConformanceTests
         cluster.Start(cluster.B, TestCluster.Conformance(parts[0]));
         cluster.RunUntil(60);
         Assert.Empty(cluster.Host.UnsupportedApis);
-        return $"{OutputOf("a")}\n{OutputOf("b")}";
-
-        string OutputOf(string node)
-        {
-            ApplicationExit? exit = cluster.Host.Exits.SingleOrDefault(other => other.Node == node);
-            Assert.True(
-                exit is not null,
-                string.Join('\n', [.. cluster.Log, .. cluster.Host.DescribeThreads()])
-            );
-            Assert.True(
-                exit.UnhandledException?.Contains("planted", StringComparison.Ordinal) != false,
-                exit.ToString()
-            );
-            IEnumerable<LogLine> lines = cluster.Host.Log.Where(line => line.Node == node && !line.IsError);
-            return $"{string.Concat(lines.Select(line => line.Text + "\n"))}exit code {exit.ExitCode}";
-        }
+        return $"{cluster.OutcomeOf(cluster.A)}\n{cluster.OutcomeOf(cluster.B)}";
     }
 }

@@ -43,6 +43,22 @@ internal sealed class TestCluster : IDisposable
 
     public void RunUntil(int seconds) => World.RunUntil(SimTime.Zero + seconds.Seconds);
 
+    /// <summary>Returns the standard output and the exit code of a node's process, as a real one would have them.</summary>
+    public string OutcomeOf(Node node)
+    {
+        IEnumerable<string> lines = Host
+            .Log.Where(line => line.Node == node.Name && !line.IsError)
+            .Select(line => line.Text + "\n");
+        ApplicationExit? exit = Host.Exits.SingleOrDefault(other => other.Node == node.Name);
+        return string.Concat(lines)
+            + (
+                exit is null ? $"still running: {string.Join("; ", Host.DescribeThreads())}"
+                : exit.UnhandledException?.Contains("planted", StringComparison.Ordinal) == false
+                    ? exit.UnhandledException
+                : $"exit code {exit.ExitCode}"
+            );
+    }
+
     /// <summary>Separates the two nodes from now on, for a duration.</summary>
     public void Partition(SimDuration duration) =>
         ScheduledFault.Schedule(

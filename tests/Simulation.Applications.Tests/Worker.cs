@@ -15,13 +15,13 @@ internal sealed class Worker : IDisposable
     private readonly Lock _gate = new();
     private readonly Process _process;
 
-    public Worker()
+    public Worker(DotnetInstallation? runtime = null)
     {
         string assembly = typeof(Worker).Assembly.Location;
         var cache = new RuntimeCache(Path.Combine(AppContext.BaseDirectory, "cache"));
         ProcessStartInfo start = PatchedRuntime
-            .Prepare(ApplicationRuntime.Hooks, cache)
-            .CreateStartInfo(assembly, []);
+            .Prepare(runtime ?? DotnetInstallation.Current, ApplicationRuntime.Hooks, cache)
+            .CreateStartInfo(assembly, [], usesCultures: true);
         start.Environment["DOTNET_STARTUP_HOOKS"] = assembly;
         start.Environment["DOTNET_TieredCompilation"] = "1";
         start.RedirectStandardInput = start.RedirectStandardOutput = true;

@@ -1,4 +1,6 @@
 // An ordinary application for the tests of kind: dotnet. Its first argument selects what it does.
+using System.Globalization;
+using System.Net;
 using System.Net.Sockets;
 using Simulation.TestApplication;
 
@@ -43,6 +45,25 @@ switch (args[0])
         {
             await Task.Delay(1 + (device.ReadUInt16() % 2000));
             await Task.Delay(1 + (device.ReadUInt16() % 2000));
+        }
+
+        break;
+    case "race":
+        return await RaceCases.RunAsync(args[1], isFixed: args.Length > 2);
+    case "machine":
+        Console.WriteLine($"{Environment.ProcessorCount} processors at {DateTime.Now:s}");
+        break;
+    case "listen":
+        using (
+            var listener = new TcpListener(
+                IPAddress.Loopback,
+                int.Parse(args[1], CultureInfo.InvariantCulture)
+            )
+        )
+        {
+            listener.Start();
+            Console.WriteLine(listener.LocalEndpoint);
+            await Task.Delay(TimeSpan.FromSeconds(1));
         }
 
         break;

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using Simulation.Applications.Processes;
 using Simulation.Applications.Threading;
-using Simulation.Kernel.Actors;
 using Simulation.Kernel.Time;
 using Simulation.Runtime;
 
@@ -14,14 +13,13 @@ internal static class ClockHooks
     private const string TimerType = "System.Threading.TimerQueueTimer, " + HookAttribute.CoreLibrary;
     private const long NanosecondsPerSecond = 1_000_000_000;
 
-    /// <summary>The uptime at the start of a run. Some libraries treat a timestamp of zero as unset.</summary>
-    private const long UptimeNanoseconds = 1_000 * NanosecondsPerSecond;
-
     private static readonly long TicksPerSecond = TimeProvider.System.TimestampFrequency;
 
     [Hook("System.DateTime", "get_UtcNow")]
     private static DateTime UtcNow() =>
-        SimTimeProvider.Epoch.UtcDateTime.AddTicks(ReadClock().Now.Nanoseconds / TimeSpan.NanosecondsPerTick);
+        ApplicationProcess.Current.Host.StartDate.AddTicks(
+            ReadClock().Now.Nanoseconds / TimeSpan.NanosecondsPerTick
+        );
 
     [Hook("System.Diagnostics.Stopwatch", "GetTimestamp")]
     private static long Timestamp() =>
@@ -30,7 +28,7 @@ internal static class ClockHooks
             : (long)((Int128)Uptime() * TicksPerSecond / NanosecondsPerSecond);
 
     [Hook("System.Environment", "get_TickCount64")]
-    [Hook(TimerQueue, "get_TickCount64")]
+    [Hook(TimerQueue, "get_TickCount64", Version = 10)]
     private static long TickCount64() => Uptime() / 1_000_000;
 
     [Hook("System.Environment", "get_TickCount")]
@@ -72,7 +70,8 @@ internal static class ClockHooks
             }
         );
 
-    private static long Uptime() => UptimeNanoseconds + ReadClock().Monotonic.Nanoseconds;
+    private static long Uptime() =>
+        (ReadClock().Monotonic + ApplicationProcess.Current.FirstUptime).Nanoseconds;
 
     private static NodeClock ReadClock()
     {

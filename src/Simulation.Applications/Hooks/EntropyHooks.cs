@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
 using Simulation.Applications.Threading;
 using Simulation.Kernel.Tracing;
@@ -20,13 +19,14 @@ internal static unsafe class EntropyHooks
 
     [Hook("Interop", "GetRandomBytes")]
     [Hook(Cryptography + ".RandomNumberGeneratorImplementation", "GetBytes(Byte*", Assembly = Cryptography)]
-    private static void RandomBytes(byte* buffer, int length) => Fill(new Span<byte>(buffer, length));
+    private static void RandomBytes(byte* buffer, int length) =>
+        SimThread.Current.Process.FillWithEntropy(new Span<byte>(buffer, length));
 
     [Hook("System.Guid", "NewGuid")]
     private static Guid RandomGuid()
     {
         Span<byte> bytes = stackalloc byte[16];
-        Fill(bytes);
+        SimThread.Current.Process.FillWithEntropy(bytes);
 
         // Version 4, and the variant of RFC 9562.
         bytes[7] = (byte)((bytes[7] & 0x0F) | 0x40);
@@ -62,16 +62,5 @@ internal static unsafe class EntropyHooks
                 ? new SplitMix(Trace.Hash(type.ToString())).Next()
                 : SimThread.Current.Process.NextHashCode();
         return Math.Max(1, (int)(bits >> (64 - HashCodeBits)));
-    }
-
-    private static void Fill(Span<byte> buffer)
-    {
-        ProcessScheduler process = SimThread.Current.Process;
-        Span<byte> word = stackalloc byte[sizeof(ulong)];
-        for (int offset = 0; offset < buffer.Length; offset += word.Length)
-        {
-            BinaryPrimitives.WriteUInt64LittleEndian(word, process.NextEntropy());
-            word[..Math.Min(word.Length, buffer.Length - offset)].CopyTo(buffer[offset..]);
-        }
     }
 }

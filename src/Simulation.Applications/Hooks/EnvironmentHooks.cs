@@ -1,17 +1,15 @@
 using System.Collections;
-using System.Reflection;
-using System.Runtime.Loader;
+using System.Globalization;
 using Simulation.Applications.Processes;
 using Simulation.Applications.Threading;
 using Simulation.Runtime;
 
 namespace Simulation.Applications.Hooks;
 
-/// <summary>Gives each process its own environment variables, folders, command line and assemblies.</summary>
+/// <summary>Gives each process its own environment variables, folders, command line, time zone and culture.</summary>
 internal static class EnvironmentHooks
 {
     private const string Type = "System.Environment";
-    private const string FieldType = "System.Reflection.RtFieldInfo";
 
     private static ProcessEnvironment Current => ApplicationProcess.Current.Environment;
 
@@ -62,59 +60,35 @@ internal static class EnvironmentHooks
         return Path.GetFullPath(path, Current.CurrentDirectory);
     }
 
-    [Hook("System.Reflection.Assembly", "GetEntryAssembly", When = nameof(RunsAssembly))]
-    private static Assembly EntryAssembly() => Current.LoadContext!.EntryAssembly;
+    [Hook("System.IO.Path", "GetTempPath()", When = nameof(HasOwnTemporaryFolder))]
+    private static string TemporaryFolder() =>
+        Directory.CreateDirectory(Path.Combine(Current.HomeDirectory!, ".tmp")).FullName
+        + Path.DirectorySeparatorChar;
 
-    [Hook("System.AppContext", "GetData", When = nameof(IsDependencyList))]
-    private static object DependencyList() => ApplicationFiles.DependenciesPath(Current.AssemblyPath!);
+    [Hook("System.TimeZoneInfo", "GetTzEnvironmentVariable", IsPlatformSpecific = true)]
+    private static string LocalZone() =>
+        GetVariable("TZ") is { Length: > 0 } zone ? zone.TrimStart(':') : "UTC";
 
-    /// <summary>Makes the framework resolve assembly names in the application's context.</summary>
-    [Hook(
-        "System.Runtime.Loader.AssemblyLoadContext",
-        "get_CurrentContextualReflectionContext",
-        When = nameof(RunsAssembly)
-    )]
-    private static AssemblyLoadContext ReflectionContext() => Current.LoadContext!;
-
-    [Hook("System.Reflection.Assembly", "LoadFrom(String)", When = nameof(RunsAssembly))]
-    private static Assembly LoadFrom(string path) => Current.LoadContext!.LoadFile(Path.GetFullPath(path));
-
-    /// <summary>Hides simlab and other applications from code that scans the loaded assemblies.</summary>
-    [Hook("System.AppDomain", "GetAssemblies", When = nameof(RunsAssembly))]
-    private static Assembly[] Assemblies()
+    /// <summary>Returns the culture of a locale such as <c>de_DE.UTF-8</c>, as ICU does.</summary>
+    [Hook("System.Globalization.CultureInfo", "GetUserDefaultCulture")]
+    [Hook("System.Globalization.CultureInfo", "GetUserDefaultUICulture")]
+    private static CultureInfo DefaultCulture()
     {
-        ApplicationLoadContext context = Current.LoadContext!;
-        using var _ = HookTable.Suspend();
-        return
-        [
-            .. AssemblyLoadContext
-                .Default.Assemblies.Where(assembly =>
-                    Path.GetDirectoryName(assembly.Location) == DotnetInstallation.FrameworkDirectory
-                )
-                .Concat(context.Assemblies)
-                .OrderBy(assembly => assembly.FullName, StringComparer.Ordinal),
-        ];
+        string locale = (
+            GetVariable("LC_ALL") ?? GetVariable("LC_MESSAGES") ?? GetVariable("LANG") ?? ""
+        ).Split('.', '@')[0];
+        try
+        {
+            return CultureInfo.GetCultureInfo(locale is "C" or "POSIX" ? "" : locale.Replace('_', '-'));
+        }
+        catch (CultureNotFoundException)
+        {
+            return CultureInfo.InvariantCulture;
+        }
     }
 
-    /// <summary>Returns the original path of an assembly, which may have been loaded from the cache.</summary>
-    [Hook("System.Reflection.RuntimeAssembly", "get_Location", When = nameof(IsApplicationAssembly))]
-    private static string Location(object target)
-    {
-        using var _ = HookTable.Suspend();
-        var assembly = (Assembly)target;
-        var context = (ApplicationLoadContext)AssemblyLoadContext.GetLoadContext(assembly)!;
-        return assembly.Location.StartsWith(RuntimeCache.Default.EntriesDirectory, StringComparison.Ordinal)
-            ? context.FindOwnFile(assembly.GetName().Name!) ?? assembly.Location
-            : assembly.Location;
-    }
-
-    [Hook(FieldType, "GetValue(Object)", When = nameof(IsPerProcess))]
-    private static object? GetField(object field) =>
-        StaticStorage.FindAccessor((FieldInfo)field, "Get")!.Invoke(null, null);
-
-    [Hook(FieldType, "SetValue(Object,Object", When = nameof(IsPerProcess))]
-    private static void SetField(object field, object? instance, object? value) =>
-        StaticStorage.FindAccessor((FieldInfo)field, "Set")!.Invoke(null, [value]);
+    private static bool HasOwnTemporaryFolder() =>
+        Current.HomeDirectory is not null && GetVariable("TMPDIR") is null;
 
     private static bool NeedsProcess(string? path) =>
         ApplicationProcess.Current.HasEnded || (!string.IsNullOrEmpty(path) && !Path.IsPathRooted(path));
@@ -131,14 +105,4 @@ internal static class EnvironmentHooks
             Environment.SpecialFolder.MyDocuments => "Documents",
             _ => null,
         };
-
-    private static bool RunsAssembly() => Current.AssemblyPath is not null;
-
-    private static bool IsDependencyList(string name) => name == "APP_CONTEXT_DEPS_FILES" && RunsAssembly();
-
-    private static bool IsApplicationAssembly(object assembly) =>
-        AssemblyLoadContext.GetLoadContext((Assembly)assembly) is ApplicationLoadContext;
-
-    private static bool IsPerProcess(object field) =>
-        StaticStorage.FindAccessor((FieldInfo)field, "Get") is not null;
 }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
+using System.Runtime.ExceptionServices;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
 using Simulation.Applications.Processes;
@@ -61,17 +62,13 @@ internal static class LifetimeHooks
         Current.TerminationHandlers.RemoveAll(entry => entry.Registration == registration);
 
     /// <summary>
-    /// Adds an exit handler, unless a library's static constructor adds it. That handler would dispose static state
-    /// which other processes still use.
+    /// Adds an exit handler, unless a shared type's static constructor adds it. That handler would dispose state which
+    /// other processes still use.
     /// </summary>
     [Hook("System.AppDomain", "add_ProcessExit")]
     private static void AddExitHandler(object domain, EventHandler? handler)
     {
-        string? initializer = new StackTrace()
-            .GetFrames()
-            .Select(frame => frame.GetMethod()?.Name)
-            .FirstOrDefault(name => name is ".cctor" or StaticStorage.InitializerName);
-        if (initializer != ".cctor")
+        if (!StaticStorage.IsInitializingSharedType())
         {
             Current.ExitHandlers += handler;
         }
@@ -89,8 +86,19 @@ internal static class LifetimeHooks
     private static void RemoveExceptionHandler(object domain, UnhandledExceptionEventHandler? handler) =>
         Current.UnhandledExceptionHandlers -= handler;
 
-    /// <summary>Ignores handlers that would run outside the simulation, or for other processes.</summary>
     [Hook("System.AppDomain", "add_FirstChanceException")]
+    private static void AddThrowHandler(
+        object domain,
+        EventHandler<FirstChanceExceptionEventArgs>? handler
+    ) => Current.FirstChanceHandlers += handler;
+
+    [Hook("System.AppDomain", "remove_FirstChanceException")]
+    private static void RemoveThrowHandler(
+        object domain,
+        EventHandler<FirstChanceExceptionEventArgs>? handler
+    ) => Current.FirstChanceHandlers -= handler;
+
+    /// <summary>Ignores handlers that would run outside the simulation, or for other processes.</summary>
     [Hook("System.Runtime.Loader.AssemblyLoadContext", "add_Unloading")]
     [Hook("System.Threading.Tasks.TaskScheduler", "add_UnobservedTaskException")]
     [Hook("System.Runtime.ExceptionServices.ExceptionHandling", "SetUnhandledExceptionHandler")]
@@ -100,25 +108,10 @@ internal static class LifetimeHooks
     [Hook("System.Runtime.InteropServices.SafeHandle", ".ctor", RunsBefore = true)]
     private static void OnHandleCreated(SafeHandle handle)
     {
-        if (handle is SafeFileHandle || handle.GetType().Namespace == "SQLitePCL")
+        if (handle is SafeFileHandle || ApplicationLoadContext.IsIsolated(handle.GetType().Assembly))
         {
             SimThread.Current.ThrowIfEnded();
             Current.Handles.Add(handle);
-        }
-    }
-
-    /// <summary>Ends a tracing listener with its process. The framework keeps listeners in a static list.</summary>
-    [Hook(
-        "System.Diagnostics.ActivitySource",
-        "AddActivityListener",
-        Assembly = "System.Diagnostics.DiagnosticSource",
-        RunsBefore = true
-    )]
-    private static void OnListenerAdded(ActivityListener? listener)
-    {
-        if (listener is not null)
-        {
-            Current.Handles.Add(listener);
         }
     }
 

@@ -3,7 +3,6 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Simulation.Applications.Processes;
-using Simulation.Kernel.Actors;
 using Simulation.Runtime;
 
 namespace Simulation.Applications.Hooks;
@@ -22,6 +21,13 @@ internal static class MachineHooks
     [Hook("System.Environment", "get_MachineName")]
     private static string MachineName() => ApplicationProcess.Current.Node.Name;
 
+    [Hook("System.Environment", "get_ProcessorCount")]
+    private static int ProcessorCount() => ApplicationProcess.Current.Environment.ProcessorCount;
+
+    /// <summary>Keeps the framework from spinning before it waits, because no other thread can run meanwhile.</summary>
+    [Hook("System.Environment", "get_IsSingleProcessor")]
+    private static bool IsSingleProcessor() => true;
+
     [Hook("System.Environment", "get_UserName")]
     private static string UserName() => "app";
 
@@ -32,7 +38,7 @@ internal static class MachineHooks
     private static string FrameworkDescription() => $".NET {Version()}";
 
     [Hook("System.Environment", "get_Version")]
-    private static Version Version() => new(DotnetInstallation.SupportedMajorVersion, 0, 0);
+    private static Version Version() => new(typeof(object).Assembly.GetName().Version!.Major, 0, 0);
 
     [Hook("System.Environment", "get_OSVersion", When = nameof(IsLinux))]
     private static OperatingSystem OSVersion() => new(PlatformID.Unix, new Version(6, 0, 0, 0));
@@ -58,7 +64,7 @@ internal static class MachineHooks
     }
 
     [Hook(ProcessType, "get_StartTime", Assembly = ProcessType)]
-    private static DateTime StartTime() => SimTimeProvider.Epoch.UtcDateTime;
+    private static DateTime StartTime() => ApplicationProcess.Current.Host.StartDate;
 
     [Hook("System.GC", "GetTotalMemory(Boolean)")]
     [Hook("System.GC", "GetTotalAllocatedBytes(Boolean)")]
@@ -94,6 +100,7 @@ internal static class MachineHooks
     [Hook("System.GC", "Collect")]
     [Hook("System.GC", "WaitForPendingFinalizers")]
     [Hook("System.Diagnostics.Tracing.CounterGroup", "EnableTimer")]
+    [Hook("System.Diagnostics.Tracing.EventPipeEventDispatcher", "SendCommand")]
     [Hook("System.IO.FileSystemWatcher", "StartRaisingEvents", Assembly = "System.IO.FileSystem.Watcher")]
     private static void Ignore() { }
 

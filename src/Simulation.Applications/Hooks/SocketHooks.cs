@@ -176,8 +176,11 @@ internal static unsafe class SocketHooks
     ) => SocketOf(handle).Bind(Parse(address));
 
     [Hook(Pal, "Listen", Assembly = Assembly)]
-    private static SocketError Listen(SafeSocketHandle handle, int backlog) =>
-        SocketOf(handle).Listen(backlog);
+    private static SocketError Listen(SafeSocketHandle handle, int backlog)
+    {
+        ApplicationProcess.Current.Switches.IsServer = true;
+        return SocketOf(handle).Listen(backlog);
+    }
 
     [Hook(Pal, "Shutdown", Assembly = Assembly)]
     private static SocketError Shutdown(

@@ -52,7 +52,8 @@ internal static class ThreadHooks
         ArgumentOutOfRangeException.ThrowIfLessThan(timeout, Timeout.Infinite);
         SimThread target = Find(thread)!;
         ProcessScheduler process = SimThread.Current.Process;
-        return target.HasEnded || process.Scheduler.Waiters.Wait(target, process.DeadlineAfter(timeout));
+        var end = new Holdable(() => target.HasEnded, () => SimThread.Current == target);
+        return target.HasEnded || process.Scheduler.Locks.Wait(end, process.DeadlineAfter(timeout));
     }
 
     [Hook(Type, "Interrupt()", When = nameof(IsSimulated))]

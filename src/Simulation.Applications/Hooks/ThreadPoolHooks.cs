@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Simulation.Applications.Processes;
 using Simulation.Applications.Threading;
 using Simulation.Runtime;
 
@@ -13,21 +14,35 @@ internal static class ThreadPoolHooks
     /// <summary>For each registered wait, the event that ends it.</summary>
     private static readonly ConditionalWeakTable<RegisteredWaitHandle, ManualResetEvent> Registrations = [];
 
+    private static ProcessEnvironment Current => ApplicationProcess.Current.Environment;
+
     [Hook(Queue, "Enqueue")]
     [Hook(Queue, "EnqueueAtHighPriority")]
     private static void Enqueue(object queue, object work) => SimThread.Current.Process.Post(work);
 
+    /// <summary>Records the limits for the application to read. They do not restrict the workers.</summary>
     [Hook(Pool, "SetMinThreads")]
+    private static bool SetMinThreads(int workers, int ports)
+    {
+        bool isValid = Math.Min(workers, ports) >= 0 && workers <= Current.MaxThreads.Workers;
+        Current.MinThreads = isValid ? (workers, ports) : Current.MinThreads;
+        return isValid;
+    }
+
     [Hook(Pool, "SetMaxThreads")]
-    private static bool SetLimit() => true;
+    private static bool SetMaxThreads(int workers, int ports)
+    {
+        bool isValid = Math.Min(workers, ports) > 0 && workers >= Current.MinThreads.Workers;
+        Current.MaxThreads = isValid ? (workers, ports) : Current.MaxThreads;
+        return isValid;
+    }
 
     [Hook(Pool, "GetMinThreads")]
-    private static void MinThreads(out int workers, out int ports) => (workers, ports) = (1, 1);
+    private static void MinThreads(out int workers, out int ports) => (workers, ports) = Current.MinThreads;
 
     [Hook(Pool, "GetMaxThreads")]
     [Hook(Pool, "GetAvailableThreads")]
-    private static void MaxThreads(out int workers, out int ports) =>
-        (workers, ports) = (short.MaxValue, 1_000);
+    private static void MaxThreads(out int workers, out int ports) => (workers, ports) = Current.MaxThreads;
 
     [Hook(Pool, "get_ThreadCount")]
     private static int ThreadCount() => 1;

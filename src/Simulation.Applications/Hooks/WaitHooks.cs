@@ -18,22 +18,40 @@ internal static class WaitHooks
 
     private static WaitList Waiters => SimThread.Current.Process.Scheduler.Waiters;
 
-    [Hook(MonitorType, "Enter_Slowpath(Object)")]
+    private static LockWaits Locks => SimThread.Current.Process.Scheduler.Locks;
+
+    [Hook(MonitorType, "Enter_Slowpath(Object)", Version = 10)]
     private static void Enter(object gate) => TryEnter(gate, Timeout.Infinite);
 
-    [Hook(MonitorType, "TryEnter_Slowpath(Object,Int32)")]
+    [Hook(MonitorType, "TryEnter_Slowpath(Object,Int32)", Version = 10)]
     private static bool TryEnter(object gate, int timeout)
     {
         SimTime? deadline = DeadlineAfter(timeout);
         while (!Monitor.TryEnter(gate))
         {
-            if (timeout == 0 || !Waiters.WaitForLock(gate, deadline))
+            if (
+                timeout == 0
+                || !Locks.Wait(new Holdable(() => IsFree(gate), () => Monitor.IsEntered(gate)), deadline)
+            )
             {
                 return false;
             }
         }
 
         return true;
+    }
+
+    /// <summary>
+    /// Waits until the framework can take the lock at once. From .NET 11 on, monitors are such locks too. A wait with a
+    /// timeout cannot deadlock, and uses a wait handle.
+    /// </summary>
+    [Hook("System.Threading.Lock", "TryEnterSlow", RunsBefore = true)]
+    private static void AwaitLock(Lock gate, int timeout)
+    {
+        if (timeout == Timeout.Infinite && !gate.IsHeldByCurrentThread && !IsFree(gate))
+        {
+            Locks.Wait(new Holdable(() => IsFree(gate), () => gate.IsHeldByCurrentThread), deadline: null);
+        }
     }
 
     [Hook(MonitorType, "Wait(Object,Int32)", When = nameof(IsOwner))]
@@ -112,6 +130,28 @@ internal static class WaitHooks
     [Hook("System.Threading.EventWaitHandle", "Set(SafeWaitHandle)", RunsBefore = true)]
     [Hook("System.Threading.Mutex", "ReleaseMutex", RunsBefore = true)]
     private static void WakeLater() => SimThread.Current.Process.Post(() => Waiters.WakeAll(AnyHandle));
+
+    private static bool IsFree(object gate)
+    {
+        bool isFree = !Monitor.IsEntered(gate) && Monitor.TryEnter(gate);
+        if (isFree)
+        {
+            Monitor.Exit(gate);
+        }
+
+        return isFree;
+    }
+
+    private static bool IsFree(Lock gate)
+    {
+        bool isFree = !gate.IsHeldByCurrentThread && gate.TryEnter();
+        if (isFree)
+        {
+            gate.Exit();
+        }
+
+        return isFree;
+    }
 
     private static bool IsOwner(object? gate) => gate is not null && Monitor.IsEntered(gate);
 

@@ -1,4 +1,5 @@
 using Simulation.Applications.Processes;
+using Simulation.Applications.Threading;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
@@ -7,13 +8,35 @@ using Simulation.Scenarios.Yaml;
 namespace Simulation.Applications.Kinds;
 
 /// <summary>Checks that an application of a finished run started, did not crash and met its invariants.</summary>
-internal sealed class ApplicationVerdicts(DotnetComponent component, ScenarioCell cell)
+/// <param name="waitingThreads">The result of <see cref="ApplicationHost.DescribeThreads"/> when the run stopped.</param>
+internal sealed class ApplicationVerdicts(
+    DotnetComponent component,
+    ScenarioCell cell,
+    IReadOnlyList<string> waitingThreads
+)
 {
     private const int LogLinesShown = 3;
+    private const int ThreadsShown = 4;
 
     private ApplicationHost Host => component.Run.Host;
 
     private DotnetOptions Options => component.Options;
+
+    /// <summary>Returns the failure that a deadlock is.</summary>
+    public static ExpectationOutcome Of(Deadlock deadlock) =>
+        new(
+            $"{deadlock.Process.Split('@')[0]} does not deadlock",
+            "",
+            0,
+            IsWarning: false,
+            Judgement.Failed,
+            "deadlock",
+            $"At {deadlock.Time}, threads of {deadlock.Process} began to wait for each other:\n{string.Join('\n', deadlock.Waits)}",
+            deadlock.Time
+        )
+        {
+            IsOfComponent = true,
+        };
 
     /// <summary>Returns the verdicts, with the most basic failure first.</summary>
     public IEnumerable<ExpectationOutcome> All()
@@ -41,6 +64,16 @@ internal sealed class ApplicationVerdicts(DotnetComponent component, ScenarioCel
         foreach (InvariantMonitor invariant in component.Invariants)
         {
             yield return Check(invariant);
+        }
+
+        if (Options.SinglePlaces.FirstOrDefault(place => !Host.ReachedPlaces.Contains(place)) is { } missed)
+        {
+            yield return Held($"{component.Name} reaches {missed}", "thread-switches") with
+            {
+                Judgement = Judgement.Unknown,
+                Because =
+                    $"No thread synchronized at {missed}. If the code has changed, remove 'thread-switches'.",
+            };
         }
 
         if (component.Rollout?.Pending is { } pending)
@@ -159,7 +192,15 @@ internal sealed class ApplicationVerdicts(DotnetComponent component, ScenarioCel
                 Was = "never",
                 Because =
                     $"{unfinished.Address.Name} had not exited with code 0 when the run ended."
-                    + LastLines(unfinished.Address.Name, SimTime.MaxValue),
+                    + LastLines(unfinished.Address.Name, SimTime.MaxValue)
+                    + string.Concat(
+                        waitingThreads
+                            .Where(line =>
+                                line.StartsWith(unfinished.Address.Name + ":", StringComparison.Ordinal)
+                            )
+                            .Take(ThreadsShown)
+                            .Select(line => "\n" + line)
+                    ),
             }
             : held;
     }
@@ -186,7 +227,7 @@ internal sealed class ApplicationVerdicts(DotnetComponent component, ScenarioCel
         string[] lines =
         [
             .. Host
-                .Log.Where(line => line.Process == process && line.Time <= until)
+                .Log.Where(line => line.Process == process && line.Time <= until && !line.IsNote)
                 .TakeLast(LogLinesShown)
                 .Select(line => InvariantMonitor.Excerpt(line.Text.Trim())),
         ];

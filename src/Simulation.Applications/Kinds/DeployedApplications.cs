@@ -25,7 +25,10 @@ internal sealed class DeployedApplications
         };
     }
 
-    public ApplicationHost Host => field ??= ApplicationHost.Of(_world);
+    /// <summary>The scenario's start date in UTC, or null for the default. Set it before using the host.</summary>
+    public DateTime? StartDate { get; set; }
+
+    public ApplicationHost Host => field ??= ApplicationHost.Of(_world, StartDate);
 
     public NodeFolders Folders => field ??= new NodeFolders(_world);
 
@@ -45,6 +48,9 @@ internal sealed class DeployedApplications
 
         return deployed;
     }
+
+    /// <inheritdoc cref="ApplicationHost.DescribeThreads"/>
+    public IReadOnlyList<string> DescribeThreads() => ApplicationHost.Find(_world)?.DescribeThreads() ?? [];
 
     public void Add(DotnetComponent application) => _applications.Add(application);
 

@@ -77,6 +77,9 @@ internal sealed class DotnetComponent
             Environment = variables,
             WorkingDirectory = Run.Folders.Install(node, Name, app),
             HomeDirectory = Run.Folders.Of(node),
+            ProcessorCount = Options.Processors,
+            ThreadSwitches = Options.ThreadSwitches,
+            Preemption = Options.Preemption,
             IsolatedAssemblies = Options.IsolatedAssemblies,
         };
     }
@@ -86,9 +89,9 @@ internal sealed class DotnetComponent
         Run.Add(this);
         Run.Host.LineLogged += OnLineLogged;
         Run.Host.Exited += OnExited;
-        if (Options.Localhost == LocalhostScope.Shared)
+        foreach (Instance instance in Options.Localhost == LocalhostScope.Shared ? Instances : [])
         {
-            Run.Host.Network.SharingLocalhost.AddRange(Instances.Select(instance => instance.Address));
+            Run.Host.Network.ShareLocalhost(instance.Address);
         }
 
         ProcessRef[] gateways = Options.IsCalled

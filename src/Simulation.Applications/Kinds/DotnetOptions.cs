@@ -1,3 +1,4 @@
+using Simulation.Applications.Processes;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
@@ -40,7 +41,7 @@ internal sealed record DotnetOptions : IValidatedOptions
 
     [Option(
         "Whether connections to localhost reach only the application's own node or all nodes. Use "
-            + "shared if the application hard-codes the ports of its peers on localhost."
+            + "shared if the application hard-codes the ports of its peers on localhost. Such nodes share their ports."
     )]
     public LocalhostScope Localhost { get; init; }
 
@@ -86,8 +87,29 @@ internal sealed record DotnetOptions : IValidatedOptions
     public RolloutOptions? Rollout { get; init; }
 
     [Option(
-        "The package assemblies whose static fields each instance must have to itself. The application's own "
-            + "projects are always isolated."
+        "The number of processors that the application sees. It sizes parallel loops and pools, but not the speed.",
+        Min = "1",
+        Max = "1024"
+    )]
+    public int Processors { get; init; } = ApplicationOptions.DefaultProcessorCount;
+
+    [Option(
+        "The code in which the seed may switch threads before a lock, an atomic operation or a call of a concurrent "
+            + "collection: projects, packages, or single places from the log, such as Bank.cs:12. Write [] for none."
+    )]
+    public IReadOnlyList<string> ThreadSwitches { get; init; } = [ProcessSwitches.Projects];
+
+    [Option(
+        "The longest time for which a switch in the application's projects holds up a thread, so that requests can "
+            + "overlap. It applies once the application listens on a port.",
+        Min = "0s",
+        Max = "1m"
+    )]
+    public SimDuration Preemption { get; init; } = 1.Milliseconds;
+
+    [Option(
+        "Assemblies of ASP.NET Core of which each instance must have all static fields to itself, including caches. "
+            + "Projects and packages are always isolated."
     )]
     public IReadOnlyList<string> IsolatedAssemblies { get; init; } = [];
 
@@ -97,6 +119,10 @@ internal sealed record DotnetOptions : IValidatedOptions
 
     /// <summary>The port on which the application must listen, or null if it need not listen.</summary>
     public int? ListenPort => Port ?? (IsCalled ? DefaultPort : null);
+
+    /// <summary>The entries of <see cref="ThreadSwitches"/> that name one place.</summary>
+    public IEnumerable<string> SinglePlaces =>
+        ThreadSwitches.Where(place => place is not (ProcessSwitches.Projects or ProcessSwitches.Packages));
 
     /// <summary>Returns the request that performs an operation, or null if there is none.</summary>
     public RealRequestOptions? RequestFor(KvFunction function) =>
@@ -134,7 +160,26 @@ internal sealed record DotnetOptions : IValidatedOptions
                 yield return ("env", $"'{name}' is not a valid variable name: write env: {{NAME: value}}");
             }
         }
+
+        foreach (string place in SinglePlaces.Where(place => !place.Contains('.') && !place.Contains(':')))
+        {
+            yield return (
+                "thread-switches",
+                $"'{place}' is not a place: write projects, packages, or a file and a line such as Bank.cs:12"
+            );
+        }
     }
+
+    /// <inheritdoc/>
+    public IEnumerable<(string Key, string Message)> Doubts() =>
+        from name in IsolatedAssemblies
+        where
+            !name.StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal)
+            && !name.StartsWith("Microsoft.Extensions.", StringComparison.Ordinal)
+        select (
+            "isolated-assemblies",
+            $"'{name}' has no effect, because all packages are isolated: remove it"
+        );
 }
 
 /// <summary>The nodes that an application reaches when it connects to localhost.</summary>

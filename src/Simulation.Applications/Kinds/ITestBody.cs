@@ -8,8 +8,8 @@ internal interface ITestBody
     /// <summary>The name of the process that runs the body.</summary>
     string ProcessName { get; }
 
-    /// <summary>Whether the body has returned or failed.</summary>
-    bool HasEnded { get; }
+    /// <summary>Whether the body has failed, or it has returned and the nodes that must finish have.</summary>
+    bool IsOver { get; }
 
     /// <summary>The text files that the body produced, by name.</summary>
     IReadOnlyDictionary<string, string> Files { get; }

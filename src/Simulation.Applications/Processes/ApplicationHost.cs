@@ -1,8 +1,9 @@
-using System.Globalization;
 using Simulation.Applications.Sockets;
 using Simulation.Applications.Threading;
 using Simulation.Kernel;
+using Simulation.Kernel.Actors;
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
 using Simulation.Runtime;
 
 namespace Simulation.Applications.Processes;
@@ -21,10 +22,7 @@ internal sealed class ApplicationHost
     private readonly List<LogLine> _log = [];
     private readonly List<ApplicationExit> _exits = [];
     private readonly List<string> _unsupportedApis = [];
-    private readonly (CultureInfo? Formats, CultureInfo? Resources) _defaultCultures = (
-        CultureInfo.DefaultThreadCurrentCulture,
-        CultureInfo.DefaultThreadCurrentUICulture
-    );
+    private readonly List<ApplicationLoadContext> _contexts = [];
 
     private ApplicationHost(World world)
     {
@@ -75,15 +73,31 @@ internal sealed class ApplicationHost
     /// <summary>The targets of weak references, which stay alive so that garbage collection is not visible.</summary>
     public List<object> WeakTargets { get; } = [];
 
+    /// <summary>The objects that the processes of a node find by name, such as mutexes.</summary>
+    public Dictionary<string, object> NamedObjects { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The date and time in UTC at which the run starts.</summary>
+    public DateTime StartDate { get; private init; }
+
+    /// <summary>The places at which threads were switched, each once for each component.</summary>
+    public List<(string Component, string Place)> SwitchedPlaces { get; } = [];
+
+    /// <summary>The places that are listed in <see cref="ApplicationOptions.ThreadSwitches"/> and were reached.</summary>
+    public HashSet<string> ReachedPlaces { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Why code of a process could not be isolated from the others, or null if all could.</summary>
+    public string? IsolationProblem =>
+        _contexts.Select(context => context.Problem).FirstOrDefault(one => one is not null);
+
     private long LineCount { get; set; }
 
     /// <summary>Returns the world's host, and creates it on first use.</summary>
     /// <exception cref="RuntimeSetupException">This OS process does not run on the patched runtime.</exception>
-    public static ApplicationHost Of(World world)
+    public static ApplicationHost Of(World world, DateTime? startDate = null)
     {
         if (Find(world) is not { } host)
         {
-            host = new ApplicationHost(world);
+            host = new ApplicationHost(world) { StartDate = startDate ?? SimTimeProvider.Epoch.UtcDateTime };
             world.Install(InstalledName, host);
         }
 
@@ -111,13 +125,23 @@ internal sealed class ApplicationHost
     /// <summary>Returns whether a process of a node has listened on a port at any time in the run.</summary>
     public bool HasListened(Node node, int port) => Network.PortsOf(node).HasListened(port);
 
+    /// <summary>
+    /// Returns a node's uptime at the start of the run. It depends on the node and the seed, because libraries seed
+    /// random generators with it. It is never zero, which some treat as unset.
+    /// </summary>
+    public SimDuration FirstUptimeOf(Node node)
+    {
+        ulong bits = new SplitMix(new SplitMix(_world.Seed).Next() ^ (ulong)node.Index).Next();
+        return (1_000 + (int)(bits % 86_400)).Seconds;
+    }
+
     /// <summary>Returns one line for each blocked thread. Idle thread pool workers are left out.</summary>
     public IReadOnlyList<string> DescribeThreads() =>
         [
             .. from process in _running
             from thread in process.Threads.Threads
             where thread.IsWaiting
-            select $"{process.Ref.Name}: {thread} {Scheduler.Waiters.Describe(thread)}",
+            select $"{process.Ref.Name}: {thread} {Scheduler.DescribeWait(thread)}",
         ];
 
     /// <summary>Records the use of an API that is not simulated, and returns the exception for the caller.</summary>
@@ -134,20 +158,40 @@ internal sealed class ApplicationHost
     public void AddLine(ProcessRef process, string text, bool isError)
     {
         var line = new LogLine(_world.Loop.Now, process.Node.Name, process.Name, text, isError);
-        _log.Add(line);
-        LineCount++;
-        if (_log.Count == 2 * LogLinesMax)
-        {
-            TrimLog();
-        }
-
+        Append(line);
         if (LineLogged is { } handler)
         {
             Scheduler.Defer(() => handler(process, line));
         }
     }
 
-    public void OnStarted(ApplicationProcess process) => _running.Add(process);
+    /// <summary>Records that a thread is preempted for a time.</summary>
+    public void AddSwitch(ProcessRef process, SwitchPoint point, SimDuration wait)
+    {
+        using var _ = HookTable.Suspend();
+        if (!SwitchedPlaces.Contains((process.GroupName, point.Place)))
+        {
+            SwitchedPlaces.Add((process.GroupName, point.Place));
+        }
+
+        string text =
+            $"simlab switched threads{(wait > SimDuration.Zero ? $" for {wait}" : "")} before {point.Description}";
+        Append(
+            new LogLine(_world.Loop.Now, process.Node.Name, process.Name, text, IsError: true)
+            {
+                IsNote = true,
+            }
+        );
+    }
+
+    public void OnStarted(ApplicationProcess process)
+    {
+        _running.Add(process);
+        if (process.Environment.LoadContext is { } context && !_contexts.Contains(context))
+        {
+            _contexts.Add(context);
+        }
+    }
 
     public void OnStopped(ApplicationProcess process) => _running.Remove(process);
 
@@ -155,6 +199,16 @@ internal sealed class ApplicationHost
     {
         _exits.Add(exit);
         Exited?.Invoke(process, exit);
+    }
+
+    private void Append(LogLine line)
+    {
+        _log.Add(line);
+        LineCount++;
+        if (_log.Count == 2 * LogLinesMax)
+        {
+            TrimLog();
+        }
     }
 
     private void TrimLog() => _log.RemoveRange(0, Math.Max(0, _log.Count - LogLinesMax));
@@ -175,8 +229,6 @@ internal sealed class ApplicationHost
             Timers.Clear();
             WeakTargets.Clear();
             Network.Sockets.Clear();
-            (CultureInfo.DefaultThreadCurrentCulture, CultureInfo.DefaultThreadCurrentUICulture) =
-                _defaultCultures;
             Environment.ExitCode = 0;
             finalizerPause.Dispose();
         }

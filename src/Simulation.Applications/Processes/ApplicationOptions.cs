@@ -7,6 +7,9 @@ namespace Simulation.Applications.Processes;
 /// <summary>Describes how to start an application process.</summary>
 internal sealed record ApplicationOptions
 {
+    /// <summary>The default of <see cref="ProcessorCount"/>.</summary>
+    public const int DefaultProcessorCount = 4;
+
     private ApplicationOptions() { }
 
     /// <summary>The full path of the application's main assembly, or null if the process runs a delegate.</summary>
@@ -39,7 +42,19 @@ internal sealed record ApplicationOptions
     /// <summary>Whether <see cref="RestartAfter"/> also applies to exit code 0.</summary>
     public bool RestartsAfterSuccess { get; init; } = true;
 
-    /// <summary>The libraries that get separate static fields in each process, as the user's projects do.</summary>
+    /// <summary>The value of <see cref="System.Environment.ProcessorCount"/>.</summary>
+    public int ProcessorCount { get; init; } = DefaultProcessorCount;
+
+    /// <summary>
+    /// Where the seed may switch threads: <see cref="ProcessSwitches.Projects"/>, <see cref="ProcessSwitches.Packages"/>,
+    /// or values of <see cref="Runtime.SwitchPoint.Place"/>.
+    /// </summary>
+    public IReadOnlyList<string> ThreadSwitches { get; init; } = [ProcessSwitches.Projects];
+
+    /// <summary>The longest time for which a switch holds up a thread, if the process listens on a port.</summary>
+    public SimDuration Preemption { get; init; }
+
+    /// <summary>The assemblies of ASP.NET Core whose static fields are all separate in each process.</summary>
     public IReadOnlyList<string> IsolatedAssemblies { get; init; } = [];
 
     /// <summary>Handles a message from another process, on the process's thread pool. Null ignores messages.</summary>

@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Runtime.ExceptionServices;
 using System.Runtime.InteropServices;
 using Simulation.Applications.Sockets;
 using Simulation.Applications.Threading;
@@ -28,11 +29,12 @@ internal sealed class ApplicationProcess(ApplicationHost host, ApplicationOption
         "Simulation.Applications.Threading.",
         "System.Reflection.",
         "System.RuntimeMethodHandle.",
+        "System.Threading.ThreadPoolWorkQueue.",
         "InvokeStub_",
     ];
 
-    private readonly StaticStorage _statics = new();
     private readonly BackgroundServiceMonitor _services = new();
+    private ProcessStatics _statics = null!;
     private bool _isTerminating;
     private bool _isExiting;
     private bool _isReleased;
@@ -59,6 +61,13 @@ internal sealed class ApplicationProcess(ApplicationHost host, ApplicationOption
 
     public ProcessHandles Handles { get; } = new();
 
+    public ProcessArrays Arrays { get; } = new();
+
+    public ProcessSwitches Switches { get; private set; } = null!;
+
+    /// <summary>The node's uptime at the start of the run.</summary>
+    public SimDuration FirstUptime { get; private set; }
+
     /// <summary>The handlers of SIGTERM, in the order of their registration.</summary>
     public List<(object Registration, Action<PosixSignalContext> Handler)> TerminationHandlers { get; } = [];
 
@@ -67,6 +76,9 @@ internal sealed class ApplicationProcess(ApplicationHost host, ApplicationOption
 
     /// <summary>The handlers of <see cref="AppDomain.UnhandledException"/>.</summary>
     public UnhandledExceptionEventHandler? UnhandledExceptionHandlers { get; set; }
+
+    /// <summary>The handlers of <see cref="AppDomain.FirstChanceException"/>.</summary>
+    public EventHandler<FirstChanceExceptionEventArgs>? FirstChanceHandlers { get; set; }
 
     /// <summary>The exception holders of the tasks that have failed, or null if they are not recorded.</summary>
     public List<object>? TaskFailures { get; } = options.RecordsTaskFailures ? [] : null;
@@ -175,28 +187,19 @@ internal sealed class ApplicationProcess(ApplicationHost host, ApplicationOption
         Threads.End();
 
         // The handles are closed first, because catch and finally blocks run while the threads unwind.
-        Handles.CloseAll(closesSockets);
+        _statics.Use(() => Handles.CloseAll(closesSockets));
         Threads.UnwindThreads();
     }
 
     public override string? Describe() => Threads is { HasEnded: true } ? "exited" : null;
 
-    void IThreadOwner.OnThreadEntered() => StaticStorage.Current = _statics;
+    void IThreadOwner.OnThreadEntered() => _statics.Enter();
 
     void IThreadOwner.OnUnhandledException(Exception exception)
     {
         if (HasEnded)
         {
             return;
-        }
-
-        if (
-            (exception as RuntimeSetupException ?? exception.InnerException as RuntimeSetupException) is
-            { } setup
-        )
-        {
-            // An assembly could not be prepared, which is not the application's fault.
-            World.Loop.Fail(setup);
         }
 
         string description = exception.GetType().ToString();
@@ -220,8 +223,12 @@ internal sealed class ApplicationProcess(ApplicationHost host, ApplicationOption
 
     protected override void OnStart()
     {
-        Threads = new ProcessScheduler(host.Scheduler, Address, this, Random.NextBits());
+        ulong seed = Random.NextBits();
+        Threads = new ProcessScheduler(host.Scheduler, Address, this, seed);
+        Switches = new ProcessSwitches(this, options, seed);
+        FirstUptime = host.FirstUptimeOf(Node);
         Environment = new ProcessEnvironment(options, Node.Name);
+        _statics = new ProcessStatics(Environment);
         Console = new ProcessConsole(AddLine);
         host.OnStarted(this);
         CreateDrainTimer();
@@ -336,10 +343,7 @@ internal sealed class ApplicationProcess(ApplicationHost host, ApplicationOption
             host.Scheduler.Waiters.Wait(thread, deadline: null);
         }
 
-        // Environment.ExitCode has no hook, so all processes share it.
-        int exitCode = result is null ? System.Environment.ExitCode : unchecked((int)Convert.ToInt64(result));
-        System.Environment.ExitCode = 0;
-        ExitWith(exitCode);
+        ExitWith(result is null ? System.Environment.ExitCode : unchecked((int)Convert.ToInt64(result)));
 
         static bool IsOtherForegroundThread(SimThread other) =>
             !other.IsBackground && other != SimThread.Current;

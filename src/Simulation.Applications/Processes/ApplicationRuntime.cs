@@ -7,20 +7,15 @@ internal static class ApplicationRuntime
 {
     private static bool _isInstalled;
 
-    /// <summary>Whether this OS process runs on the patched runtime.</summary>
-    public static bool IsActive => HookTable.IsPresent;
-
-    /// <inheritdoc cref="PatchedRuntime.MachineProcessorCount"/>
-    public static int MachineProcessorCount => PatchedRuntime.MachineProcessorCount;
-
     /// <summary>The hooks of this assembly.</summary>
     public static HookSet Hooks => field ??= HookSet.In(typeof(ApplicationRuntime).Assembly);
 
     /// <summary>Returns the patched runtime in the user's cache, and builds it on first use.</summary>
+    /// <param name="major">The major version of .NET, which must be installed.</param>
     /// <param name="progress">Receives a message for the user if the runtime must be built.</param>
     /// <exception cref="RuntimeSetupException">The runtime is not supported, or the cache is not writable.</exception>
-    public static PatchedRuntime Prepare(Action<string>? progress = null) =>
-        PatchedRuntime.Prepare(Hooks, RuntimeCache.Default, progress);
+    public static PatchedRuntime Prepare(int major, Action<string>? progress) =>
+        PatchedRuntime.Prepare(DotnetInstallation.For(major)!, Hooks, RuntimeCache.Default, progress);
 
     /// <summary>Connects the patched runtime to the hooks. Later calls do nothing.</summary>
     public static void Install()
@@ -29,12 +24,18 @@ internal static class ApplicationRuntime
         {
             HookTable.Install(Hooks);
             _isInstalled = true;
+            OpenSslEntropy.Install();
+            SwitchPoints.Handler = point => ApplicationProcess.Current.Switches.Reach(point);
+            AppDomain.CurrentDomain.FirstChanceException += (domain, thrown) =>
+            {
+                if (HookTable.IsEnabled && ApplicationProcess.Current is { HasEnded: false } process)
+                {
+                    process.FirstChanceHandlers?.Invoke(domain, thrown);
+                }
+            };
 
             // Compiling service factories pays off only in a process that lives long.
-            AppContext.SetSwitch(
-                "Microsoft.Extensions.DependencyInjection.DisableDynamicEngine",
-                isEnabled: true
-            );
+            AppContext.SetData("Microsoft.Extensions.DependencyInjection.DisableDynamicEngine", "true");
         }
     }
 }

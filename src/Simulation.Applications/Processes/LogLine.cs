@@ -8,4 +8,8 @@ namespace Simulation.Applications.Processes;
 /// <param name="Process">The process's name, such as <c>shop@n1</c>.</param>
 /// <param name="Text">The line without its terminator.</param>
 /// <param name="IsError">Whether the line went to standard error.</param>
-internal sealed record LogLine(SimTime Time, string Node, string Process, string Text, bool IsError);
+internal sealed record LogLine(SimTime Time, string Node, string Process, string Text, bool IsError)
+{
+    /// <summary>Whether simlab wrote the line, and not the application.</summary>
+    public bool IsNote { get; init; }
+}

@@ -2,7 +2,7 @@ using Simulation.Runtime;
 
 namespace Simulation.Applications.Processes;
 
-/// <summary>The environment variables, folders and command line of one application process.</summary>
+/// <summary>The environment variables, folders, command line and processors of one application process.</summary>
 internal sealed class ProcessEnvironment
 {
     private readonly ApplicationOptions _options;
@@ -12,6 +12,7 @@ internal sealed class ProcessEnvironment
         _options = options;
         Variables = new Dictionary<string, string>(options.Environment, StringComparer.Ordinal);
         Variables.TryAdd("HOSTNAME", hostName);
+        MinThreads = (options.ProcessorCount, 1);
         BaseDirectory = options.AssemblyPath is { } path
             ? Path.GetDirectoryName(path) + Path.DirectorySeparatorChar
             : AppContext.BaseDirectory;
@@ -26,6 +27,14 @@ internal sealed class ProcessEnvironment
     public string BaseDirectory { get; }
 
     public string CurrentDirectory { get; set; }
+
+    public int ProcessorCount => _options.ProcessorCount;
+
+    /// <summary>The lower limits of the thread pool.</summary>
+    public (int Workers, int Ports) MinThreads { get; set; }
+
+    /// <summary>The upper limits of the thread pool.</summary>
+    public (int Workers, int Ports) MaxThreads { get; set; } = (short.MaxValue, 1_000);
 
     /// <inheritdoc cref="ApplicationOptions.HomeDirectory"/>
     public string? HomeDirectory => _options.HomeDirectory;

@@ -24,6 +24,9 @@ internal sealed class ProcessHandles
         Prune();
     }
 
+    /// <summary>Returns the handles of a type, oldest first.</summary>
+    public T[] Of<T>() => [.. _handles.OfType<T>()];
+
     /// <summary>Closes the handles, newest first, which also rolls back open SQLite transactions.</summary>
     public void CloseAll(bool closesSockets)
     {

@@ -12,8 +12,23 @@ internal sealed class PortTable
     private readonly HashSet<int> _listenedPorts = [];
     private int _ephemeralCount;
 
+    /// <summary>The tables of the nodes that share one space of ports, including this one.</summary>
+    private List<PortTable> _machine;
+
+    public PortTable() => _machine = [this];
+
     /// <summary>The ports on which any process has ever listened, in no particular order.</summary>
     public IReadOnlyCollection<int> ListenedPorts => _listenedPorts;
+
+    /// <summary>Makes this node use the same ports as another one.</summary>
+    public void Join(PortTable other)
+    {
+        if (_machine != other._machine)
+        {
+            _machine = other._machine;
+            _machine.Add(this);
+        }
+    }
 
     /// <summary>Returns the next ephemeral port to which no socket is bound.</summary>
     public int NextEphemeralPort()
@@ -21,8 +36,8 @@ internal sealed class PortTable
         int port;
         do
         {
-            port = FirstEphemeralPort + (_ephemeralCount++ % EphemeralPortCount);
-        } while (IsBound(port));
+            port = FirstEphemeralPort + (_machine[0]._ephemeralCount++ % EphemeralPortCount);
+        } while (_machine.Exists(table => table.IsBound(port)));
 
         return port;
     }
@@ -42,10 +57,13 @@ internal sealed class PortTable
     public TcpSocket? FindListener(IPEndPoint target) =>
         ListenersOn(target.Port).FirstOrDefault(listener => listener.Covers(target.Address));
 
-    /// <summary>Returns whether a socket's local endpoint overlaps with that of a listener.</summary>
-    public bool IsInUse(TcpSocket socket) =>
-        ListenersOn(socket.Local!.Port)
-            .Any(listener => listener.Covers(socket.Local.Address) || socket.Covers(listener.Local!.Address));
+    /// <summary>Returns the listener whose endpoint overlaps with a socket's local one, or null.</summary>
+    public TcpSocket? FindRival(TcpSocket socket) =>
+        _machine
+            .SelectMany(table => table.ListenersOn(socket.Local!.Port))
+            .FirstOrDefault(listener =>
+                listener.Covers(socket.Local!.Address) || socket.Covers(listener.Local!.Address)
+            );
 
     private bool IsBound(int port) => _bound.Exists(socket => socket.Local!.Port == port);
 

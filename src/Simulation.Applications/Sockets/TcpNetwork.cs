@@ -9,12 +9,14 @@ internal sealed class TcpNetwork(Topology topology)
 {
     private readonly Dictionary<int, PortTable> _ports = [];
     private readonly List<string> _unknownHosts = [];
+    private readonly List<string> _portConflicts = [];
+    private readonly List<ProcessRef> _sharingLocalhost = [];
 
     /// <summary>The names and addresses that applications used and that belong to no node, each once.</summary>
     public IReadOnlyList<string> UnknownHosts => _unknownHosts;
 
-    /// <summary>The processes whose connections to localhost can reach other nodes.</summary>
-    public List<ProcessRef> SharingLocalhost { get; } = [];
+    /// <summary>A sentence for each port that two nodes with a shared localhost have tried to use at once.</summary>
+    public IReadOnlyList<string> PortConflicts => _portConflicts;
 
     /// <summary>The open sockets by their descriptors.</summary>
     public Dictionary<nint, TcpSocket> Sockets { get; } = [];
@@ -46,6 +48,29 @@ internal sealed class TcpNetwork(Topology topology)
         }
 
         return ports;
+    }
+
+    /// <summary>Lets a process reach other nodes through localhost. All such nodes have one space of ports.</summary>
+    public void ShareLocalhost(ProcessRef process)
+    {
+        _sharingLocalhost.Add(process);
+        PortsOf(process.Node).Join(PortsOf(_sharingLocalhost[0].Node));
+    }
+
+    /// <summary>Returns whether a socket's local endpoint overlaps with that of a listener.</summary>
+    public bool IsInUse(TcpSocket socket)
+    {
+        Node node = socket.Process.Address.Node;
+        Node? owner = PortsOf(node).FindRival(socket)?.Process.Address.Node;
+        if (owner is not null && owner != node)
+        {
+            string conflict =
+                $"{node.Name} could not use port {socket.Local!.Port}, because {owner.Name} listens on it and both "
+                + "have 'localhost: shared'. Give each its own port.";
+            _portConflicts.AddRange(_portConflicts.Contains(conflict) ? [] : [conflict]);
+        }
+
+        return owner is not null;
     }
 
     /// <summary>Returns the address for a host name, or null if no node has that name.</summary>
@@ -89,14 +114,20 @@ internal sealed class TcpNetwork(Topology topology)
     }
 
     /// <summary>
-    /// Returns the other node that a process in <see cref="SharingLocalhost"/> reaches on a port of localhost, or
-    /// null if there is none. A port still belongs to a node that has crashed, unless another one listens on it.
+    /// Returns the node that a process with a shared localhost reaches on a port, or null for its own. A port still
+    /// belongs to a node that has crashed, unless another one listens on it.
     /// </summary>
-    public Node? SharedHostOf(IPAddress address, int port, ProcessRef client) =>
-        SharingLocalhost.Contains(client) && IsLocalhost(address) && !PortsOf(client.Node).HasListened(port)
-            ? topology.Nodes.FirstOrDefault(node => PortsOf(node).IsListening(port))
-                ?? topology.Nodes.FirstOrDefault(node => PortsOf(node).HasListened(port))
-            : null;
+    public Node? SharedHostOf(IPAddress address, int port, ProcessRef client)
+    {
+        if (!_sharingLocalhost.Contains(client) || !IsLocalhost(address))
+        {
+            return null;
+        }
+
+        IEnumerable<Node> nodes = topology.Nodes.Prepend(client.Node);
+        return nodes.FirstOrDefault(node => PortsOf(node).IsListening(port))
+            ?? nodes.FirstOrDefault(node => PortsOf(node).HasListened(port));
+    }
 
     private void AddUnknownHost(string name)
     {

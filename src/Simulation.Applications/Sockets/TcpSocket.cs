@@ -96,7 +96,7 @@ internal sealed class TcpSocket
         }
 
         Local = new IPEndPoint(address, local.Port == 0 ? Ports.NextEphemeralPort() : local.Port);
-        if (Ports.IsInUse(this))
+        if (_network.IsInUse(this))
         {
             Local = null;
             return SocketError.AddressAlreadyInUse;
@@ -119,7 +119,7 @@ internal sealed class TcpSocket
             Bind(new IPEndPoint(Family == AddressFamily.InterNetwork ? IPAddress.Any : IPAddress.IPv6Any, 0));
         }
 
-        if (Backlog is null && Ports.IsInUse(this))
+        if (Backlog is null && _network.IsInUse(this))
         {
             return SocketError.AddressAlreadyInUse;
         }

@@ -1,29 +1,47 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
+using Simulation.Runtime;
 
 namespace Simulation.Applications.Storage;
 
 /// <summary>The real folders of the nodes of one run. They are temporary, and are deleted when the run ends.</summary>
 internal sealed class NodeFolders
 {
+    private const string Prefix = "simlab-nodes-";
+
     private static readonly string[] CodeExtensions = [".dll", ".pdb", ".exe", ".so", ".dylib"];
 
-    private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("simlab-nodes-");
+    /// <summary>The folder of the run in progress, or null. An OS process has one such run at a time.</summary>
+    private static ScratchFolder? _current;
+
+    private readonly string _root;
 
     /// <summary>For each node that has a folder, the build whose files each component has there.</summary>
     private readonly Dictionary<int, Dictionary<string, string>> _installedBuilds = [];
 
-    public NodeFolders(World world) => world.Ending += () => Delete(_root.FullName);
+    public NodeFolders(World world)
+    {
+        using var _ = HookTable.Suspend();
+        _current = new ScratchFolder(Path.GetTempPath(), Prefix);
+        _root = _current.Path;
+        world.Ending += DeleteCurrent;
+    }
+
+    /// <summary>Deletes the folders of this process's run. It may be called on any thread.</summary>
+    public static void DeleteCurrent() => Interlocked.Exchange(ref _current, null)?.Dispose();
+
+    /// <summary>Deletes the folders of workers that were killed.</summary>
+    public static void DeleteAbandoned() => ScratchFolder.DeleteAbandoned(Path.GetTempPath(), Prefix);
 
     /// <summary>Returns the folder of a node, which survives crashes and is emptied by a wipe.</summary>
     public string Of(Node node)
     {
-        string folder = Path.Combine(_root.FullName, FileNameOf(node.Name));
+        string folder = Path.Combine(_root, FileNameOf(node.Name));
         if (_installedBuilds.TryAdd(node.Index, new(StringComparer.Ordinal)))
         {
             node.Wiped += () =>
             {
-                Delete(folder);
+                ScratchFolder.TryDelete(folder);
                 _installedBuilds[node.Index].Clear();
             };
         }
@@ -53,14 +71,6 @@ internal sealed class NodeFolders
             ? name.Replace(".", "%2E", StringComparison.Ordinal)
             : Uri.EscapeDataString(name);
 
-    private static void Delete(string folder)
-    {
-        if (Directory.Exists(folder))
-        {
-            Directory.Delete(folder, recursive: true);
-        }
-    }
-
     private void CopyContent(DirectoryInfo source, string target)
     {
         foreach (
@@ -78,7 +88,7 @@ internal sealed class NodeFolders
             }
             else if (
                 entry is DirectoryInfo { LinkTarget: null, Name: not ("runtimes" or "TestResults") } child
-                && child.FullName != _root.FullName
+                && child.FullName != _root
             )
             {
                 CopyContent(child, copy);

@@ -14,7 +14,7 @@ internal sealed class SqliteDatabase
     private static int _databaseCount;
 
     /// <summary>The name in SQLite. Each run has its own, so that a leaked connection cannot carry data over.</summary>
-    private readonly string _name = $"simlab{++_databaseCount:D8}";
+    private readonly string _name = $"{SqliteCalls.SharedPrefix}{++_databaseCount:D8}";
     private nint _connection;
     private bool _mustErase;
 

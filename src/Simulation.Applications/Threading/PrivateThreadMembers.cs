@@ -1,12 +1,18 @@
 using System.Runtime.CompilerServices;
+using Simulation.Runtime;
 
 namespace Simulation.Applications.Threading;
 
 /// <summary>The internals with which the .NET thread pool runs work items.</summary>
 internal static class PrivateThreadMembers
 {
-    [UnsafeAccessor(UnsafeAccessorKind.Method)]
-    public static extern void ExecuteFromThreadPool(Task task, Thread thread);
+    [UnsafeAccessor(UnsafeAccessorKind.StaticMethod)]
+    public static extern void DispatchWorkItem(
+        [UnsafeAccessorType("System.Threading.ThreadPoolWorkQueue, " + HookAttribute.CoreLibrary)]
+            object? type,
+        object work,
+        Thread thread
+    );
 
     /// <summary>Clears the execution and synchronization contexts that a work item has left on a thread.</summary>
     [UnsafeAccessor(UnsafeAccessorKind.StaticMethod)]

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using Simulation.Kernel.Events;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -40,6 +41,7 @@ internal sealed class ProcessScheduler(
     private SplitMix _hashCodes;
     private int _head;
     private int _budget;
+    private int _exitCode;
     private long _timerCount;
     private bool _isThrottled;
     private bool _isReadyEventPending;
@@ -57,14 +59,25 @@ internal sealed class ProcessScheduler(
     /// <summary>The threads that have not ended, oldest first.</summary>
     public IReadOnlyList<SimThread> Threads => _threads;
 
+    /// <summary>Whether other work of the process could run now.</summary>
+    public bool HasReadyWork => _head < _ready.Count;
+
     /// <summary>Whether the process has crashed or exited. It then runs no more work.</summary>
     public bool HasEnded { get; private set; }
 
     /// <summary>Whether <see cref="UnwindThreads"/> has been called.</summary>
     public bool IsUnwinding { get; private set; }
 
-    /// <summary>Returns random bits for the application.</summary>
-    public ulong NextEntropy() => _entropy.Next();
+    /// <summary>Writes random bytes for the application.</summary>
+    public void FillWithEntropy(Span<byte> buffer)
+    {
+        Span<byte> word = stackalloc byte[sizeof(ulong)];
+        for (int offset = 0; offset < buffer.Length; offset += word.Length)
+        {
+            BinaryPrimitives.WriteUInt64LittleEndian(word, _entropy.Next());
+            word[..Math.Min(word.Length, buffer.Length - offset)].CopyTo(buffer[offset..]);
+        }
+    }
 
     /// <summary>Returns random bits for an identity hash code.</summary>
     public ulong NextHashCode() => _hashCodes.Next();
@@ -153,7 +166,8 @@ internal sealed class ProcessScheduler(
     /// <summary>Schedules the next event after <see cref="TakeNext"/> has returned null.</summary>
     public void Sleep()
     {
-        _isThrottled = _head < _ready.Count;
+        _exitCode = Environment.ExitCode;
+        _isThrottled = HasReadyWork;
         if (_isThrottled)
         {
             SetTimer(Now + 1.Milliseconds, static () => { });
@@ -201,6 +215,8 @@ internal sealed class ProcessScheduler(
             _timerEventAt = SimTime.MaxValue;
         }
 
+        // The exit code is a native variable, which no hook can replace.
+        Environment.ExitCode = _exitCode;
         scheduler.Active = this;
         _budget = _isThrottled ? ItemsPerMillisecond : BurstLength;
         long now = Now.Nanoseconds;
@@ -247,7 +263,7 @@ internal sealed class ProcessScheduler(
         }
 
         EventLoop loop = address.World.Loop;
-        if (_head < _ready.Count && !_isThrottled)
+        if (HasReadyWork && !_isThrottled)
         {
             _isReadyEventPending = true;
             loop.At(loop.Now, this, tag: ReadyTag);

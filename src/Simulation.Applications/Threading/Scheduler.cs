@@ -27,8 +27,18 @@ internal sealed class Scheduler(EventLoop loop)
 
     public WaitList Waiters { get; } = new();
 
+    public LockWaits Locks { get; } = new();
+
     /// <summary>The idle thread pool workers. All processes share them, which avoids most context switches.</summary>
     public Stack<SimThread> IdleWorkers { get; } = new();
+
+    /// <summary>Returns what a blocked thread is waiting for, and where.</summary>
+    public string DescribeWait(SimThread thread) =>
+        (
+            Locks.IsWaiting(thread) ? "waits for a lock"
+            : Waiters.SignalOf(thread) is { } signal ? $"waits on a {signal.GetType().Name}"
+            : "sleeps"
+        ) + (thread.LastSwitchPoint is { } point ? $", last at {point}" : "");
 
     /// <summary>Ends the idle workers after the run. Must be called on the simulation thread.</summary>
     public void StopIdleWorkers()
@@ -135,7 +145,7 @@ internal sealed class Scheduler(EventLoop loop)
         while (Active is { } process)
         {
             _stepCount++;
-            Waiters.WakeLockWaiters();
+            Locks.WakeIfFree();
             if (process.TakeNext() is { } next)
             {
                 return next;

@@ -52,6 +52,9 @@ internal sealed class SimThread(ProcessScheduler process, Thread thread)
     /// <summary>The thread pool work item that the thread runs or is about to run, or null.</summary>
     public object? WorkItem { get; set; }
 
+    /// <summary>The last operation with which the thread synchronized, and its place. Null if there was none.</summary>
+    public string? LastSwitchPoint { get; set; }
+
     /// <summary>Runs the thread's code. Must be the first call on the real thread.</summary>
     public void Run(Action body)
     {
@@ -87,17 +90,14 @@ internal sealed class SimThread(ProcessScheduler process, Thread thread)
             Process.Owner.OnThreadEntered();
             _spinCount = 0;
             UserCodeRewriter.LastLocation = null;
-            switch (WorkItem)
+            LastSwitchPoint = null;
+            if (WorkItem is Action action)
             {
-                case Action action:
-                    action();
-                    break;
-                case Task task:
-                    PrivateThreadMembers.ExecuteFromThreadPool(task, thread);
-                    break;
-                default:
-                    ((IThreadPoolWorkItem)WorkItem).Execute();
-                    break;
+                action();
+            }
+            else
+            {
+                PrivateThreadMembers.DispatchWorkItem(null, WorkItem, thread);
             }
 
             WorkItem = null;
@@ -145,11 +145,29 @@ internal sealed class SimThread(ProcessScheduler process, Thread thread)
     /// <summary>Lets the process's other ready work run first.</summary>
     public void Yield()
     {
+        Preempt(wait: null);
+        CountSpins(SpinsPerYield);
+    }
+
+    /// <summary>Takes the thread off the processor, which the application does not notice.</summary>
+    /// <param name="wait">
+    /// The time after which the thread continues, once all other work waits. With null, it only goes to the end of
+    /// the queue.
+    /// </param>
+    public void Preempt(SimDuration? wait)
+    {
         ThrowIfEnded();
-        Process.Post(this);
+        if (wait is { } duration)
+        {
+            Process.SetTimer(Process.Now + duration, () => Process.Post(this));
+        }
+        else
+        {
+            Process.Post(this);
+        }
+
         Process.Scheduler.PassTurn(this);
         ThrowIfEnded();
-        CountSpins(SpinsPerYield);
     }
 
     /// <summary>Counts steps of a possible busy loop. Code takes no time, so such a loop would never end.</summary>

@@ -2,64 +2,36 @@ using Simulation.Kernel.Time;
 
 namespace Simulation.Applications.Threading;
 
-/// <summary>The threads of a world that wait for an object or a lock, oldest first.</summary>
-/// <remarks>These are lists because hashing an application's object would assign its identity hash code.</remarks>
+/// <summary>The threads of a world that wait for an object, oldest first.</summary>
+/// <remarks>This is a list because hashing an application's object would assign its identity hash code.</remarks>
 internal sealed class WaitList
 {
     private readonly List<Waiter> _waiters = [];
-    private readonly List<Waiter> _lockWaiters = [];
 
     /// <summary>Blocks the current thread until it is woken through an object. Returns false on timeout.</summary>
     /// <param name="signal">The object, which is compared by reference.</param>
     /// <param name="deadline">The timeout on the process's monotonic clock, or null for none.</param>
     /// <param name="condition">Called by the waking thread. The thread keeps waiting if it returns false.</param>
-    public bool Wait(object signal, SimTime? deadline, Func<bool>? condition = null) =>
-        Block(_waiters, new Waiter(SimThread.Current, signal, condition), deadline);
-
-    /// <summary>Blocks the current thread until an object's monitor is free. Returns false on timeout.</summary>
-    public bool WaitForLock(object gate, SimTime? deadline) =>
-        Block(_lockWaiters, new Waiter(SimThread.Current, gate, null), deadline);
-
-    public void WakeOne(object signal) => Wake(signal, count: 1);
-
-    public void WakeAll(object signal) => Wake(signal, int.MaxValue);
-
-    /// <summary>Wakes the threads whose monitor is free. This polls, because leaving a monitor has no hook.</summary>
-    public void WakeLockWaiters()
+    public bool Wait(object signal, SimTime? deadline, Func<bool>? condition = null)
     {
-        foreach (Waiter waiter in _lockWaiters)
-        {
-            if (
-                waiter.Thread.IsWaiting
-                && !Monitor.IsEntered(waiter.Signal)
-                && Monitor.TryEnter(waiter.Signal)
-            )
-            {
-                Monitor.Exit(waiter.Signal);
-                waiter.Thread.Wake();
-            }
-        }
-    }
-
-    /// <summary>Returns what a thread is waiting for.</summary>
-    public string Describe(SimThread thread) =>
-        _lockWaiters.Exists(waiter => waiter.Thread == thread) ? "waits for a lock"
-        : _waiters.Find(waiter => waiter.Thread == thread) is { } found
-            ? $"waits on a {found.Signal.GetType().Name}"
-        : "sleeps";
-
-    private static bool Block(List<Waiter> list, Waiter waiter, SimTime? deadline)
-    {
-        list.Add(waiter);
+        var waiter = new Waiter(SimThread.Current, signal, condition);
+        _waiters.Add(waiter);
         try
         {
             return waiter.Thread.Block(deadline);
         }
         finally
         {
-            list.RemoveAt(list.LastIndexOf(waiter));
+            _waiters.RemoveAt(_waiters.LastIndexOf(waiter));
         }
     }
+
+    public void WakeOne(object signal) => Wake(signal, count: 1);
+
+    public void WakeAll(object signal) => Wake(signal, int.MaxValue);
+
+    /// <summary>Returns the object that a thread is waiting for, or null if it is not in the list.</summary>
+    public object? SignalOf(SimThread thread) => _waiters.Find(waiter => waiter.Thread == thread)?.Signal;
 
     private void Wake(object signal, int count)
     {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Simulation.Applications.Kinds;
 using Simulation.Applications.Processes;
 using Simulation.Applications.Threading;
@@ -18,6 +19,7 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
     private readonly List<ProcessState> _states = [];
     private readonly ReplicaCensus? _census = request.TakesCensus ? new ReplicaCensus() : null;
     private DeployedApplications? _deployed;
+    private IReadOnlyList<string> _waitingThreads = [];
 
     public TraceJournal Journal { get; } = new(request.KeepsWholeTrace);
 
@@ -65,7 +67,9 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
                 return new RunReply(result, _states) { Census = _census?.ToSnapshot() };
             }
 
-            reply = new RunReply(WithVerdicts(result), _states);
+            reply = _deployed!.Host.IsolationProblem is { } problem
+                ? Aborted(cell, problem)
+                : new RunReply(WithVerdicts(result), _states);
         }
         catch (SimulationFailure failure) when (failure.InnerException is ApplicationBlockedException)
         {
@@ -86,7 +90,12 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
             host.DroppedLogLines,
             host.UnsupportedApis,
             host.UnknownHosts
-        );
+        )
+        {
+            StartDate = host.StartDate.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture),
+            PortConflicts = host.Network.PortConflicts,
+            SwitchedPlaces = [.. host.SwitchedPlaces],
+        };
 
     private RunOptions CreateOptions(Action<double> progress) =>
         new()
@@ -101,12 +110,16 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
             AtEnd = processes =>
             {
                 Describe(at: null, processes);
-                _deployed!.Test?.OnRunStopped();
+                _waitingThreads = _deployed!.DescribeThreads();
+                _deployed.Test?.OnRunStopped();
             },
             StopAt = time =>
-                _deployed!.Test?.HasEnded == true && time < cell.End ? new("the test ended", time) : null,
+                _deployed!.Test?.IsOver == true && time < cell.End ? new("the test ended", time) : null,
             OnWorldCreated = world =>
-                (Journal.Trace, _deployed) = (world.Trace, DeployedApplications.Of(world)),
+            {
+                (Journal.Trace, _deployed) = (world.Trace, DeployedApplications.Of(world));
+                _deployed.StartDate = cell.Options.StartInstant;
+            },
         };
 
     private void Describe(SimTime? at, IReadOnlyList<ProcessRef> processes) =>
@@ -143,7 +156,10 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
             {
                 Expectations =
                 [
-                    .. _deployed.Applications.SelectMany(one => new ApplicationVerdicts(one, cell).All()),
+                    .. _deployed.Host.Scheduler.Locks.Deadlocks.Take(1).Select(ApplicationVerdicts.Of),
+                    .. _deployed.Applications.SelectMany(one =>
+                        new ApplicationVerdicts(one, cell, _waitingThreads).All()
+                    ),
                     .. _deployed.Test?.Check() ?? [],
                     .. result.Expectations,
                 ],

@@ -1,4 +1,5 @@
 using Simulation.Kernel.Tracing;
+using Simulation.Runtime;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
@@ -29,23 +30,33 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
     /// <summary>Whether to repeat the run if it fails or its seed is in the sample.</summary>
     public bool ChecksRepeat { get; init; } = true;
 
+    /// <summary>Returns the runtime on which a cell's applications can run.</summary>
+    public static RuntimeNeeds NeedsOf(ScenarioCell cell) =>
+        RuntimeNeeds.Of(cell.Programs.Select(program => program.Path));
+
     /// <summary>Executes the run. Returns null if it is cancelled.</summary>
     /// <exception cref="WorkerException">The run threw an exception.</exception>
     public RunReply? Execute()
     {
+        RuntimeNeeds needs = NeedsOf(cell);
         try
         {
-            return pool.Use(worker =>
-            {
-                RunReply reply = RunOn(worker, Progress);
-                reply = NeedsRepeat(reply) ? pool.Use(other => Repeat(worker, reply, other)) : reply;
-                foreach (TraceRecord record in Sink is null || reply.IsAborted ? [] : TraceOf(worker))
+            return pool.Use(
+                needs,
+                worker =>
                 {
-                    Sink!.Write(record.Time, record.Kind, record.Source, record.Target, record.Detail);
-                }
+                    RunReply reply = RunOn(worker, Progress);
+                    reply = NeedsRepeat(reply)
+                        ? pool.Use(needs, other => Repeat(worker, reply, other))
+                        : reply;
+                    foreach (TraceRecord record in Sink is null || reply.IsAborted ? [] : TraceOf(worker))
+                    {
+                        Sink!.Write(record.Time, record.Kind, record.Source, record.Target, record.Detail);
+                    }
 
-                return reply;
-            });
+                    return reply;
+                }
+            );
         }
         catch (OperationCanceledException)
         {
@@ -60,7 +71,7 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
         && (request.Seed % SampleInterval == 1 || FailureSignature.Of(reply.Result) is not null);
 
     /// <summary>
-    /// Repeats a run in another worker. A library sets itself up when a code path is first used, which changes that one
+    /// Repeats a run in another worker. The framework sets itself up when a code path is first used, which changes that one
     /// run. If the workers have different histories, a difference therefore counts only if it occurs again.
     /// </summary>
     private RunReply Repeat(WorkerProcess worker, RunReply reply, WorkerProcess other)
@@ -92,12 +103,19 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
                     [
                         .. reply.Result.Offences,
                         $"seed {request.Seed} gave a different run in a second process. "
-                            + FirstDifference(worker, other)
-                            + " Check whether an application uses files, native code or static fields of a package.",
+                            + WithAdvice(FirstDifference(worker, other)),
                     ],
                 },
             };
     }
+
+    private static string WithAdvice(string difference) =>
+        difference
+        + (
+            !OperatingSystem.IsLinux() && difference.Contains("bytes of TLS", StringComparison.Ordinal)
+                ? " Use RSA certificates, because the length of an ECDSA signature repeats only on Linux."
+                : " Check whether an application uses files outside its node's folder, native code or thread ids."
+        );
 
     private static bool IsSame(RunReply one, RunReply other) =>
         one.Result.Fingerprint == other.Result.Fingerprint

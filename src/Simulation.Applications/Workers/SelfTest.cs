@@ -46,9 +46,17 @@ internal static class SelfTest
     {
         using World world = Simulator.Current.CreateWorld(seed);
         var host = ApplicationHost.Of(world);
-        var seen = new Observation("the test client did not finish", Guid.Empty, Fingerprint: 0);
+        var seen = new Observation("the test client did not finish", Id: default, Fingerprint: 0);
         Deploy(ServerName, Serve);
-        Deploy("client", async () => seen = seen with { Id = Guid.NewGuid(), Problem = await CheckHooks() });
+        Deploy(
+            "client",
+            async () =>
+                seen = seen with
+                {
+                    Id = (Guid.NewGuid(), new object().GetHashCode()),
+                    Problem = await CheckHooks(),
+                }
+        );
         world.RunUntil(SimTime.Zero + 300.Seconds);
         return seen with
         {
@@ -89,5 +97,5 @@ internal static class SelfTest
         return client.GetStream().ReadByte() == Greeting ? null : "a simulated socket delivered wrong data";
     }
 
-    private sealed record Observation(string? Problem, Guid Id, ulong Fingerprint);
+    private sealed record Observation(string? Problem, (Guid, int) Id, ulong Fingerprint);
 }

@@ -1,35 +1,61 @@
 using System.Diagnostics;
 using Simulation.Applications.Processes;
+using Simulation.Applications.Storage;
 using Simulation.Runtime;
 
 namespace Simulation.Applications.Workers;
 
 /// <summary>Starts worker processes on demand, and keeps them warm between runs. It is thread-safe.</summary>
 /// <param name="createStartInfo">Returns how to start a process that calls <see cref="WorkerServer.Serve"/>.</param>
-internal sealed class WorkerPool(Func<ProcessStartInfo> createStartInfo) : IDisposable
+internal sealed class WorkerPool(Func<RuntimeNeeds, ProcessStartInfo> createStartInfo) : IDisposable
 {
     private readonly Lock _lock = new();
     private readonly List<WorkerProcess> _workers = [];
-    private readonly Stack<WorkerProcess> _idleWorkers = [];
+    private readonly List<(RuntimeNeeds Needs, WorkerProcess Worker)> _idleWorkers = [];
 
-    /// <summary>Returns a pool that starts a program on the patched runtime, which is built on first use.</summary>
-    public static WorkerPool ForProgram(string assembly, string[] arguments)
+    /// <summary>Returns a pool that starts a program on the patched runtimes, which are built on first use.</summary>
+    /// <param name="isDebugged">Whether a debugger must be able to attach to the workers.</param>
+    /// <param name="progress">Receives a message for the user before a runtime is built.</param>
+    public static WorkerPool ForProgram(
+        string assembly,
+        string[] arguments,
+        bool isDebugged,
+        Action<string>? progress
+    )
     {
-        PatchedRuntime runtime = ApplicationRuntime.Prepare();
-        return new WorkerPool(() => runtime.CreateStartInfo(assembly, arguments));
+        Dictionary<int, PatchedRuntime> runtimes = [];
+        return new WorkerPool(needs =>
+        {
+            if (!runtimes.TryGetValue(needs.MajorVersion, out PatchedRuntime? runtime))
+            {
+                runtimes[needs.MajorVersion] = runtime = ApplicationRuntime.Prepare(
+                    needs.MajorVersion,
+                    progress
+                );
+            }
+
+            ProcessStartInfo start = runtime.CreateStartInfo(assembly, arguments, needs.UsesCultures);
+            if (isDebugged)
+            {
+                start.Environment.Remove(PatchedRuntime.DiagnosticsVariable);
+            }
+
+            return start;
+        });
     }
 
     /// <summary>Calls a function with a worker that no other caller uses in the meantime.</summary>
-    public T Use<T>(Func<WorkerProcess, T> work)
+    /// <exception cref="RuntimeSetupException">The runtime is not supported, or the cache is not writable.</exception>
+    public T Use<T>(RuntimeNeeds needs, Func<WorkerProcess, T> work)
     {
-        WorkerProcess worker = Rent();
+        WorkerProcess worker = Rent(needs);
         try
         {
             return work(worker);
         }
         finally
         {
-            Return(worker);
+            Return(needs, worker);
         }
     }
 
@@ -38,39 +64,48 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> createStartInfo) : IDisp
     {
         lock (_lock)
         {
-            _workers.ForEach(worker => worker.Dispose());
+            _workers.ForEach(End);
             _workers.Clear();
             _idleWorkers.Clear();
         }
     }
 
-    private WorkerProcess Rent()
+    private static void End(WorkerProcess worker)
+    {
+        worker.Dispose();
+        NodeFolders.DeleteAbandoned();
+    }
+
+    private WorkerProcess Rent(RuntimeNeeds needs)
     {
         lock (_lock)
         {
-            if (!_idleWorkers.TryPop(out WorkerProcess? worker))
+            int index = _idleWorkers.FindLastIndex(idle => idle.Needs == needs);
+            if (index < 0)
             {
-                worker = new WorkerProcess(createStartInfo());
-                _workers.Add(worker);
+                _workers.Add(new WorkerProcess(createStartInfo(needs)));
+                return _workers[^1];
             }
 
+            WorkerProcess worker = _idleWorkers[index].Worker;
+            _idleWorkers.RemoveAt(index);
             return worker;
         }
     }
 
-    private void Return(WorkerProcess worker)
+    private void Return(RuntimeNeeds needs, WorkerProcess worker)
     {
         lock (_lock)
         {
             if (worker.IsReusable && _workers.Contains(worker))
             {
-                _idleWorkers.Push(worker);
+                _idleWorkers.Add((needs, worker));
                 return;
             }
 
             _workers.Remove(worker);
         }
 
-        worker.Dispose();
+        End(worker);
     }
 }

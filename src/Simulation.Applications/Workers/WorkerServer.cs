@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Simulation.Applications.Kinds;
+using Simulation.Applications.Storage;
 using Simulation.Components;
 using Simulation.Kernel.Determinism;
 using Simulation.Scenarios.Loading;
@@ -12,7 +13,7 @@ namespace Simulation.Applications.Workers;
 /// <summary>The main loop of a worker process, which serves one request at a time on the patched runtime.</summary>
 internal sealed class WorkerServer
 {
-    /// <summary>The number of discarded runs after which the libraries have finished their one-time setup.</summary>
+    /// <summary>The number of discarded runs after which the framework has finished its one-time setup.</summary>
     private const int WarmUpRuns = 2;
 
     /// <summary>The memory use at which a worker is replaced. It leaves room for one more run below 2 GB.</summary>
@@ -63,6 +64,7 @@ internal sealed class WorkerServer
         }
         catch (IOException)
         {
+            NodeFolders.DeleteCurrent();
             Process.GetCurrentProcess().Kill();
         }
     }

@@ -46,11 +46,8 @@ internal sealed class DoctorCommand : Command
     /// <summary>Looks up each hook's target in the installed runtime, and then tests the patched copy.</summary>
     private static void CheckHooks(Shell shell, List<string> problems)
     {
-        using var patcher = new FrameworkPatcher(
-            DotnetInstallation.FrameworkDirectory,
-            ApplicationRuntime.Hooks
-        );
-        IReadOnlyList<string> mismatches = PatchedRuntime.FindProblems(patcher);
+        using var patcher = new FrameworkPatcher(DotnetInstallation.Current, ApplicationRuntime.Hooks);
+        IReadOnlyList<string> mismatches = PatchedRuntime.FindProblems(DotnetInstallation.Current, patcher);
         problems.AddRange(mismatches.Select(mismatch => ".NET applications cannot run: " + mismatch));
         if (mismatches.Count == 0)
         {
@@ -78,7 +75,7 @@ internal sealed class DoctorCommand : Command
         string? problem;
         try
         {
-            problem = new ApplicationWorkers(shell).RunSelfTest();
+            problem = new ApplicationWorkers(shell).RunSelfTest(DotnetInstallation.Current.MajorVersion);
         }
         catch (Exception failure) when (failure is CommandFailure or Win32Exception)
         {

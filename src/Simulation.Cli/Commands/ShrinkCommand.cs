@@ -6,6 +6,7 @@ using Simulation.Cli.Output;
 using Simulation.Cli.Sweeps;
 using Simulation.Reports;
 using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Shrinking;
 
 namespace Simulation.Cli.Commands;
 
@@ -14,7 +15,8 @@ internal sealed class ShrinkCommand : Command
 {
     private const string HelpText = """
         Reduce a failing scenario to a minimal one that fails the same check with the same kind of anomaly.
-        Shrinking removes faults, nodes, clients, operations and options, halves numbers, and may change the seed.
+        Shrinking removes faults, nodes, clients, operations, thread switches and options,
+        halves numbers, and may change the seed.
 
         Examples:
           simlab shrink 7f3c91
@@ -59,11 +61,8 @@ internal sealed class ShrinkCommand : Command
         }
 
         var stored = StoredResult.Of(source);
-        if (
-            FirstFailure(scenario, result => CheckOriginal(stored, result, _runSelector.AllowsChange(parsed)))
-            is not
-            ({ } run, { Signature: { } signature } original)
-        )
+        ApplicationOutput? applications = null;
+        if (FirstFailure(scenario, OnResult) is not ({ } run, { Signature: { } signature } original))
         {
             _shell.Say(_shell.IsInterrupted ? "interrupted" : "nothing fails, so there is nothing to shrink");
             return _shell.IsInterrupted ? ExitCode.Interrupted : ExitCode.Unknown;
@@ -73,9 +72,20 @@ internal sealed class ShrinkCommand : Command
         _shell.Stop.DelayExit();
         _batch.Apply(parsed, _shell, DefaultTimeLimit);
         FailureShrinker shrinker = new(_laboratory, _batch.JobsOf(parsed), () => _shell.Stop.IsStopped);
-        (string smallest, Tried outcome, int trials) = shrinker.Shrink(run.Resolved, original);
+        (string smallest, Tried outcome, int trials) = shrinker.Shrink(
+            applications is { SwitchedPlaces: [_, ..] places }
+                ? ScenarioShrinker.WithSwitchesAt(run.Resolved, places)
+                : run.Resolved,
+            original
+        );
         WriteResult(parsed, scenario.Name, new ShrinkSummary(smallest, signature.Claim, outcome, trials));
         return _shell.IsInterrupted ? ExitCode.Interrupted : ExitCode.Held;
+
+        void OnResult(RunResult result)
+        {
+            CheckOriginal(stored, result, _runSelector.AllowsChange(parsed));
+            applications = result.Applications;
+        }
     }
 
     private (PlannedRun? Run, Tried? Outcome) FirstFailure(LoadedScenario scenario, Action<RunResult> check)

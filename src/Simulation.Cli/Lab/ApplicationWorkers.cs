@@ -34,15 +34,19 @@ internal sealed class ApplicationWorkers
     /// <summary>Builds the patched runtime if a scenario needs it, before child processes would do so unseen.</summary>
     public static void PrepareRuntimeFor(LoadedScenario scenario, Shell shell)
     {
-        if (scenario.Runs.Any(run => run.Scenario?.HasPrograms == true))
+        IEnumerable<int> versions = scenario
+            .Runs.Where(run => run.Scenario?.HasPrograms == true)
+            .Select(run => RemoteRun.NeedsOf(run.Scenario!).MajorVersion);
+        foreach (int major in versions.Distinct())
         {
-            PrepareRuntime(shell);
+            WithRuntime(() => ApplicationRuntime.Prepare(major, shell.Say));
         }
     }
 
     /// <summary>Runs a small test application in a worker. Returns the problem, or null if there is none.</summary>
     /// <exception cref="CommandFailure">The runtime is not supported, or the cache cannot be written.</exception>
-    public string? RunSelfTest() => _pool.Value.Use(SelfTest.RunIn);
+    public string? RunSelfTest(int major) =>
+        WithRuntime(() => _pool.Value.Use(new RuntimeNeeds(major, UsesCultures: true), SelfTest.RunIn));
 
     /// <summary>Executes a run. Returns null if it is cancelled.</summary>
     /// <param name="scenario">The scenario that the cell was loaded from.</param>
@@ -95,13 +99,13 @@ internal sealed class ApplicationWorkers
         return reply?.Result;
     }
 
-    /// <summary>Returns the patched runtime, and prints progress if it must be built first.</summary>
+    /// <summary>Calls a function that needs a patched runtime.</summary>
     /// <exception cref="CommandFailure">The runtime is not supported, or the cache cannot be written.</exception>
-    private static PatchedRuntime PrepareRuntime(Shell? shell)
+    private static T WithRuntime<T>(Func<T> work)
     {
         try
         {
-            return ApplicationRuntime.Prepare(message => shell?.Say(message));
+            return work();
         }
         catch (RuntimeSetupException unsupported)
         {
@@ -113,7 +117,7 @@ internal sealed class ApplicationWorkers
     {
         try
         {
-            return run.Execute();
+            return WithRuntime(run.Execute);
         }
         catch (WorkerException changed) when (changed.Kind == WorkerErrorKind.InvalidScenario)
         {
@@ -130,9 +134,11 @@ internal sealed class ApplicationWorkers
 
     private WorkerPool CreatePool()
     {
-        PatchedRuntime runtime = PrepareRuntime(_shell);
-        var pool = new WorkerPool(() =>
-            runtime.CreateStartInfo(Path.Combine(AppContext.BaseDirectory, "simlab.dll"), [Command])
+        var pool = WorkerPool.ForProgram(
+            Path.Combine(AppContext.BaseDirectory, "simlab.dll"),
+            [Command],
+            isDebugged: false,
+            message => _shell?.Say(message)
         );
         AppDomain.CurrentDomain.ProcessExit += (_, _) => pool.Dispose();
         return pool;

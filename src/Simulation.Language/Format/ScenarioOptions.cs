@@ -1,3 +1,4 @@
+using System.Globalization;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
@@ -48,6 +49,13 @@ public sealed record ScenarioOptions : IValidatedOptions
     [Option("The initial period that is excluded from all metrics.")]
     public SimDuration Warmup { get; init; }
 
+    [Option(
+        "The date in UTC at which the clocks of applications start, such as 2027-01-31 or 2027-01-31T23:59:00Z. "
+            + "Choose one at which their certificates and tokens are valid.",
+        Default = "2030-01-01"
+    )]
+    public string? StartDate { get; init; }
+
     [Option("The regions, their nodes, and the links between them.")]
     public TopologyOptions Topology { get; init; } = new();
 
@@ -88,9 +96,35 @@ public sealed record ScenarioOptions : IValidatedOptions
     [Option("The report settings.")]
     public ReportOptions Report { get; init; } = new();
 
+    /// <summary>The value of <see cref="StartDate"/> in UTC, or null if it is missing or not valid.</summary>
+    public DateTime? StartInstant =>
+        DateTime.TryParseExact(
+            StartDate,
+            [
+                "yyyy-MM-dd",
+                "yyyy-MM-ddTHH:mmK",
+                "yyyy-MM-ddTHH:mm:ssK",
+                "yyyy-MM-dd HH:mmK",
+                "yyyy-MM-dd HH:mm:ssK",
+            ],
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal,
+            out DateTime date
+        ) && date.Year is >= 1970 and <= 2200
+            ? date
+            : null;
+
     /// <inheritdoc/>
     public IEnumerable<(string Key, string Message)> Validate()
     {
+        if (StartDate is not null && StartInstant is null)
+        {
+            yield return (
+                "start-date",
+                $"'{StartDate}' is not a date from 1970 to 2200: write it like 2027-01-31 or 2027-01-31T23:59:00Z"
+            );
+        }
+
         if (Scenario != "v1")
         {
             yield return ("scenario", "unsupported scenario version: use v1");

@@ -18,6 +18,7 @@ namespace Simulation.Scenarios.Shrinking;
 /// <param name="isOver">Returns true to stop and keep the best result so far.</param>
 public sealed class ScenarioShrinker(Func<IEnumerable<string>, int> firstFailing, Func<bool> isOver)
 {
+    private const string SwitchesKey = "thread-switches";
     private const int WindowParts = 64;
     private const int RepetitionsTried = 16;
     private const int SelectedOperationsMax = 4_096;
@@ -67,6 +68,40 @@ public sealed class ScenarioShrinker(Func<IEnumerable<string>, int> firstFailing
         }
 
         return ToYaml(root, _seed);
+    }
+
+    /// <summary>
+    /// Returns a scenario that lists the places at which a run of it switched threads. It gives the same run, and its
+    /// lists can be shrunk.
+    /// </summary>
+    internal static string WithSwitchesAt(
+        string resolved,
+        IEnumerable<(string Component, string Place)> switches
+    )
+    {
+        if (
+            YamlReader.Read("scenario", resolved, new ProblemList()) is not YamlMap root
+            || root.EntryOf("components") is not { Value: YamlMap components } entry
+        )
+        {
+            return resolved;
+        }
+
+        foreach (
+            var places in switches.GroupBy(one => one.Component, one => one.Place, StringComparer.Ordinal)
+        )
+        {
+            if (components.EntryOf(places.Key) is { Key: var name, Value: YamlMap application })
+            {
+                YamlList list = new(
+                    name.Span,
+                    [.. places.Select(place => name with { Text = place, IsPlain = false })]
+                );
+                components = components.With(name, application.With(name with { Text = SwitchesKey }, list));
+            }
+        }
+
+        return ResolvedYamlWriter.Write(root.With(entry.Key, components));
     }
 
     private YamlMap ShrinkOnce(YamlMap root)
@@ -221,7 +256,11 @@ public sealed class ScenarioShrinker(Func<IEnumerable<string>, int> firstFailing
             YamlList list => ShrinkList(list, toScenario),
 
             // With fewer settings or another expected value, an application would fail for a different reason.
-            YamlMap application when application["app"] is YamlScalar => application,
+            YamlMap application when application["app"] is YamlScalar => ShrinkEntry(
+                application,
+                SwitchesKey,
+                toScenario
+            ),
             YamlMap map when map["p50"] is YamlScalar median && Fails(toScenario(median)) => median,
             YamlMap fault when fault["inject"] is not null && fault["every"] is not null => ShrinkMap(
                 WithoutRepetitions(fault, toScenario),

@@ -15,11 +15,20 @@ internal sealed record ApplicationOutput(
     IReadOnlyList<string> UnknownHosts
 )
 {
+    /// <summary>The date and time in UTC at which the run started, in ISO 8601.</summary>
+    public string StartDate { get; init; } = "";
+
+    /// <summary>A sentence for each port that two nodes with a shared localhost tried to use at once.</summary>
+    public IReadOnlyList<string> PortConflicts { get; init; } = [];
+
+    /// <summary>The places in the code at which the seed switched threads.</summary>
+    public IReadOnlyList<(string Component, string Place)> SwitchedPlaces { get; init; } = [];
+
     /// <summary>Returns the lines up to and including a time, or all lines if it is null.</summary>
     public IEnumerable<ApplicationLogLine> LogUntil(SimTime? end) =>
         Log.TakeWhile(line => end is null || line.Time <= end);
 
-    /// <summary>Returns one sentence for each unsupported API and unknown host.</summary>
+    /// <summary>Returns one sentence for each unsupported API, unknown host and likely mistake in the set-up.</summary>
     public IEnumerable<string> Warnings() =>
         UnsupportedApis
             .Select(api => $"simlab does not simulate {api}, so the application got an exception.")
@@ -27,6 +36,15 @@ internal sealed record ApplicationOutput(
                 UnknownHosts.Select(host =>
                     $"The host name '{host}' did not resolve, because no node has it."
                 )
+            )
+            .Concat(PortConflicts)
+            .Concat(
+                Log.Any(line => line.Text.Contains("NotTimeValid", StringComparison.Ordinal))
+                    ?
+                    [
+                        $"A certificate was not valid at {StartDate}. To simulate another date, set 'start-date'.",
+                    ]
+                    : []
             );
 }
 

@@ -29,6 +29,20 @@ internal sealed class ProgramBinder(UserCodeGate gate, KindCatalog kinds, Proble
             )
             : root;
 
+    /// <summary>Refuses a start date that no program would see. Call it after <see cref="Bind"/>.</summary>
+    public void CheckStartDate(YamlMap root)
+    {
+        if (_programs.Count == 0 && root.EntryOf("start-date") is { } entry)
+        {
+            problems.Error(
+                ProblemCode.DoesNotFit,
+                entry.Key.Span,
+                "'start-date' has no effect, because only applications see a date",
+                "remove it"
+            );
+        }
+    }
+
     private YamlEntry BindComponent(YamlEntry entry) =>
         entry.Value is YamlMap component && component.KindIn(kinds)?.Programs is { } programs
             ? entry with

@@ -345,6 +345,7 @@ public sealed class ScenarioLoader
             }
         }
 
+        programs.CheckStartDate(plain);
         new LockCheck(bound, plain, _problems).Check();
         new KeySpaceCheck(bound, plain, _problems).Check();
         new ConsistencyCheck(bound, plain, _problems).Check();

@@ -16,12 +16,10 @@ internal static class ArchitectureRunner
     private const string File = "architecture.yaml";
 
     /// <summary>The workers, which end when this process does.</summary>
-    private static readonly WorkerPool Workers = new(() =>
-        new ProcessStartInfo(
-            "dotnet",
-            [Path.Combine(AppContext.BaseDirectory, "simlab.dll"), ApplicationWorkers.Command]
-        )
-    );
+    private static readonly WorkerPool Workers = new(_ => new ProcessStartInfo(
+        "dotnet",
+        [Path.Combine(AppContext.BaseDirectory, "simlab.dll"), ApplicationWorkers.Command]
+    ));
 
     /// <summary>Runs a scenario that has one cell.</summary>
     public static RunResult Run(string text)

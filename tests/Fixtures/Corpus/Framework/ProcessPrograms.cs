@@ -85,11 +85,12 @@ public static class ProcessPrograms
         var requests = 0;
         AppDomain.CurrentDomain.AssemblyResolve += (_, data) =>
         {
-            requests += data.Name.StartsWith("Corpus.") ? 1 : 0;
+            requests += data.Name.StartsWith("Corpus.Absent") ? 1 : 0;
             return data.Name.StartsWith("Corpus.Plugin") ? Assembly.LoadFrom(PluginPath) : null;
         };
         Pause();
         WriteLine(Assembly.Load("Corpus.Plugin").GetName().Name);
+        WriteLine(Outcome(() => Assembly.Load("Corpus.Absent")));
         Pause();
         WriteLine($"requests: {requests}");
     }

@@ -1,0 +1,35 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+
+namespace Simulation.Runtime;
+
+/// <summary>Describes compiled code in the terms of its source.</summary>
+internal static class SourceNames
+{
+    /// <summary>Returns a method's name in the source. A lambda or state machine is named after its method.</summary>
+    public static string Of(MethodDefinition method)
+    {
+        string name = method.Name;
+        TypeDefinition type = method.DeclaringType;
+        for (; type.IsNested && type.Name.StartsWith('<'); type = type.DeclaringType)
+        {
+            name =
+                name.StartsWith('<') || type.Name.StartsWith("<>", StringComparison.Ordinal)
+                    ? name
+                    : type.Name;
+        }
+
+        return $"{type.FullName.Replace('/', '.')}.{name.TrimStart('<').Split('>')[0]}";
+    }
+
+    /// <summary>Returns the file and line of an IL offset, as in <c> (Program.cs:12)</c>. Empty without symbols.</summary>
+    public static string LineOf(MethodDefinition method, int offset)
+    {
+        IEnumerable<SequencePoint> points = method.DebugInformation.SequencePoints.Where(one =>
+            !one.IsHidden
+        );
+        return (points.LastOrDefault(one => one.Offset <= offset) ?? points.FirstOrDefault()) is { } point
+            ? $" ({point.Document.Url.Split('/', '\\')[^1]}:{point.StartLine})"
+            : "";
+    }
+}
