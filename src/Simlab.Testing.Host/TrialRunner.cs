@@ -59,15 +59,13 @@ internal sealed class TrialRunner : IDisposable
 
     private RunReply RunInWorker(Trial trial, bool checksRepeat)
     {
-        if (DebugSession.IsRequested && !_pool.IsValueCreated)
+        bool isFirst = !_pool.IsValueCreated;
+        var run = new RemoteRun(_pool.Value, trial.Cell, trial.Request) { ChecksRepeat = checksRepeat };
+        if (isFirst && DebugSession.IsRequested)
         {
-            int id = _pool.Value.Use(RemoteRun.NeedsOf(trial.Cell), worker => worker.Id);
-            Console.Error.WriteLine($"simlab: attach a debugger to process {id}");
+            Console.Error.WriteLine($"simlab: attach a debugger to process {run.StartWorker()}");
         }
 
-        return new RemoteRun(_pool.Value, trial.Cell, trial.Request)
-        {
-            ChecksRepeat = checksRepeat,
-        }.Execute()!;
+        return run.Execute()!;
     }
 }

@@ -57,6 +57,7 @@ internal sealed partial class FrameworkState(HashSet<MethodDefinition> replaced)
             IModifierType modified => HoldsResource(modified.ElementType),
             GenericInstanceType generic => IsCollection(generic)
                 && generic.GenericArguments.Any(IsDisposable),
+            TypeDefinition { BaseType: GenericInstanceType collection } => HoldsResource(collection),
             _ => Resources.Contains(type.FullName, StringComparer.Ordinal),
         };
 

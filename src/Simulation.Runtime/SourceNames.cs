@@ -6,7 +6,7 @@ namespace Simulation.Runtime;
 /// <summary>Describes compiled code in the terms of its source.</summary>
 internal static class SourceNames
 {
-    /// <summary>Returns a method's name in the source. A lambda or state machine is named after its method.</summary>
+    /// <summary>Returns a method's type and name. A lambda or state machine is named after its method.</summary>
     public static string Of(MethodDefinition method)
     {
         string name = method.Name;
@@ -19,7 +19,7 @@ internal static class SourceNames
                     : type.Name;
         }
 
-        return $"{type.FullName.Replace('/', '.')}.{name.TrimStart('<').Split('>')[0]}";
+        return $"{type.FullName[(type.FullName.LastIndexOf('.') + 1)..].Replace('/', '.')}.{name.TrimStart('<').Split('>')[0]}";
     }
 
     /// <summary>Returns the file and line of an IL offset, as in <c> (Program.cs:12)</c>. Empty without symbols.</summary>

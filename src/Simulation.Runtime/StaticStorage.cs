@@ -1,7 +1,7 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 
 namespace Simulation.Runtime;
 
@@ -20,6 +20,9 @@ internal sealed class StaticStorage
     private const BindingFlags Declared =
         BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
+    /// <summary>The storage of all threads outside the simulation, which is why this class is thread-safe.</summary>
+    private static readonly StaticStorage Outside = new();
+
     [ThreadStatic]
     private static StaticStorage? _current;
 
@@ -28,12 +31,12 @@ internal sealed class StaticStorage
 
     private static long _count;
 
-    private readonly Dictionary<nint, TypeStatics> _types = [];
+    private readonly ConcurrentDictionary<nint, TypeStatics> _types = new(concurrencyLevel: 1, capacity: 64);
 
-    /// <summary>The current thread's storage. A thread outside the simulation has its own.</summary>
+    /// <summary>The current thread's storage.</summary>
     public static StaticStorage Current
     {
-        get => _current ??= new StaticStorage();
+        get => _current ?? Outside;
         set => _current = value;
     }
 
@@ -61,19 +64,14 @@ internal sealed class StaticStorage
 
     /// <summary>Returns the current process's copy of a field, after its type has been initialized.</summary>
     public static ref T Field<T>(Type owner, int index) =>
-        ref Unsafe.As<StrongBox<T>>(Initialized(owner).Slot(index) ??= new StrongBox<T>()).Value!;
+        ref Initialized(owner).Slot<StrongBox<T>>(index).Value!;
 
     /// <summary>Returns the copy of a thread-static field for the current process and thread.</summary>
-    public static ref T ThreadField<T>(Type owner, int index)
-    {
-        Dictionary<Thread, StrongBox<T>> copies = Field<Dictionary<Thread, StrongBox<T>>?>(
-            owner,
-            index
-        ) ??= [];
-        return ref (
-            CollectionsMarshal.GetValueRefOrAddDefault(copies, Thread.CurrentThread, out _) ??= new()
-        ).Value!;
-    }
+    public static ref T ThreadField<T>(Type owner, int index) =>
+        ref Initialized(owner)
+            .Slot<ConcurrentDictionary<Thread, StrongBox<T>>>(index)
+            .GetOrAdd(Thread.CurrentThread, static _ => new StrongBox<T>())
+            .Value!;
 
     /// <summary>Runs a type's static constructor, unless it has already run in the current process.</summary>
     public static void Initialize(Type type) => Initialized(type);
@@ -89,7 +87,7 @@ internal sealed class StaticStorage
 
     private static TypeStatics Initialized(Type type)
     {
-        TypeStatics statics = Current.Of(type);
+        TypeStatics statics = Current._types.GetOrAdd(type.TypeHandle.Value, static _ => new TypeStatics());
         if (!statics.IsInitialized)
         {
             statics.RunInitializer(type);
@@ -98,19 +96,7 @@ internal sealed class StaticStorage
         return statics;
     }
 
-    private TypeStatics Of(Type type)
-    {
-        nint key = type.TypeHandle.Value;
-        if (!_types.TryGetValue(key, out TypeStatics? statics))
-        {
-            statics = new TypeStatics();
-            _types.Add(key, statics);
-        }
-
-        return statics;
-    }
-
-    /// <summary>The fields of one type. Each slot holds a <see cref="StrongBox{T}"/> once it has been used.</summary>
+    /// <summary>The fields of one type. Each slot holds its field's value once it has been used.</summary>
     private sealed class TypeStatics
     {
         private readonly object _gate = new();
@@ -120,15 +106,10 @@ internal sealed class StaticStorage
 
         public bool IsInitialized { get; private set; }
 
-        public ref object? Slot(int index)
-        {
-            if (index >= _slots.Length)
-            {
-                Array.Resize(ref _slots, index + 4);
-            }
-
-            return ref _slots[index];
-        }
+        public T Slot<T>(int index)
+            where T : class, new() =>
+            Unsafe.As<T>(_slots is var slots && index < slots.Length ? slots[index] : null)
+            ?? Create<T>(index);
 
         /// <summary>Runs the initializer as .NET does: other threads wait, and a failure is permanent.</summary>
         public void RunInitializer(Type type)
@@ -159,6 +140,21 @@ internal sealed class StaticStorage
             if (_failure is not null)
             {
                 throw _failure;
+            }
+        }
+
+        private T Create<T>(int index)
+            where T : class, new()
+        {
+            var created = new T();
+            lock (_gate)
+            {
+                if (index >= _slots.Length)
+                {
+                    Array.Resize(ref _slots, (2 * index) + 4);
+                }
+
+                return (T)(_slots[index] ??= created);
             }
         }
     }

@@ -1,3 +1,5 @@
+using Microsoft.AspNetCore.Builder;
+
 namespace Simlab.Testing.Tests;
 
 /// <summary>Tests that must fail although their body returns, or although no expectation fails.</summary>
@@ -78,6 +80,54 @@ public sealed class FalsePassTests
         );
 
         Assert.Matches(@"a task that the test body did not await at .*\n.*forgotten", message);
+    }
+
+    [SlowFact]
+    public async Task Assertion_in_a_server_of_the_body_fails_the_test()
+    {
+        Task simulation = Simulate.Run(
+            1,
+            async lab =>
+            {
+                await using WebApplication server = WebApplication.CreateSlimBuilder().Build();
+                server.Run(_ => throw Record.Exception(() => Assert.Fail("in a handler")));
+                server.Urls.Add("http://localhost:5000");
+                await server.StartAsync();
+                using var http = new HttpClient();
+                await http.GetAsync(new Uri("http://localhost:5000"));
+            }
+        );
+
+        Assert.Matches(
+            @"an assertion in a server of the test body at .*\n.*in a handler",
+            await Failure.Of(simulation)
+        );
+    }
+
+    [SlowFact]
+    public async Task Node_that_must_finish_reaches_its_assertion_after_the_body_has_returned()
+    {
+        Task simulation = Simulate.Run(
+            1,
+            lab =>
+            {
+                lab.StartDate = new DateTimeOffset(2027, 3, 4, 5, 0, 0, TimeSpan.Zero);
+                lab.Node(
+                        "job",
+                        async () =>
+                        {
+                            await Task.Delay(TimeSpan.FromMinutes(1));
+                            Assert.Fail($"{Environment.ProcessorCount} processors at {DateTime.UtcNow:s}");
+                        }
+                    )
+                    .MustFinish()
+                    .Processors(7)
+                    .ThreadSwitches("packages");
+                return Task.CompletedTask;
+            }
+        );
+
+        Assert.Contains("7 processors at 2027-03-04T05:01:00", await Failure.Of(simulation));
     }
 
     [SlowFact]

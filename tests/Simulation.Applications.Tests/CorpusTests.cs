@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text;
 using System.Text.Json.Nodes;
 using Simulation.Applications.Processes;
 using Simulation.Applications.Storage;
@@ -16,8 +17,8 @@ public sealed class CorpusTests
 {
     private static readonly Lazy<string> BuiltCorpus = new(Build);
 
-    /// <summary>The number of nodes and the seed of each round. The first round meets no warm code.</summary>
-    private static readonly (int Nodes, int Seed)[] Rounds = [(2, 1), (1, 2), (2, 3)];
+    /// <summary>The number of nodes and the seed of each round. The first meets cold code, and the others must repeat.</summary>
+    private static readonly (int Nodes, int Seed)[] Rounds = [(1, 1), (2, 2), (2, 2)];
 
     [SlowTheory]
     [InlineData("Framework", 80)]
@@ -29,7 +30,7 @@ public sealed class CorpusTests
     public void Programs_behave_as_real_processes_do_on_the_newest_runtime()
     {
         Requirement.Linux("its runtime pack");
-        Compare(RuntimePacks.Install("11.0.0"), "Framework", countMin: 80, Rounds[..1]);
+        Compare(RuntimePacks.Install("11.0.0"), "Framework", countMin: 80, Rounds[1..2]);
     }
 
     private static void Compare(
@@ -54,20 +55,34 @@ public sealed class CorpusTests
         ];
 
         using var worker = new Worker(runtime);
-        IEnumerable<string> differences =
-            from round in rounds
-            from program in expected
-            let real = string.Join('\n', Enumerable.Repeat(program.Outcome, round.Nodes))
-            let simulated = worker.Run(
-                static request => Simulate(request),
-                $"{program.Name} {round.Nodes} {round.Seed} {app}"
-            )
-            where simulated != real
-            select $"== {program.Name} on {round.Nodes} nodes with seed {round.Seed}:\n{simulated}\n-- for real:\n{program.Outcome}\n";
-        string report = string.Concat(differences);
-        Assert.True(report.Length == 0, report);
+        var report = new StringBuilder();
+        Dictionary<string, string> fingerprints = [];
+        foreach ((int nodes, int seed) in rounds)
+        {
+            foreach ((string name, string real) in expected)
+            {
+                string run = $"{name} {nodes} {seed}";
+                string[] reply = worker
+                    .Run(static request => Simulate(request), $"{run} {app}")
+                    .Split('\n', 2);
+                if (reply[1] != string.Join('\n', Enumerable.Repeat(real, nodes)))
+                {
+                    report.Append(
+                        $"== {name} on {nodes} nodes with seed {seed}:\n{reply[1]}\n-- for real:\n{real}\n"
+                    );
+                }
+
+                if (!fingerprints.TryAdd(run, reply[0]) && fingerprints[run] != reply[0])
+                {
+                    report.Append($"== {name} did not repeat\n");
+                }
+            }
+        }
+
+        Assert.True(report.Length == 0, report.ToString());
     }
 
+    /// <summary>Returns the fingerprint of a run, and then the outcome on each node.</summary>
     private static string Simulate(string request)
     {
         string[] parts = request.Split(' ', 4);
@@ -88,7 +103,11 @@ public sealed class CorpusTests
         }
 
         cluster.RunUntil(120);
-        return cluster.Host.IsolationProblem ?? string.Join('\n', nodes.Select(cluster.OutcomeOf));
+        Assert.Null(cluster.Host.IsolationProblem);
+        return string.Join(
+            '\n',
+            nodes.Select(cluster.OutcomeOf).Prepend($"{cluster.World.Trace.Fingerprint}")
+        );
     }
 
     /// <summary>Builds the corpus, and returns its folder. Its library then counts as a package.</summary>

@@ -211,11 +211,7 @@ public sealed class LifeCycleTests
 
             string message = Assert.IsType<ApplicationBlockedException>(failure.InnerException).Message;
             Assert.StartsWith("app0@a: the thread 'Main' is blocked", message, StringComparison.Ordinal);
-            Assert.Contains(
-                "sleep of libc in Conformance.Lifetime.RunCase",
-                message,
-                StringComparison.Ordinal
-            );
+            Assert.Contains("sleep of libc in Lifetime.RunCase", message, StringComparison.Ordinal);
         });
     }
 

@@ -28,19 +28,9 @@ public sealed class LoadContextTests
             package.Write(Path.Combine(folder.Path, "System.Text.Json.dll"));
         }
 
-        string app = Path.Combine(folder.Path, "App.dll");
-        File.Copy(TestCluster.ConformancePath, app);
-        File.WriteAllText(
-            ApplicationFiles.DependenciesPath(app),
-            """
-            {
-              "runtimeTarget": {"name": "net"},
-              "targets": {"net": {"Json/1": {"runtime": {"System.Text.Json.dll": {}}}}},
-              "libraries": {"Json/1": {"type": "package", "sha512": ""}}
-            }
-            """
+        var context = ApplicationLoadContext.For(
+            TestPackage.AddTo(folder.Path, "runtime", "System.Text.Json.dll")
         );
-        var context = ApplicationLoadContext.For(app);
         bool IsSeparate(string name) =>
             AssemblyLoadContext.GetLoadContext(context.LoadFromAssemblyName(new AssemblyName(name)))
             == context;

@@ -53,6 +53,29 @@ public sealed class RuntimeCacheTests : IDisposable
         Assert.Equal("second", Read(Cache.GetOrBuild("entry", Write("second"))));
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("\0\0\0\0\0")]
+    public void An_entry_with_a_damaged_file_is_rebuilt(string damaged)
+    {
+        Write(damaged)(Cache.GetOrBuild("entry", Write("first")));
+
+        Assert.Equal("second", Read(Cache.GetOrBuild("entry", Write("second"))));
+    }
+
+    [Fact]
+    public void The_folder_of_a_killed_build_is_deleted()
+    {
+        string entry = Cache.GetOrBuild("entry", Write("first"));
+        string killed = Path.Combine(Cache.EntriesDirectory, "building-1");
+        Write("half")(Directory.CreateDirectory(killed).FullName);
+        File.WriteAllText(killed + ".lock", "");
+
+        Cache.GetOrBuild("entry", Write("second"));
+
+        Assert.Equal([entry], Directory.GetFileSystemEntries(Cache.EntriesDirectory));
+    }
+
     [Fact]
     public void Building_deletes_the_entries_that_were_not_used_for_two_weeks()
     {

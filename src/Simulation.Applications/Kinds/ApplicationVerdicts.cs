@@ -31,7 +31,7 @@ internal sealed class ApplicationVerdicts(
             IsWarning: false,
             Judgement.Failed,
             "deadlock",
-            $"At {deadlock.Time}, threads of {deadlock.Process} began to wait for each other:\n{string.Join('\n', deadlock.Waits)}",
+            $"At {deadlock.Time}, threads of {deadlock.Process} began to wait for each other.\n{string.Join('\n', deadlock.Waits)}",
             deadlock.Time
         )
         {

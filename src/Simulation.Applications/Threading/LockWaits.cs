@@ -100,8 +100,9 @@ internal sealed class LockWaits
         cycle.ForEach(waiter => waiter.IsReported = true);
         IEnumerable<string> waits = cycle.Select(
             (waiter, index) =>
-                $"{index + 1}. {waiter.Thread} waits for {((index + 1) % cycle.Count) + 1}"
-                + (waiter.Thread.LastSwitchPoint is { } point ? $" at {point}" : "")
+                $"Thread {index + 1} ({waiter.Thread.Thread.Name ?? "no name"}) waits for thread "
+                + $"{((index + 1) % cycle.Count) + 1}"
+                + (waiter.Thread.LastSwitchPoint is { } point ? $" at {point}." : ".")
         );
         ProcessScheduler process = first.Thread.Process;
         _deadlocks.Add(new Deadlock(process.Address.Name, process.Address.World.Loop.Now, [.. waits]));

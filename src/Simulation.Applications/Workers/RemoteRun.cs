@@ -34,6 +34,9 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
     public static RuntimeNeeds NeedsOf(ScenarioCell cell) =>
         RuntimeNeeds.Of(cell.Programs.Select(program => program.Path));
 
+    /// <summary>Starts the worker that the run will use, and returns its process id.</summary>
+    public int StartWorker() => pool.Use(NeedsOf(cell), worker => worker.Id);
+
     /// <summary>Executes the run. Returns null if it is cancelled.</summary>
     /// <exception cref="WorkerException">The run threw an exception.</exception>
     public RunReply? Execute()

@@ -28,6 +28,9 @@ public sealed class ApplicationInputTests : IDisposable
     [InlineData("events: {Down: x}", "not a valid event name")]
     [InlineData("env: {'A=B': x}", "not a valid variable name")]
     [InlineData("port: 70000", "65535")]
+    [InlineData("processors: 0", "at least 1")]
+    [InlineData("thread-switches: [project]", "'project' is not a place")]
+    [InlineData("isolated-assemblies: [Npgsql]", "all packages are isolated")]
     public void An_invalid_option_is_reported_at_its_line(string keys, string message)
     {
         Problem problem = Assert.Single(Load(Alone(keys)).Found);
@@ -54,6 +57,33 @@ public sealed class ApplicationInputTests : IDisposable
         );
 
         Assert.Contains(message, problem.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("2027-02-30")]
+    [InlineData("31.01.2027")]
+    [InlineData("9999-01-01")]
+    [InlineData("today")]
+    public void An_invalid_start_date_gets_an_example(string date) =>
+        Assert.Contains(
+            "write it like 2027-01-31",
+            Assert.Single(Load(Alone("args: [idle]") + $"start-date: {date}").Found).Message,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void A_start_date_needs_an_application()
+    {
+        const string Text = """
+            scenario: v1
+            name: it
+            start-date: 2027-01-31
+            duration: 2s
+            components: {store: {kind: kv-store, consistency: linearizable} }
+            workload: [{name: users, target: store, rate: 10/s}]
+            """;
+
+        Assert.Equal(3, Assert.Single(Load(Text).Found).Where.Line);
     }
 
     [Fact]

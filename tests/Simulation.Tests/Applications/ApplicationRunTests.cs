@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Simulation.Cli.Lab;
 using Simulation.Reports;
 using Simulation.Scenarios.Running;
 using Simulation.Tests.Guards;
@@ -7,13 +6,11 @@ using static Simulation.Tests.Applications.ApplicationScenarios;
 
 namespace Simulation.Tests.Applications;
 
-/// <summary>Runs applications in worker processes. Most tests share the workers, to warm them up only once.</summary>
+/// <summary>Runs applications in worker processes.</summary>
 public sealed class ApplicationRunTests : IDisposable
 {
     private const string Shared = "env: {Database: '{db}'}";
     private const string Linearizable = "expect: [{that: history(users) is linearizable}]";
-
-    private static readonly ILaboratory Lab = Laboratory.Create();
 
     private readonly Site _site = new();
 
@@ -291,24 +288,21 @@ public sealed class ApplicationRunTests : IDisposable
         });
     }
 
+    [SlowFact]
+    public async Task A_run_leaves_no_temporary_files()
+    {
+        _site.Write("it.yaml", Alone("args: [throw]"));
+        string temporary = Directory.CreateDirectory(_site.PathOf("temporary")).FullName;
+        _site.Variables["TMPDIR"] = temporary;
+
+        (int exit, _) = await _site.RunAsync("run", "it.yaml");
+
+        Assert.Equal((int)ExitCode.Failed, exit);
+        Assert.Empty(Directory.GetFileSystemEntries(temporary));
+    }
+
     private static IEnumerable<ExpectationOutcome> NotHeld(RunResult run) =>
         run.Expectations.Where(outcome => outcome.Judgement != Judgement.Held);
-
-    private static RunResult Run(string text)
-    {
-        LoadedScenario scenario = Lab.Load(
-            new ScenarioSource
-            {
-                Path = "it.yaml",
-                Text = text,
-                ExtensionsRefused = null,
-            }
-        );
-        Assert.Equal("", scenario.Problems(false));
-        RunResult result = scenario.Runs[0].Run(new RunWishes())!;
-        Assert.Empty(result.Offences);
-        return result;
-    }
 
     private Task<string> ReadAsync(string file) =>
         File.ReadAllTextAsync(

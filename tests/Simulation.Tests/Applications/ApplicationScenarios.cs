@@ -1,3 +1,5 @@
+using Simulation.Cli.Lab;
+using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Applications;
@@ -9,6 +11,8 @@ internal static class ApplicationScenarios
     public const string Requests =
         """args: [serve], read: {get: "/{key}", value: value}, write: {put: "/{key}", json: {to: "{value}"}}""";
 
+    private static readonly ILaboratory Lab = Laboratory.Create();
+
     /// <summary>The application, built in the same configuration as the tests.</summary>
     public static string App { get; } =
         Repository.PathOf(
@@ -19,6 +23,23 @@ internal static class ApplicationScenarios
             "net10.0",
             "Simulation.TestApplication.dll"
         );
+
+    /// <summary>Runs a scenario in workers that all tests share, to warm them up only once.</summary>
+    public static RunResult Run(string text)
+    {
+        LoadedScenario scenario = Lab.Load(
+            new ScenarioSource
+            {
+                Path = "it.yaml",
+                Text = text,
+                ExtensionsRefused = null,
+            }
+        );
+        Assert.Equal("", scenario.Problems(false));
+        RunResult result = scenario.Runs[0].Run(new RunWishes())!;
+        Assert.Empty(result.Offences);
+        return result;
+    }
 
     /// <summary>Returns a scenario with one instance and no workload.</summary>
     public static string Alone(string keys) =>

@@ -26,9 +26,11 @@ public sealed partial class GateTests
                 // A test finds its own delegate in the simulated process.
                 "Simlab.Testing/DelegateReference.cs",
                 // Hooks run on behalf of an application that is already running.
-                "Simulation.Applications/Hooks/EnvironmentHooks.cs",
+                "Simulation.Applications/Hooks/AssemblyHooks.cs",
                 "Simulation.Applications/Hooks/LifetimeHooks.cs",
                 "Simulation.Applications/Hooks/MachineHooks.cs",
+                "Simulation.Applications/Processes/OpenSslEntropy.cs",
+                "Simulation.Applications/Processes/ProcessStatics.cs",
                 "Simulation.Applications/Storage/SqliteLibrary.cs",
                 "Simulation.Components/Extensions/UserAssembly.cs",
                 "Simulation.Runtime/ApplicationLoadContext.cs",
@@ -56,10 +58,14 @@ public sealed partial class GateTests
                 "Simulation.Kernel/Archives/Archive.cs",
                 // The .NET installation, the cache and the files of applications.
                 "Simulation.Runtime/ApplicationFiles.cs",
+                "Simulation.Runtime/ApplicationLoadContext.cs",
                 "Simulation.Runtime/AssemblyRewriter.cs",
                 "Simulation.Runtime/DotnetInstallation.cs",
+                "Simulation.Runtime/FrameworkBinding.cs",
                 "Simulation.Runtime/PatchedRuntime.cs",
                 "Simulation.Runtime/RuntimeCache.cs",
+                "Simulation.Runtime/RuntimeConfig.cs",
+                "Simulation.Runtime/ScratchFolder.cs",
             ],
             Repository
                 .SourceFiles.Where(file =>

@@ -25,6 +25,9 @@ internal sealed class Site : IDisposable
     /// <summary>Whether any code of My.dll has run.</summary>
     public bool HasRunUserCode => File.Exists(PathOf("ran"));
 
+    /// <summary>The environment variables that the processes get besides those of the tests.</summary>
+    public Dictionary<string, string> Variables { get; } = [];
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public string PathOf(string name) => Path.GetFullPath(Path.Combine(_home.FullName, "site", name));
@@ -52,6 +55,11 @@ internal sealed class Site : IDisposable
             RedirectStandardError = true,
         };
         start.Environment["COLUMNS"] = "0";
+        foreach ((string name, string value) in Variables)
+        {
+            start.Environment[name] = value;
+        }
+
         _processes.Add(Process.Start(start)!);
         return _processes[^1];
     }
