@@ -24,7 +24,7 @@ internal sealed class AssertionMonitor
         "Shouldly.ShouldAssertException",
     ];
 
-    /// <summary>The name prefixes of the assemblies that catch the exceptions of handlers, services and actors.</summary>
+    /// <summary>The prefixes of the assemblies that catch the exceptions of handlers, services and actors.</summary>
     private static readonly string[] Servers =
     [
         "Microsoft.AspNetCore.",

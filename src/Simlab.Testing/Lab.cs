@@ -42,7 +42,7 @@ public sealed class Lab
             );
     }
 
-    /// <summary>The date at which the clocks of all nodes start, in whole seconds. Default: 2030-01-01 in UTC.</summary>
+    /// <summary>The date at which all clocks start, in whole seconds. Default: 2030-01-01 in UTC.</summary>
     public DateTimeOffset StartDate
     {
         get => _scenario.StartDate ?? new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero);

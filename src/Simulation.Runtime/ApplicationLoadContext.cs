@@ -119,7 +119,7 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
         return LoadFromAssemblyName(new AssemblyName { Name = name.Name });
     }
 
-    /// <summary>Returns whether a loaded assembly is one that the application gets when it asks for that name.</summary>
+    /// <summary>Returns whether a loaded assembly is the one that the application gets for that name.</summary>
     public bool Uses(Assembly assembly)
     {
         using var _ = HookTable.Suspend();

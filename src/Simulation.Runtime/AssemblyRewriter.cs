@@ -9,7 +9,7 @@ namespace Simulation.Runtime;
 /// keeps the results in the cache.
 /// </summary>
 /// <param name="projects">The names of the user's own assemblies.</param>
-/// <param name="frameworkAssemblies">The names in the framework that are also rewritten, such as newer packages.</param>
+/// <param name="frameworkAssemblies">The names in the framework to rewrite too, such as newer packages.</param>
 /// <param name="findFile">Returns the path of the assembly with a simple name, or null.</param>
 /// <param name="cache">The cache for rewritten assemblies.</param>
 internal sealed class AssemblyRewriter(

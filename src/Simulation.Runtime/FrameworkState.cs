@@ -47,7 +47,7 @@ internal sealed partial class FrameworkState(HashSet<MethodDefinition> replaced)
             .Where(field => StaticsRewriter.IsState(field) && !StaticsRewriter.IsThreadStatic(field));
     }
 
-    /// <summary>Returns whether a method has no result. A cache also stores its arguments, but returns a value.</summary>
+    /// <summary>Returns whether a method has no result. A cache stores its arguments too, but has one.</summary>
     private static bool IsCommand(MethodDefinition method) =>
         method.ReturnType.MetadataType == MetadataType.Void;
 

@@ -13,7 +13,7 @@ internal static class HookTable
     public const string TypeName = "HookTable";
     public const string FlagName = "IsEnabled";
 
-    /// <summary>The name of the class with one process's copies of static fields, and of the field that holds it.</summary>
+    /// <summary>The name of the class with a process's copies of static fields, and of its field here.</summary>
     public const string FieldsName = "ProcessFields";
 
     private const string QualifiedName = $"{Namespace}.{TypeName}, {HookAttribute.CoreLibrary}";
@@ -29,7 +29,7 @@ internal static class HookTable
     /// <summary>The copies of static fields that the current thread uses while its hooks are on.</summary>
     public static ref object ProcessFields => ref Fields(null);
 
-    /// <summary>Returns a new value for <see cref="ProcessFields"/>. Its fields have the names of the originals.</summary>
+    /// <summary>Returns a new value for <see cref="ProcessFields"/>. Its fields are named as the originals.</summary>
     public static object CreateProcessFields() =>
         RuntimeHelpers.GetUninitializedObject(typeof(object).Assembly.GetType($"{Namespace}.{FieldsName}")!);
 

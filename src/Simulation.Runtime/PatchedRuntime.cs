@@ -98,7 +98,7 @@ internal sealed class PatchedRuntime(string directory, RuntimeCache cache)
     }
 
     /// <summary>Returns the settings that start a framework-dependent assembly on this runtime.</summary>
-    /// <param name="usesCultures">Whether to provide the cultures and time zone names of ICU, if it is installed.</param>
+    /// <param name="usesCultures">Whether to provide the cultures and zone names of ICU, if it is installed.</param>
     public ProcessStartInfo CreateStartInfo(
         string assemblyPath,
         IEnumerable<string> arguments,

@@ -16,7 +16,7 @@ internal sealed class RuntimeCache(string root)
     /// <summary>The environment variable that overrides the location of the cache.</summary>
     public const string LocationVariable = "SIMLAB_CACHE";
 
-    /// <summary>The file that lists an entry's files and checksums. It was last written at the entry's last use.</summary>
+    /// <summary>The file with an entry's checksums. Its modification time is the entry's last use.</summary>
     private const string ManifestName = "files.txt";
     private const string BuildPrefix = "building-";
     private static readonly TimeSpan UnusedLifetime = TimeSpan.FromDays(14);

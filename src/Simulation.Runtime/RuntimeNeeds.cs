@@ -1,6 +1,6 @@
 namespace Simulation.Runtime;
 
-/// <summary>The settings that .NET has once per OS process, and that all applications of a run therefore share.</summary>
+/// <summary>The settings that .NET has once per OS process, so that all applications of a run share them.</summary>
 /// <param name="MajorVersion">The major version of .NET.</param>
 /// <param name="UsesCultures">Whether an application was built without <c>InvariantGlobalization</c>.</param>
 internal readonly record struct RuntimeNeeds(int MajorVersion, bool UsesCultures)

@@ -19,10 +19,11 @@ internal static class SourceNames
                     : type.Name;
         }
 
-        return $"{type.FullName[(type.FullName.LastIndexOf('.') + 1)..].Replace('/', '.')}.{name.TrimStart('<').Split('>')[0]}";
+        string owner = type.FullName[(type.FullName.LastIndexOf('.') + 1)..].Replace('/', '.');
+        return $"{owner}.{name.TrimStart('<').Split('>')[0]}";
     }
 
-    /// <summary>Returns the file and line of an IL offset, as in <c> (Program.cs:12)</c>. Empty without symbols.</summary>
+    /// <summary>Returns the file and line of an IL offset, as in <c> (Bank.cs:12)</c>, or nothing.</summary>
     public static string LineOf(MethodDefinition method, int offset)
     {
         IEnumerable<SequencePoint> points = method.DebugInformation.SequencePoints.Where(one =>

@@ -1,6 +1,6 @@
 namespace Simulation.Runtime;
 
-/// <summary>The method that code calls before it synchronizes, after <see cref="SwitchPointRewriter"/> has changed it.</summary>
+/// <summary>The method that <see cref="SwitchPointRewriter"/> makes code call before it synchronizes.</summary>
 internal static class SwitchPoints
 {
     /// <summary>Receives the points that application threads reach. Null ignores them.</summary>

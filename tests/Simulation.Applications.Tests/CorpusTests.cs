@@ -97,7 +97,7 @@ public sealed class CorpusTests
                 {
                     HomeDirectory = folders.Of(node),
                     WorkingDirectory = folders.Of(node),
-                    Preemption = 1.Milliseconds,
+                    Preemption = 5.Milliseconds,
                 }
             );
         }

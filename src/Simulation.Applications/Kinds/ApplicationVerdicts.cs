@@ -8,7 +8,7 @@ using Simulation.Scenarios.Yaml;
 namespace Simulation.Applications.Kinds;
 
 /// <summary>Checks that an application of a finished run started, did not crash and met its invariants.</summary>
-/// <param name="waitingThreads">The result of <see cref="ApplicationHost.DescribeThreads"/> when the run stopped.</param>
+/// <param name="waitingThreads">A line for each thread that was blocked when the run stopped.</param>
 internal sealed class ApplicationVerdicts(
     DotnetComponent component,
     ScenarioCell cell,
@@ -31,7 +31,8 @@ internal sealed class ApplicationVerdicts(
             IsWarning: false,
             Judgement.Failed,
             "deadlock",
-            $"At {deadlock.Time}, threads of {deadlock.Process} began to wait for each other.\n{string.Join('\n', deadlock.Waits)}",
+            $"At {deadlock.Time}, threads of {deadlock.Process} began to wait for each other.\n"
+                + string.Join('\n', deadlock.Waits),
             deadlock.Time
         )
         {

@@ -105,7 +105,7 @@ internal sealed record DotnetOptions : IValidatedOptions
         Min = "0s",
         Max = "1m"
     )]
-    public SimDuration Preemption { get; init; } = 1.Milliseconds;
+    public SimDuration Preemption { get; init; } = 5.Milliseconds;
 
     [Option(
         "Assemblies of ASP.NET Core of which each instance must have all static fields to itself, including caches. "

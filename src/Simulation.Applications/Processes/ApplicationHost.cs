@@ -82,7 +82,7 @@ internal sealed class ApplicationHost
     /// <summary>The places at which threads were switched, each once for each component.</summary>
     public List<(string Component, string Place)> SwitchedPlaces { get; } = [];
 
-    /// <summary>The places that are listed in <see cref="ApplicationOptions.ThreadSwitches"/> and were reached.</summary>
+    /// <summary>The single places in <see cref="ApplicationOptions.ThreadSwitches"/> that were reached.</summary>
     public HashSet<string> ReachedPlaces { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Why code of a process could not be isolated from the others, or null if all could.</summary>

@@ -46,8 +46,8 @@ internal sealed record ApplicationOptions
     public int ProcessorCount { get; init; } = DefaultProcessorCount;
 
     /// <summary>
-    /// Where the seed may switch threads: <see cref="ProcessSwitches.Projects"/>, <see cref="ProcessSwitches.Packages"/>,
-    /// or values of <see cref="Runtime.SwitchPoint.Place"/>.
+    /// Where the seed may switch threads: <see cref="ProcessSwitches.Projects"/>,
+    /// <see cref="ProcessSwitches.Packages"/>, or values of <see cref="Runtime.SwitchPoint.Place"/>.
     /// </summary>
     public IReadOnlyList<string> ThreadSwitches { get; init; } = [ProcessSwitches.Projects];
 

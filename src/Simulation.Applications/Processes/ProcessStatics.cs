@@ -4,7 +4,7 @@ using Simulation.Runtime;
 
 namespace Simulation.Applications.Processes;
 
-/// <summary>One process's copies of static fields: those of the core library named here, and those of all others.</summary>
+/// <summary>One process's copies of the <see cref="CoreFields"/>, and of the static fields of other assemblies.</summary>
 internal sealed class ProcessStatics
 {
     private readonly StaticStorage _storage = new();

@@ -119,7 +119,7 @@ internal sealed class LockWaits
         /// <summary>The waiting thread that holds the target, or null if none is known.</summary>
         public Waiter? Holder { get; set; }
 
-        /// <summary>The number of waits that had begun when the thread last looked for those that wait for it.</summary>
+        /// <summary>The number of waits that had begun when the thread last looked for its waiters.</summary>
         public long KnownWaitCount { get; set; }
 
         public bool IsReported { get; set; }

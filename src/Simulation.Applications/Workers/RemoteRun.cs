@@ -74,8 +74,8 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
         && (request.Seed % SampleInterval == 1 || FailureSignature.Of(reply.Result) is not null);
 
     /// <summary>
-    /// Repeats a run in another worker. The framework sets itself up when a code path is first used, which changes that one
-    /// run. If the workers have different histories, a difference therefore counts only if it occurs again.
+    /// Repeats a run in another worker. The framework sets itself up when a code path is first used, which changes
+    /// that one run. If the workers have different histories, a difference therefore counts only if it occurs again.
     /// </summary>
     private RunReply Repeat(WorkerProcess worker, RunReply reply, WorkerProcess other)
     {
