@@ -105,6 +105,12 @@ internal static class ApplicationFiles
 
     private static string? CheckFrameworks(string path)
     {
+        // A worker sees only its own runtime, and the process that started it has made this check.
+        if (HookTable.IsPresent)
+        {
+            return null;
+        }
+
         int newest = DotnetInstallation.SupportedMajorVersions[^1];
         foreach ((string name, int major) in RuntimeConfig.Of(path)?.Frameworks ?? [])
         {
@@ -122,7 +128,7 @@ internal static class ApplicationFiles
 
             if (
                 name != "Microsoft.NETCore.App"
-                && (name != "Microsoft.AspNetCore.App" || runtime.AspNetCoreDirectory is null)
+                && (name != DotnetInstallation.AspNetCore || runtime.AspNetCoreDirectory is null)
             )
             {
                 return $"{path} needs the framework {name}, which is not available in the simulation.";

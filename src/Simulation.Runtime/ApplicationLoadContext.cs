@@ -16,6 +16,7 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
     private readonly AssemblyDependencyResolver _resolver;
     private readonly HashSet<string> _projects;
     private readonly Dictionary<string, string> _plugIns = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, string> _originalPaths = new(StringComparer.Ordinal);
     private readonly HashSet<string> _privateFramework;
     private readonly AssemblyRewriter _rewriter;
 
@@ -106,10 +107,6 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
         }
     }
 
-    /// <summary>Returns the path of the application's file with a simple name, or null if there is none.</summary>
-    public string? FindOwnFile(string name) =>
-        _resolver.ResolveAssemblyToPath(new AssemblyName { Name = name }) ?? _plugIns.GetValueOrDefault(name);
-
     /// <summary>Loads an assembly file into this context. A dependency of the same name has priority.</summary>
     public Assembly LoadFile(string path)
     {
@@ -133,6 +130,26 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
         using var _ = HookTable.Suspend();
         return FindFile(name.Name!) is null ? null : LoadFromAssemblyName(name);
     }
+
+    /// <summary>Returns the file to load for an assembly: a rewritten copy, or else the original.</summary>
+    /// <exception cref="RuntimeSetupException">The assembly cannot be rewritten.</exception>
+    public string Prepare(string name, string path)
+    {
+        try
+        {
+            string prepared = _rewriter.Prepare(name, path);
+            _originalPaths[prepared] = path;
+            return prepared;
+        }
+        catch (RuntimeSetupException failure)
+        {
+            Problem ??= $"simlab {failure.Message}";
+            throw;
+        }
+    }
+
+    /// <summary>Returns the file from which <see cref="Prepare"/> made another. Any other path is returned as is.</summary>
+    public string OriginalOf(string path) => _originalPaths.GetValueOrDefault(path, path);
 
     /// <summary>Returns the handle of a native library as the application would load it, or 0 if it has none.</summary>
     public nint LoadNativeLibrary(string name) => LoadUnmanagedDll(name);
@@ -187,30 +204,22 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
     private static bool IsOfAspNetCore(string name) =>
         DotnetInstallation.FindAssembly(Runtime.AspNetCoreDirectory, name) is not null;
 
-    private string Prepare(string name, string path)
-    {
-        try
-        {
-            return _rewriter.Prepare(name, path);
-        }
-        catch (RuntimeSetupException failure)
-        {
-            Problem ??= $"simlab {failure.Message}";
-            throw;
-        }
-    }
-
     /// <summary>Returns whether the application uses simlab's copy of a framework assembly.</summary>
     private bool IsShared(string name) =>
         Path.GetDirectoryName(FindFile(name)) == Runtime.FrameworkDirectory
         && !_privateFramework.Contains(name);
+
+    private string? FindOwnFile(string name) =>
+        _resolver.ResolveAssemblyToPath(new AssemblyName { Name = name }) ?? _plugIns.GetValueOrDefault(name);
 
     /// <summary>Finds an assembly as the .NET host does, which prefers the framework unless it is older.</summary>
     private string? FindFile(string name)
     {
         string? own = FindOwnFile(name);
         string? framework = Runtime.FindAssembly(name);
-        if (own is null || framework is null)
+        bool usesAspNetCore =
+            Config?.Frameworks.Any(one => one.Name == DotnetInstallation.AspNetCore) != false;
+        if (own is null || framework is null || (!usesAspNetCore && IsOfAspNetCore(name)))
         {
             return own ?? framework;
         }

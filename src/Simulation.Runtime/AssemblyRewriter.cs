@@ -58,7 +58,7 @@ internal sealed class AssemblyRewriter(
         string fileName = Path.GetFileName(originalPath);
         string entry = cache.GetOrBuild(
             $"{name}-{key}",
-            folder => Rewrite(name, Path.Combine(folder, fileName))
+            folder => Rewrite(name, originalPath, Path.Combine(folder, fileName))
         );
         return Path.Combine(entry, fileName);
     }
@@ -66,9 +66,14 @@ internal sealed class AssemblyRewriter(
     private static string HashOf(string path) =>
         File.Exists(path) ? Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(path))) : "";
 
-    private void Rewrite(string name, string output)
+    private void Rewrite(string name, string input, string output)
     {
-        using var reader = new ModuleReader(findFile);
+        // The dependencies of a plug-in are beside it.
+        using var reader = new ModuleReader(other =>
+            other == name
+                ? input
+                : findFile(other) ?? DotnetInstallation.FindAssembly(Path.GetDirectoryName(input), other)
+        );
         try
         {
             ModuleDefinition module = reader.Find(name)!;
@@ -107,8 +112,8 @@ internal sealed class AssemblyRewriter(
 
     private bool IsIsolatedField(FieldReference field) =>
         field.Resolve() is { } found
-            ? StaticsRewriter.IsState(found) && IsIsolated(found.Module.Assembly.Name.Name)
-            : IsIsolated(field.DeclaringType.Scope.Name);
+        && StaticsRewriter.IsState(found)
+        && IsIsolated(found.Module.Assembly.Name.Name);
 
     /// <summary>A finalizer could run only after the run, outside the simulation.</summary>
     private static void DisableFinalizers(ModuleDefinition module)
@@ -116,7 +121,8 @@ internal sealed class AssemblyRewriter(
         foreach (MethodDefinition method in ModuleReader.MethodsWithCode(module))
         {
             if (
-                method is { Name: "Finalize", IsVirtual: true, HasParameters: false, ReturnType.Name: "Void" }
+                method is
+                { Name: "Finalize", IsFamily: true, IsVirtual: true, IsNewSlot: false, HasParameters: false }
             )
             {
                 method.Body.Instructions.Insert(0, Instruction.Create(OpCodes.Ret));

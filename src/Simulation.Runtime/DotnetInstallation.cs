@@ -9,6 +9,9 @@ namespace Simulation.Runtime;
 /// <param name="frameworkDirectory">The folder of Microsoft.NETCore.App.</param>
 internal sealed class DotnetInstallation(string frameworkDirectory)
 {
+    /// <summary>The name of the shared framework of ASP.NET Core.</summary>
+    public const string AspNetCore = "Microsoft.AspNetCore.App";
+
     /// <summary>The major versions of .NET whose private members the hooks name.</summary>
     public static IReadOnlyList<int> SupportedMajorVersions { get; } = [10, 11];
 
@@ -32,7 +35,7 @@ internal sealed class DotnetInstallation(string frameworkDirectory)
 
     /// <summary>The folder of ASP.NET Core with the runtime's major version, or null if there is none.</summary>
     public string? AspNetCoreDirectory =>
-        field ??= LatestVersionIn(Path.Combine(Root, "shared", "Microsoft.AspNetCore.App"), MajorVersion);
+        field ??= LatestVersionIn(Path.Combine(Root, "shared", AspNetCore), MajorVersion);
 
     /// <summary>The folder of the library that selects the runtime, or null if there is none.</summary>
     public string? HostResolverDirectory => LatestVersionIn(Path.Combine(Root, "host", "fxr"), major: null);

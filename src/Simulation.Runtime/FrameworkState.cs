@@ -1,12 +1,14 @@
 using System.Text.RegularExpressions;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using Mono.Cecil.Rocks;
 
 namespace Simulation.Runtime;
 
 /// <summary>
 /// Finds the static fields of the framework that hold the state of a process: those that a public static method
-/// changes, and those that hold a resource. The other fields are constants and caches, which processes can share.
+/// changes, that hold a resource, or that depend on the processor count. The other fields are constants and caches,
+/// which processes can share.
 /// </summary>
 /// <remarks>Rewriting all fields would discard the framework's precompiled code.</remarks>
 /// <param name="replaced">The methods that hooks replace.</param>
@@ -42,8 +44,17 @@ internal sealed partial class FrameworkState(HashSet<MethodDefinition> replaced)
         IEnumerable<FieldDefinition> resources = types
             .SelectMany(type => type.Fields)
             .Where(field => StaticsRewriter.IsState(field) && HoldsResource(field.FieldType));
+
+        // The core library sizes its pools for the threads of simlab.
+        IEnumerable<FieldDefinition> sizes = types
+            .Where(_ => module.Assembly.Name.Name != HookAttribute.CoreLibrary)
+            .Where(type =>
+                type.GetStaticConstructor() is { } initializer && ReadsProcessorCount(initializer, depth: 1)
+            )
+            .SelectMany(type => type.Fields);
         return settings
             .Union(resources)
+            .Union(sizes)
             .Where(field => StaticsRewriter.IsState(field) && !StaticsRewriter.IsThreadStatic(field));
     }
 
@@ -87,6 +98,19 @@ internal sealed partial class FrameworkState(HashSet<MethodDefinition> replaced)
                     _ => [],
                 }
             );
+
+    private bool ReadsProcessorCount(MethodDefinition method, int depth) =>
+        method.HasBody
+        && !replaced.Contains(method)
+        && method.Body.Instructions.Any(instruction =>
+            instruction.Operand is MethodReference { Name: "get_ProcessorCount" }
+            || (
+                depth > 0
+                && instruction.Operand is MethodDefinition callee
+                && callee.DeclaringType == method.DeclaringType
+                && ReadsProcessorCount(callee, depth - 1)
+            )
+        );
 
     private static bool CanChange(OpCode code, FieldDefinition field) =>
         code == OpCodes.Stsfld

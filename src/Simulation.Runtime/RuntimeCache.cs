@@ -52,6 +52,7 @@ internal sealed class RuntimeCache(string root)
             ScratchFolder.DeleteAbandoned(EntriesDirectory, BuildPrefix);
             if (!IsComplete(entry))
             {
+                DeleteDamaged(entry);
                 DeleteUnusedEntries();
                 Build(entry, build);
             }
@@ -152,16 +153,20 @@ internal sealed class RuntimeCache(string root)
         {
             build(temporary.Path);
             File.WriteAllText(Path.Combine(temporary.Path, ManifestName), ManifestOf(temporary.Path));
-            if (Directory.Exists(entry) && !IsComplete(entry))
-            {
-                ScratchFolder.TryDelete(entry);
-            }
-
             Directory.Move(temporary.Path, entry);
         }
         catch (IOException) when (IsComplete(entry))
         {
             // Another process has built the same entry.
+        }
+    }
+
+    /// <summary>Deletes an entry before it is built again, because afterwards another process may have done so.</summary>
+    private static void DeleteDamaged(string entry)
+    {
+        if (Directory.Exists(entry) && !IsComplete(entry))
+        {
+            ScratchFolder.TryDelete(entry);
         }
     }
 

@@ -37,13 +37,14 @@ internal static class SqliteCalls
         string source = (string)options["Data Source"];
         bool isUri = source.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase);
         string name = isUri ? source[Scheme.Length..] : source;
-        bool isUnnamed = isUri && name.StartsWith(":memory:?", StringComparison.Ordinal);
+        bool isUnnamed = isUri && name.Split('?')[0] == ":memory:";
         bool isInMemory =
             isUnnamed
             || options["Mode"].ToString() == "Memory"
             || (isUri && name.Contains("mode=memory", StringComparison.Ordinal));
+        string mode = !isUnnamed ? "" : (name.Contains('?') ? "&" : "?") + "mode=memory";
         return isInMemory && !name.StartsWith(SharedPrefix, StringComparison.Ordinal)
-            ? $"{Scheme}{StaticStorage.Current.Id}-{name}{(isUnnamed ? "&mode=memory" : "")}"
+            ? $"{Scheme}{StaticStorage.Current.Id}-{name}{mode}"
             : source;
     }
 

@@ -27,7 +27,7 @@ internal sealed class StaticStorage
     private static StaticStorage? _current;
 
     [ThreadStatic]
-    private static int _initializerDepth;
+    private static Initializer? _initializer;
 
     private static long _count;
 
@@ -44,7 +44,7 @@ internal sealed class StaticStorage
     public long Id { get; } = Interlocked.Increment(ref _count);
 
     /// <summary>Whether the current thread runs a static constructor of its process.</summary>
-    public static bool IsInitializing => _initializerDepth > 0;
+    public static bool IsInitializing => _initializer?.Depth > 0;
 
     /// <summary>
     /// Returns whether the current thread runs the static constructor of a type that all processes share. It is slow.
@@ -96,12 +96,23 @@ internal sealed class StaticStorage
         return statics;
     }
 
+    /// <summary>A thread that runs static constructors.</summary>
+    private sealed class Initializer
+    {
+        /// <summary>The number of constructors that it is in.</summary>
+        public int Depth { get; set; }
+
+        /// <summary>The type for which it waits while another thread initializes it, or null.</summary>
+        public TypeStatics? Awaited { get; set; }
+    }
+
     /// <summary>The fields of one type. Each slot holds its field's value once it has been used.</summary>
     private sealed class TypeStatics
     {
         private readonly object _gate = new();
+        private readonly object _slotsGate = new();
         private object?[] _slots = [];
-        private bool _hasStarted;
+        private Initializer? _owner;
         private TypeInitializationException? _failure;
 
         public bool IsInitialized { get; private set; }
@@ -111,29 +122,27 @@ internal sealed class StaticStorage
             Unsafe.As<T>(_slots is var slots && index < slots.Length ? slots[index] : null)
             ?? Create<T>(index);
 
-        /// <summary>Runs the initializer as .NET does: other threads wait, and a failure is permanent.</summary>
+        /// <summary>
+        /// Runs the initializer as .NET does: other threads wait unless that would deadlock, and a failure is permanent.
+        /// </summary>
         public void RunInitializer(Type type)
         {
+            Initializer current = _initializer ??= new Initializer();
+            for (Initializer? other = _owner; other is not null; other = other.Awaited?._owner)
+            {
+                if (other == current)
+                {
+                    return;
+                }
+            }
+
+            current.Awaited = this;
             lock (_gate)
             {
-                if (!_hasStarted)
+                current.Awaited = null;
+                if (!IsInitialized && _failure is null)
                 {
-                    _hasStarted = true;
-                    _initializerDepth++;
-                    try
-                    {
-                        InitializeModule(type.Module);
-                        type.GetMethod(InitializerName, Declared)?.CreateDelegate<Action>()();
-                        IsInitialized = true;
-                    }
-                    catch (Exception failure)
-                    {
-                        _failure = new TypeInitializationException(type.FullName, failure);
-                    }
-                    finally
-                    {
-                        _initializerDepth--;
-                    }
+                    Run(type, current);
                 }
             }
 
@@ -143,11 +152,32 @@ internal sealed class StaticStorage
             }
         }
 
+        private void Run(Type type, Initializer current)
+        {
+            _owner = current;
+            current.Depth++;
+            try
+            {
+                InitializeModule(type.Module);
+                type.GetMethod(InitializerName, Declared)?.CreateDelegate<Action>()();
+                IsInitialized = true;
+            }
+            catch (Exception failure)
+            {
+                _failure = new TypeInitializationException(type.FullName, failure);
+            }
+            finally
+            {
+                _owner = null;
+                current.Depth--;
+            }
+        }
+
         private T Create<T>(int index)
             where T : class, new()
         {
             var created = new T();
-            lock (_gate)
+            lock (_slotsGate)
             {
                 if (index >= _slots.Length)
                 {

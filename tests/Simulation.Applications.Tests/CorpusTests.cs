@@ -17,7 +17,7 @@ public sealed class CorpusTests
 {
     private static readonly Lazy<string> BuiltCorpus = new(Build);
 
-    /// <summary>The number of nodes and the seed of each round. The first meets cold code, and the others must repeat.</summary>
+    /// <summary>The number of nodes and the seed of each round. Only the two warm ones must have the same trace.</summary>
     private static readonly (int Nodes, int Seed)[] Rounds = [(1, 1), (2, 2), (2, 2)];
 
     [SlowTheory]

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using Microsoft.AspNetCore.DataProtection;
 
 namespace Simulation.TestApplication;
@@ -23,6 +25,24 @@ internal static class HostingCases
         Console.WriteLine(
             $"keys {Directory.GetFiles(node, "key-*.xml", SearchOption.AllDirectories).Length}"
         );
+    }
+
+    /// <summary>Returns whether a trusted certificate that was issued 20 minutes ago is valid.</summary>
+    public static bool IsValid(int expiresInMinutes)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using X509Certificate2 certificate = new CertificateRequest(
+            "CN=shop",
+            key,
+            HashAlgorithmName.SHA256
+        ).CreateSelfSigned(
+            DateTimeOffset.UtcNow.AddMinutes(-20),
+            DateTimeOffset.UtcNow.AddMinutes(expiresInMinutes)
+        );
+        using var chain = new X509Chain();
+        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
+        chain.ChainPolicy.CustomTrustStore.Add(certificate);
+        return chain.Build(certificate);
     }
 
     private sealed class FailingService : BackgroundService

@@ -53,6 +53,11 @@ switch (args[0])
     case "machine":
         Console.WriteLine($"{Environment.ProcessorCount} processors at {DateTime.Now:s}");
         break;
+    case "certificate":
+        Console.WriteLine(
+            $"{HostingCases.IsValid(expiresInMinutes: -10)} {HostingCases.IsValid(expiresInMinutes: 10)}"
+        );
+        break;
     case "listen":
         using (
             var listener = new TcpListener(

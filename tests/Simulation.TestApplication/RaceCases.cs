@@ -36,6 +36,14 @@ internal static class RaceCases
             case "join":
                 Book(() => RunThreads(() => Book(() => { }, skipsLock: isFixed)));
                 return 0;
+            case "semaphore":
+                using (var gate = new SemaphoreSlim(isFixed ? 2 : 1))
+                {
+                    await gate.WaitAsync();
+                    await gate.WaitAsync();
+                }
+
+                return 0;
             case "check-then-act":
                 return await CountWinnersAsync(isFixed) - 1;
             default:

@@ -24,8 +24,15 @@ internal static class AssemblyHooks
     [Hook("System.Reflection.Assembly", "LoadFile(String)", When = nameof(RunsAssembly))]
     private static Assembly LoadFrom(string path) => Own.LoadFile(Path.GetFullPath(path));
 
-    [Hook(ContextType, "LoadFromAssemblyPath", When = nameof(IsDefault))]
-    private static Assembly LoadFromPath(AssemblyLoadContext context, string path) => LoadFrom(path);
+    [Hook(ContextType, "LoadFromAssemblyPath", When = nameof(IsForeign))]
+    private static Assembly LoadFromPath(AssemblyLoadContext context, string path)
+    {
+        ApplicationLoadContext own = Own;
+        using var _ = HookTable.Suspend();
+        return context == AssemblyLoadContext.Default
+            ? own.LoadFile(path)
+            : context.LoadFromAssemblyPath(own.Prepare(AssemblyName.GetAssemblyName(path).Name!, path));
+    }
 
     [Hook(ContextType, "LoadFromAssemblyName", When = nameof(IsDefault))]
     private static Assembly LoadFromName(AssemblyLoadContext context, AssemblyName name) =>
@@ -52,15 +59,12 @@ internal static class AssemblyHooks
     }
 
     /// <summary>Returns the original path of an assembly, which may have been loaded from the cache.</summary>
-    [Hook("System.Reflection.RuntimeAssembly", "get_Location", When = nameof(IsApplicationAssembly))]
-    private static string Location(object target)
+    [Hook("System.Reflection.RuntimeAssembly", "get_Location", When = nameof(RunsAssembly))]
+    private static string Location(object assembly)
     {
+        ApplicationLoadContext own = Own;
         using var _ = HookTable.Suspend();
-        var assembly = (Assembly)target;
-        var context = (ApplicationLoadContext)AssemblyLoadContext.GetLoadContext(assembly)!;
-        return assembly.Location.StartsWith(RuntimeCache.Default.EntriesDirectory, StringComparison.Ordinal)
-            ? context.FindOwnFile(assembly.GetName().Name!) ?? assembly.Location
-            : assembly.Location;
+        return own.OriginalOf(((Assembly)assembly).Location);
     }
 
     private static bool RunsAssembly() => ApplicationProcess.Current.Environment.AssemblyPath is not null;
@@ -68,11 +72,11 @@ internal static class AssemblyHooks
     private static bool IsDefault(AssemblyLoadContext context) =>
         context == AssemblyLoadContext.Default && RunsAssembly();
 
-    private static bool IsForPlugIns(AssemblyLoadContext context) =>
-        context is not ApplicationLoadContext && context != AssemblyLoadContext.Default && RunsAssembly();
+    private static bool IsForeign(AssemblyLoadContext context) =>
+        context is not ApplicationLoadContext && RunsAssembly();
 
-    private static bool IsApplicationAssembly(object assembly) =>
-        AssemblyLoadContext.GetLoadContext((Assembly)assembly) is ApplicationLoadContext;
+    private static bool IsForPlugIns(AssemblyLoadContext context) =>
+        IsForeign(context) && !IsDefault(context);
 
     [UnsafeAccessor(UnsafeAccessorKind.Method)]
     private static extern Assembly? Load(AssemblyLoadContext context, AssemblyName name);

@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Runtime.CompilerServices;
 using Simulation.Applications.Processes;
 using Simulation.Applications.Threading;
@@ -11,6 +12,8 @@ internal static class ClockHooks
 {
     private const string TimerQueue = "System.Threading.TimerQueue";
     private const string TimerType = "System.Threading.TimerQueueTimer, " + HookAttribute.CoreLibrary;
+    private const string OpenSsl = "Interop+Crypto";
+    private const string SetVerifyTime = "X509StoreSetVerifyTime";
     private const long NanosecondsPerSecond = 1_000_000_000;
 
     private static readonly long TicksPerSecond = TimeProvider.System.TimestampFrequency;
@@ -33,6 +36,25 @@ internal static class ClockHooks
 
     [Hook("System.Environment", "get_TickCount")]
     private static int TickCount() => unchecked((int)TickCount64());
+
+    /// <summary>Converts the time at which a certificate must be valid, because OpenSSL's local zone is UTC.</summary>
+    [Hook(
+        OpenSsl,
+        SetVerifyTime,
+        Assembly = "System.Security.Cryptography",
+        Version = 10,
+        IsPlatformSpecific = true
+    )]
+    private static void VerifyAt(object store, DateTime local)
+    {
+        DateTime time = DateTime.SpecifyKind(local.ToUniversalTime(), DateTimeKind.Local);
+        using var _ = HookTable.Suspend();
+        store
+            .GetType()
+            .Assembly.GetType(OpenSsl)!
+            .GetMethod(SetVerifyTime, BindingFlags.Static | BindingFlags.NonPublic)!
+            .Invoke(null, BindingFlags.DoNotWrapExceptions, null, [store, time], null);
+    }
 
     [Hook(TimerQueue, "UpdateTimer")]
     private static bool UpdateTimer(object queue, object timer, uint dueMilliseconds, uint periodMilliseconds)

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Simulation.Applications.Threading;
 using Simulation.Kernel.Time;
 using Simulation.Runtime;
@@ -11,10 +12,8 @@ namespace Simulation.Applications.Hooks;
 internal static class WaitHooks
 {
     private const string MonitorType = "System.Threading.Monitor";
+    private const string SemaphoreType = "System.Threading.SemaphoreSlim";
     private const string HandleType = "System.Threading.WaitHandle";
-
-    /// <summary>The object on which all threads wait that need a wait handle.</summary>
-    private static readonly WaitHandleSignal AnyHandle = new();
 
     private static WaitList Waiters => SimThread.Current.Process.Scheduler.Waiters;
 
@@ -113,7 +112,7 @@ internal static class WaitHooks
     {
         using var _ = HookTable.Suspend();
         bool result = handle.Set();
-        Waiters.WakeAll(AnyHandle);
+        Waiters.WakeAll(WaitList.AnyHandle);
         return result;
     }
 
@@ -122,14 +121,35 @@ internal static class WaitHooks
     {
         using var _ = HookTable.Suspend();
         int previousCount = semaphore.Release(count);
-        Waiters.WakeAll(AnyHandle);
+        Waiters.WakeAll(WaitList.AnyHandle);
         return previousCount;
     }
 
     /// <summary>Wakes the waiting threads in a later step, when the handle has changed.</summary>
     [Hook("System.Threading.EventWaitHandle", "Set(SafeWaitHandle)", RunsBefore = true)]
+    private static void WakeLater() =>
+        SimThread.Current.Process.Post(() => Waiters.WakeAll(WaitList.AnyHandle));
+
+    /// <summary>Wakes the waiting threads, which try to take the mutex when this step has ended.</summary>
     [Hook("System.Threading.Mutex", "ReleaseMutex", RunsBefore = true)]
-    private static void WakeLater() => SimThread.Current.Process.Post(() => Waiters.WakeAll(AnyHandle));
+    private static void Wake() => Waiters.WakeAll(WaitList.AnyHandle);
+
+    /// <summary>Records where a call waits for a semaphore, because no thread shows that.</summary>
+    [Hook(SemaphoreType, nameof(CreateAndAddAsyncWaiter))]
+    private static object AddWaiter(SemaphoreSlim semaphore)
+    {
+        using var _ = HookTable.Suspend();
+        var waiter = (Task)CreateAndAddAsyncWaiter(semaphore);
+        if (
+            SimThread.Current.LastSwitchPoint is { } point
+            && point.StartsWith("SemaphoreSlim.WaitAsync", StringComparison.Ordinal)
+        )
+        {
+            SimThread.Current.Process.SemaphoreWaits[point] = waiter;
+        }
+
+        return waiter;
+    }
 
     private static bool IsFree(object gate)
     {
@@ -172,7 +192,7 @@ internal static class WaitHooks
 
         while (
             result == WaitHandle.WaitTimeout
-            && Waiters.Wait(AnyHandle, deadline, hasMutex ? null : IsAcquired)
+            && Waiters.Wait(WaitList.AnyHandle, deadline, hasMutex ? null : IsAcquired)
         )
         {
             result = hasMutex ? Attempt() : result;
@@ -207,5 +227,7 @@ internal static class WaitHooks
         return SimThread.Current.Process.DeadlineAfter(timeout);
     }
 
-    private sealed class WaitHandleSignal;
+    [UnsafeAccessor(UnsafeAccessorKind.Method)]
+    [return: UnsafeAccessorType(SemaphoreType + "+TaskNode, " + HookAttribute.CoreLibrary)]
+    private static extern object CreateAndAddAsyncWaiter(SemaphoreSlim semaphore);
 }

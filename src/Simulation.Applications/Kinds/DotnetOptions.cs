@@ -178,7 +178,7 @@ internal sealed record DotnetOptions : IValidatedOptions
             && !name.StartsWith("Microsoft.Extensions.", StringComparison.Ordinal)
         select (
             "isolated-assemblies",
-            $"'{name}' has no effect, because all packages are isolated: remove it"
+            $"'{name}' is not part of ASP.NET Core, so listing it has no effect: remove it"
         );
 }
 

@@ -135,13 +135,17 @@ internal sealed class ApplicationHost
         return (1_000 + (int)(bits % 86_400)).Seconds;
     }
 
-    /// <summary>Returns one line for each blocked thread. Idle thread pool workers are left out.</summary>
+    /// <summary>Returns one line for each blocked thread, and for each place that last awaited a semaphore.</summary>
     public IReadOnlyList<string> DescribeThreads() =>
         [
             .. from process in _running
             from thread in process.Threads.Threads
             where thread.IsWaiting
-            select $"{process.Ref.Name}: {thread} {Scheduler.DescribeWait(thread)}",
+            select $"{process.Ref.Name}: {thread} {Scheduler.DescribeWait(thread)}.",
+            .. from process in _running
+            from wait in process.Threads.SemaphoreWaits
+            where !wait.Value.IsCompleted
+            select $"{process.Ref.Name}: the last call of {wait.Key} did not get the semaphore.",
         ];
 
     /// <summary>Records the use of an API that is not simulated, and returns the exception for the caller.</summary>

@@ -189,6 +189,11 @@ internal sealed class ApplicationProcess(ApplicationHost host, ApplicationOption
         // The handles are closed first, because catch and finally blocks run while the threads unwind.
         _statics.Use(() => Handles.CloseAll(closesSockets));
         Threads.UnwindThreads();
+        if (closesSockets)
+        {
+            // Another process of the node may wait for a mutex that one of the threads held.
+            host.Scheduler.Waiters.WakeAll(WaitList.AnyHandle);
+        }
     }
 
     public override string? Describe() => Threads is { HasEnded: true } ? "exited" : null;

@@ -47,12 +47,11 @@ internal sealed class ProcessSwitches(ApplicationProcess process, ApplicationOpt
         Visits visits = CollectionsMarshal.GetValueRefOrAddDefault(_visits, point.Id, out _) ??= new(
             Includes(point)
         );
+        thread.CountSpins(point.IsInProject || visits.IsIncluded ? 1 : 0);
         if (!visits.IsIncluded)
         {
             return;
         }
-
-        thread.CountSpins(1);
 
         // Code takes no time, so two requests overlap only if the first is held up. Elsewhere, time stays exact.
         SimDuration preemption = point.IsInProject && IsServer ? options.Preemption : SimDuration.Zero;

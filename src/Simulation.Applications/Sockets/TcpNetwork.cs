@@ -114,8 +114,8 @@ internal sealed class TcpNetwork(Topology topology)
     }
 
     /// <summary>
-    /// Returns the node that a process with a shared localhost reaches on a port, or null for its own. A port still
-    /// belongs to a node that has crashed, unless another one listens on it.
+    /// Returns the node that a process with a shared localhost reaches on a port, or null if none has it. A port
+    /// still belongs to a node that has crashed, unless another one listens on it.
     /// </summary>
     public Node? SharedHostOf(IPAddress address, int port, ProcessRef client)
     {

@@ -59,6 +59,9 @@ internal sealed class ProcessScheduler(
     /// <summary>The threads that have not ended, oldest first.</summary>
     public IReadOnlyList<SimThread> Threads => _threads;
 
+    /// <summary>For each place in the code, the last call there that had to wait for a semaphore.</summary>
+    public OrderedDictionary<string, Task> SemaphoreWaits { get; } = new(StringComparer.Ordinal);
+
     /// <summary>Whether other work of the process could run now.</summary>
     public bool HasReadyWork => _head < _ready.Count;
 

@@ -33,12 +33,17 @@ internal sealed class Scheduler(EventLoop loop)
     public Stack<SimThread> IdleWorkers { get; } = new();
 
     /// <summary>Returns what a blocked thread is waiting for, and where.</summary>
-    public string DescribeWait(SimThread thread) =>
-        (
-            Locks.IsWaiting(thread) ? "waits for a lock"
-            : Waiters.SignalOf(thread) is { } signal ? $"waits on a {signal.GetType().Name}"
-            : "sleeps"
-        ) + (thread.LastSwitchPoint is { } point ? $", last at {point}" : "");
+    public string DescribeWait(SimThread thread)
+    {
+        string wait = Waiters.SignalOf(thread) switch
+        {
+            null => Locks.IsWaiting(thread) ? "waits for a lock" : "sleeps",
+            SimThread => "waits for another thread",
+            { } signal when signal.GetType() == typeof(object) => "waits for a task, a lock or a signal",
+            { } signal => $"waits on a {signal.GetType().Name}",
+        };
+        return thread.LastSwitchPoint is { } point ? $"{wait}, last at {point}" : wait;
+    }
 
     /// <summary>Ends the idle workers after the run. Must be called on the simulation thread.</summary>
     public void StopIdleWorkers()

@@ -8,6 +8,9 @@ internal sealed class WaitList
 {
     private readonly List<Waiter> _waiters = [];
 
+    /// <summary>The object on which all threads wait that need a wait handle.</summary>
+    public static object AnyHandle { get; } = new();
+
     /// <summary>Blocks the current thread until it is woken through an object. Returns false on timeout.</summary>
     /// <param name="signal">The object, which is compared by reference.</param>
     /// <param name="deadline">The timeout on the process's monotonic clock, or null for none.</param>

@@ -19,6 +19,11 @@ internal sealed record ShrinkSummary(string Scenario, string Claim, Tried? Run, 
 
     private string Because => Run?.Because ?? "";
 
+    private IEnumerable<string> Switches =>
+        Scenario
+            .Split('\n', StringSplitOptions.TrimEntries)
+            .Where(line => line.StartsWith("thread-switches: [\"", StringComparison.Ordinal));
+
     private int Faults => Run?.Faults ?? 0;
 
     private string Size =>
@@ -33,6 +38,7 @@ internal sealed record ShrinkSummary(string Scenario, string Claim, Tried? Run, 
                 [
                     new Paragraph($"{Size} still break it, after {Trials} trials: {path}"),
                     .. Because.Split('\n').Select(line => new Paragraph(line)),
+                    .. Switches.Select(line => new Paragraph($"It needs {line}.")),
                     new CodeLine("see it", Because.Length == 0 ? null : $"simlab run {path}"),
                     new Section("Scenario", [new Listing(Scenario.TrimEnd().Split('\n'))])
                     {

@@ -51,7 +51,11 @@ internal sealed class ThreadPoolPump : IDisposable
         var urgent =
             pool?.GetType().GetField("highPriorityWorkItems", AnyMember)?.GetValue(pool)
             as ConcurrentQueue<object>;
-        MethodInfo? execute = typeof(Task).GetMethod("ExecuteFromThreadPool", AnyMember);
+
+        // .NET 11 has the second name.
+        MethodInfo? execute =
+            typeof(Task).GetMethod("ExecuteFromThreadPool", AnyMember)
+            ?? typeof(Task).GetMethod("ExecuteDirectly", AnyMember);
         if (items is null || urgent is null || execute is null)
         {
             reason = "cannot find the thread pool's work queue in this .NET runtime";

@@ -42,7 +42,7 @@ internal sealed record ApplicationOutput(
                 Log.Any(line => line.Text.Contains("NotTimeValid", StringComparison.Ordinal))
                     ?
                     [
-                        $"A certificate was not valid at {StartDate}. To simulate another date, set 'start-date'.",
+                        $"A certificate had expired or was not yet valid. The run's 'start-date' is {StartDate}.",
                     ]
                     : []
             );

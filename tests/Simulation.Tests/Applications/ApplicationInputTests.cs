@@ -30,7 +30,7 @@ public sealed class ApplicationInputTests : IDisposable
     [InlineData("port: 70000", "65535")]
     [InlineData("processors: 0", "at least 1")]
     [InlineData("thread-switches: [project]", "'project' is not a place")]
-    [InlineData("isolated-assemblies: [Npgsql]", "all packages are isolated")]
+    [InlineData("isolated-assemblies: [Npgsql]", "has no effect")]
     public void An_invalid_option_is_reported_at_its_line(string keys, string message)
     {
         Problem problem = Assert.Single(Load(Alone(keys)).Found);

@@ -29,6 +29,15 @@ public sealed class MachineTests
         );
 
     [SlowTheory]
+    [InlineData("Europe/Berlin")]
+    [InlineData("America/New_York")]
+    public void A_certificate_expires_at_the_same_instant_in_every_time_zone(string zone) =>
+        Assert.Equal(
+            "False True",
+            Assert.Single(Run(Alone($"args: [certificate], env: {{TZ: {zone}}}")).Applications!.Log).Text
+        );
+
+    [SlowTheory]
     [InlineData("shared", 0, 2)]
     [InlineData("shared", 7000, 1)]
     [InlineData("node", 7000, 2)]
@@ -63,11 +72,15 @@ public sealed class MachineTests
     )]
     [InlineData("three-locks", @"(?s)^(?=.*lock \(Ledger\)).*Thread 3 .* waits for thread 1")]
     [InlineData("join", @"\(Main\) waits for thread \d at Thread\.Join")]
+    [InlineData(
+        "semaphore",
+        @"SemaphoreSlim\.WaitAsync in RaceCases\.RunAsync \(RaceCases\.cs:\d+\) did not get"
+    )]
     [InlineData("check-then-act", "exited with code 1")]
     [InlineData("lost-update", "exited with code")]
     public void A_race_is_found_and_its_fix_passes(string race, string because)
     {
-        Assert.Matches(because, Failures($"args: [race, {race}]").First().Because);
+        Assert.Matches(because, Failures($"args: [race, {race}], must-finish: true").First().Because);
         Assert.Empty(Failures($"args: [race, {race}, fixed], must-finish: true"));
     }
 
