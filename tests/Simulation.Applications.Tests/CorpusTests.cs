@@ -15,8 +15,6 @@ namespace Simulation.Applications.Tests;
 /// </summary>
 public sealed class CorpusTests
 {
-    private static readonly Lazy<string> BuiltCorpus = new(Build);
-
     /// <summary>The number of nodes and the seed of each round. Only the two warm ones must have the same trace.</summary>
     private static readonly (int Nodes, int Seed)[] Rounds = [(1, 1), (2, 2), (2, 2)];
 
@@ -24,24 +22,28 @@ public sealed class CorpusTests
     [InlineData("Framework", 80)]
     [InlineData("Packages", 28)]
     public void Programs_behave_as_real_processes_do(string project, int countMin) =>
-        Compare(DotnetInstallation.Current, project, countMin, Rounds);
+        Compare(DotnetInstallation.Current, Build(project, "Release"), countMin, Rounds);
 
     [SlowFact]
     public void Programs_behave_as_real_processes_do_on_the_newest_runtime()
     {
         Requirement.Linux("its runtime pack");
-        Compare(RuntimePacks.Install("11.0.0"), "Framework", countMin: 80, Rounds[1..2]);
+        Compare(
+            RuntimePacks.Install("11.0.0"),
+            Build("Framework", "RuntimeAsync"),
+            countMin: 80,
+            Rounds[1..2]
+        );
     }
 
     private static void Compare(
         DotnetInstallation runtime,
-        string project,
+        string app,
         int countMin,
         (int Nodes, int Seed)[] rounds
     )
     {
         Requirement.Linux("the real system as its reference");
-        string app = Path.Combine(BuiltCorpus.Value, project, "bin", "Release", "net10.0", project + ".dll");
         string[] programs = RealProcess
             .Run(runtime, app, "--list")
             .Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
@@ -110,24 +112,24 @@ public sealed class CorpusTests
         );
     }
 
-    /// <summary>Builds the corpus, and returns its folder. Its library then counts as a package.</summary>
-    private static string Build()
+    /// <summary>Builds a project, and returns the path of its assembly. The corpus's library counts as a package.</summary>
+    private static string Build(string project, string configuration)
     {
         string folder = Path.GetFullPath(
-            Path.Combine(AppContext.BaseDirectory, "../../../../Fixtures/Corpus")
+            Path.Combine(AppContext.BaseDirectory, "../../../../Fixtures/Corpus", project)
         );
         RealProcess build = RealProcess.Run(
             new ProcessStartInfo(
                 "dotnet",
-                ["build", folder, "-c", "Release", "--nologo", "-v", "quiet", "-nodeReuse:false"]
+                ["build", folder, "-c", configuration, "--nologo", "-v", "quiet", "-nodeReuse:false"]
             )
         );
         Assert.True(build.ExitCode == 0, build.Output);
 
-        string path = Path.Combine(folder, "Framework", "bin", "Release", "net10.0", "Framework.deps.json");
-        JsonNode dependencies = JsonNode.Parse(File.ReadAllText(path))!;
-        dependencies["libraries"]!["Corpus.Library/1.0.0"]!["type"] = "package";
-        File.WriteAllText(path, dependencies.ToJsonString());
-        return folder;
+        string app = Path.Combine(folder, "bin", configuration, "net10.0", project + ".dll");
+        JsonNode dependencies = JsonNode.Parse(File.ReadAllText(ApplicationFiles.DependenciesPath(app)))!;
+        dependencies["libraries"]!["Corpus.Library/1.0.0"]?["type"] = "package";
+        File.WriteAllText(ApplicationFiles.DependenciesPath(app), dependencies.ToJsonString());
+        return app;
     }
 }
