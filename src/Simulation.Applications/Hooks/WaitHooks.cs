@@ -139,13 +139,13 @@ internal static class WaitHooks
     private static object AddWaiter(SemaphoreSlim semaphore)
     {
         using var _ = HookTable.Suspend();
-        var waiter = (Task)CreateAndAddAsyncWaiter(semaphore);
+        object waiter = CreateAndAddAsyncWaiter(semaphore);
         if (
             SimThread.Current.LastSwitchPoint is { } point
             && point.StartsWith("SemaphoreSlim.WaitAsync", StringComparison.Ordinal)
         )
         {
-            SimThread.Current.Process.SemaphoreWaits[point] = waiter;
+            SimThread.Current.Process.SemaphoreWaits[point] = (Task)waiter;
         }
 
         return waiter;
