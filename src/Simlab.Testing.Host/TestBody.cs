@@ -112,13 +112,15 @@ internal sealed partial class TestBody : ITestBody
         run.Test = body;
         AppContext.SetData(BodyProtocol.Channel, (Action<string, string>)body.Receive);
         run.Host.Exited += body.OnExited;
+        Dictionary<string, string> variables = run.CreateEnvironment();
+        variables[TestEntryPoint.Variable] = options.Delegate;
         Node node = world.Topology.AddNode(BodyProtocol.Node, world.Topology.Nodes[0].Place, isClient: true);
         run.Host.Deploy(
             node,
             body.ProcessName,
             ApplicationOptions.ForAssembly(options.App) with
             {
-                Environment = new Dictionary<string, string> { [TestEntryPoint.Variable] = options.Delegate },
+                Environment = variables,
                 StartAfter = BodyProtocol.StartSeconds.Seconds,
                 HomeDirectory = run.Folders.Of(node),
                 RecordsTaskFailures = true,

@@ -1,4 +1,5 @@
 using Simulation.Applications.Kinds;
+using Simulation.Applications.Servers;
 using Simulation.Applications.Workers;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Loading;
@@ -93,6 +94,6 @@ internal sealed class TestCoverage(bool hasBody)
         result.Expectations.Any(one => one is { IsWarning: false, IsOfComponent: false })
         || result.Models.Any(one => !one.IsWarning)
         || cell.Components.Any(one =>
-            one.Options is DotnetOptions { MustFinish: true } or DotnetOptions { Invariants.Count: > 0 }
+            one.Options is DotnetOptions { MustFinish: true } or DotnetOptions { Invariants.Count: > 0 } or ServerOptions { Invariants.Count: > 0 }
         );
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Runtime.ExceptionServices;
+using Simulation.Applications.Servers;
 using Simulation.Applications.Workers;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
@@ -35,7 +36,13 @@ internal sealed class TestRun(HostRequest request, TrialRunner runner)
             onlySeed is null && request.Seeds is { } count
                 ? Enumerable.Range(1, count).Select(seed => (ulong?)seed)
                 : [onlySeed];
-        bool usesWorkers = Load(seeds.First()).All(trial => trial.Cell.HasPrograms);
+        IReadOnlyList<Trial> first = Load(seeds.First());
+        if (first.Select(trial => ServerChecks.FindProblem(trial.Cell)).OfType<string>().FirstOrDefault() is { } problem)
+        {
+            throw new InvalidTestException(problem);
+        }
+
+        bool usesWorkers = first.All(trial => trial.Cell.HasPrograms);
         int jobs = usesWorkers && !DebugSession.IsRequested ? TrialRunner.WorkersMax : 1;
         ForEach(seeds.SelectMany(Load).Index(), jobs, Run);
 

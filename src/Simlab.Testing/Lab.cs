@@ -77,6 +77,28 @@ public sealed class Lab
         return $"{{{name}}}";
     }
 
+    /// <summary>Runs the installed PostgreSQL server, with the empty database <c>app</c>. This needs Linux.</summary>
+    /// <param name="name">The host name of the primary. Several replicas are on the nodes NAME-1, NAME-2 and so on.</param>
+    /// <param name="replicas">The number of servers, including the primary.</param>
+    /// <param name="options">Further keys of <c>kind: postgres</c>, such as <c>synchronous_mode: true</c>.</param>
+    /// <returns>The connection string for Npgsql, which the body can use too.</returns>
+    public string Postgres(string name, int replicas = 1, string options = "")
+    {
+        Declare(scenario => scenario.AddServer(name, "postgres", replicas, options));
+        return $"Host={name};Database=app;Username=app";
+    }
+
+    /// <summary>Runs the installed Redis or Valkey server. This needs Linux.</summary>
+    /// <param name="name">The host name of the primary. Several replicas are on the nodes NAME-1, NAME-2 and so on.</param>
+    /// <param name="replicas">The number of servers, including the primary.</param>
+    /// <param name="options">Further keys of <c>kind: redis</c>, such as <c>down-after: 5s</c>.</param>
+    /// <returns>The connection string for StackExchange.Redis, which the body can use too.</returns>
+    public string Redis(string name, int replicas = 1, string options = "")
+    {
+        Declare(scenario => scenario.AddServer(name, "redis", replicas, options));
+        return $"{name}:6379";
+    }
+
     /// <summary>Starts a history of operations, which is checked when the body has returned.</summary>
     /// <param name="name">The name of the history in messages and file names.</param>
     /// <param name="model">The consistency model, such as <c>linearizable</c> or <c>counter</c>.</param>

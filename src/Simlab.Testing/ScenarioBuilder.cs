@@ -9,6 +9,7 @@ internal sealed class ScenarioBuilder(DelegateReference body)
 
     private readonly List<AppSettings> _applications = [];
     private readonly OrderedDictionary<string, string?> _databaseNodes = [];
+    private readonly OrderedDictionary<string, (string[] Nodes, string Keys)> _servers = [];
     private readonly List<string> _faults = [];
     private string _swarm = "";
     private TimeSpan _swarmEnd = TimeSpan.MaxValue;
@@ -41,6 +42,18 @@ internal sealed class ScenarioBuilder(DelegateReference body)
     {
         CheckNewName(name);
         _databaseNodes.Add(name, node is null ? null : CheckName(node));
+    }
+
+    public void AddServer(string name, string kind, int replicas, string options)
+    {
+        CheckNewName(name);
+        string[] nodes = replicas switch
+        {
+            1 => [name],
+            > 1 and <= 5 => [.. Enumerable.Range(1, replicas).Select(number => $"{name}-{number}")],
+            _ => throw new SimulationException($"'{name}' needs 1 to 5 replicas, not {replicas}."),
+        };
+        _servers.Add(name, (nodes, $"kind: {kind}, runs-on: {List(nodes)}{(options.Length == 0 ? "" : ", ")}{options}"));
     }
 
     public void AddFault(string kind, TimeSpan at, TimeSpan duration, string options)
@@ -78,7 +91,9 @@ internal sealed class ScenarioBuilder(DelegateReference body)
         IEnumerable<string> nodes = _applications
             .SelectMany(one => one.Nodes)
             .Union(_databaseNodes.Values.OfType<string>())
+            .Union(_servers.Values.SelectMany(server => server.Nodes))
             .DefaultIfEmpty("idle");
+        string servers = string.Concat(_servers.Select(server => $"\n  {Quote(server.Key)}: {{{server.Value.Keys}}}"));
         var text = new StringBuilder(
             $$$"""
             scenario: v1
@@ -89,7 +104,7 @@ internal sealed class ScenarioBuilder(DelegateReference body)
             workload: []
             topology:
               regions: {simulated-region: {nodes: {{{List(nodes)}}} }}
-            components:
+            components:{{{servers}}}
               {{{BodyProtocol.Node}}}:
                 kind: test-body
                 app: {{{Quote(Project.AssemblyPath)}}}
@@ -155,7 +170,7 @@ internal sealed class ScenarioBuilder(DelegateReference body)
 
     private void CheckNewName(string name)
     {
-        if (_databaseNodes.ContainsKey(CheckName(name)) || _applications.Exists(other => other.Name == name))
+        if (_databaseNodes.ContainsKey(CheckName(name)) || _servers.ContainsKey(name) || _applications.Exists(other => other.Name == name))
         {
             throw new SimulationException($"The name '{name}' is declared twice. Choose another name.");
         }

@@ -332,6 +332,9 @@ public sealed record Component(
     /// </summary>
     public Func<IEnumerable<int>?>? Backlog { get; init; }
 
+    /// <summary>Reads a real server's writes once, at the end of the run. Null for other components.</summary>
+    internal Func<ServerContents>? Inspect { get; init; }
+
     /// <summary>Returns a sentence on why the component skipped writes, or null if it knows of none.</summary>
     internal Func<string?>? SkipCause { get; init; }
 

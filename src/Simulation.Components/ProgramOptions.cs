@@ -8,4 +8,15 @@ public sealed record ProgramOptions(
     IReadOnlyList<string[]> Keys,
     Func<string, IReadOnlyList<string>> ProblemsOf,
     Func<string, IReadOnlyList<string>> FilesOf
-);
+)
+{
+    /// <summary>How to find the program if it is an installed server, or null if the user builds it.</summary>
+    internal InstalledServer? Server { get; init; }
+}
+
+/// <summary>Describes a real server that a scenario may name without a path, or not at all.</summary>
+/// <param name="Title">The server's name in messages.</param>
+/// <param name="Find">Returns the path of a program with a name, or of the usual one for null. Null if absent.</param>
+/// <param name="InstallAdvice">The suggestion if it is not found.</param>
+/// <param name="Model">The name of the product that models the server.</param>
+internal sealed record InstalledServer(string Title, Func<string?, string?> Find, string InstallAdvice, string Model);

@@ -16,6 +16,9 @@ public sealed record ScenarioOutline(
     /// <summary>The duration of the run.</summary>
     internal SimDuration Duration { get; init; }
 
+    /// <summary>The names of the workloads.</summary>
+    internal IReadOnlyList<string> Workloads { get; init; } = [];
+
     /// <summary>Returns the locations in a component's <c>runs-on</c>, or none if it has no such key.</summary>
     internal Func<string, IReadOnlyList<string>> PlacesOf { get; init; } = _ => [];
 }

@@ -1,3 +1,4 @@
+using Simulation.Applications.Servers;
 using Simulation.Components;
 
 namespace Simulation.Applications.Kinds;
@@ -9,6 +10,6 @@ internal static class ApplicationKinds
     public static KindCatalog AddTo(KindCatalog kinds) =>
         kinds with
         {
-            Components = [.. kinds.Components, DotnetComponent.Kind, SqliteComponent.Kind],
+            Components = [.. kinds.Components, DotnetComponent.Kind, SqliteComponent.Kind, ServerComponent.PostgresKind, ServerComponent.RedisKind],
         };
 }

@@ -193,12 +193,15 @@ internal sealed class ApplicationVerdicts(DotnetComponent component, ScenarioCel
         return lines.Length == 0 ? " It logged nothing." : " It last logged: " + string.Join(" | ", lines);
     }
 
-    /// <summary>Returns a passed check at the line of the innermost key that the scenario has.</summary>
-    private ExpectationOutcome Held(string claim, params string[] keys)
+    private ExpectationOutcome Held(string claim, params string[] keys) =>
+        HeldAt(cell, claim, [component.Name, .. keys]);
+
+    /// <summary>Returns a passed check at the line of the innermost key of a component that the scenario has.</summary>
+    public static ExpectationOutcome HeldAt(ScenarioCell cell, string claim, string[] keys)
     {
         YamlNode? node = cell.Written;
         int line = 0;
-        foreach (string key in (string[])["components", component.Name, .. keys])
+        foreach (string key in (string[])["components", .. keys])
         {
             YamlEntry? entry = (node as YamlMap)?.EntryOf(key);
             (node, line) = (entry?.Value, entry?.Key.Span.Line ?? line);

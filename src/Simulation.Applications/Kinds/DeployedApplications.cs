@@ -1,4 +1,5 @@
 using Simulation.Applications.Processes;
+using Simulation.Applications.Servers;
 using Simulation.Applications.Storage;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
@@ -18,6 +19,7 @@ internal sealed class DeployedApplications
     private DeployedApplications(World world)
     {
         _world = world;
+        Servers = ServerComponent.AllIn(world);
         world.Ending += () =>
         {
             SqliteCalls.Interceptor = null;
@@ -30,6 +32,8 @@ internal sealed class DeployedApplications
     public NodeFolders Folders => field ??= new NodeFolders(_world);
 
     public IReadOnlyList<DotnetComponent> Applications => _applications;
+
+    public IReadOnlyList<ServerComponent> Servers { get; }
 
     /// <summary>The test that drives the run, or null if the run comes from a scenario file.</summary>
     public ITestBody? Test { get; set; }
@@ -44,6 +48,19 @@ internal sealed class DeployedApplications
         }
 
         return deployed;
+    }
+
+    /// <summary>Returns the environment variables that every application of the run gets.</summary>
+    public Dictionary<string, string> CreateEnvironment()
+    {
+        // Npgsql would otherwise ask the machine's Kerberos library for a ticket, which is not simulated.
+        Dictionary<string, string> variables = new(StringComparer.Ordinal);
+        if (Servers.Any(server => server.Options is PostgresOptions))
+        {
+            variables["PGGSSENCMODE"] = "Disable";
+        }
+
+        return variables;
     }
 
     public void Add(DotnetComponent application) => _applications.Add(application);
@@ -63,6 +80,7 @@ internal sealed class DeployedApplications
     /// <param name="app">The application's file.</param>
     public string? Resolve(string name, Node node, string app) =>
         _databases.Find(database => database.Name == name)?.Database.Open(app)
+        ?? Servers.Select(real => real.Resolve(name)).FirstOrDefault(value => value is not null)
         ?? (
             _applications.Find(other => other.Name == name) is { } server
                 ? $"http://{server.Instances[0].Node.Name}:{server.Options.ListenPort}"

@@ -61,7 +61,7 @@ internal sealed class DotnetComponent
         string app = rollout?.App ?? Options.App;
         string Expand(string text) => SettingReferences.Expand(text, name => Run.Resolve(name, node, app));
 
-        Dictionary<string, string> variables = new(StringComparer.Ordinal);
+        Dictionary<string, string> variables = Run.CreateEnvironment();
         if (Options.ListenPort is { } port)
         {
             variables[UrlsVariable] = $"http://*:{port}";

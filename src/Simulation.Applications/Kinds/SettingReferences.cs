@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Simulation.Applications.Servers;
 using Simulation.Components;
 using Simulation.Kernel.Options;
 using Simulation.Scenarios.Problems;
@@ -68,20 +69,27 @@ internal static partial class SettingReferences
                 "add the package Microsoft.Data.Sqlite or Microsoft.EntityFrameworkCore.Sqlite"
             ),
             DotnetOptions { ListenPort: null } => ($"'{name}' has no URL", $"set 'port' in '{name}'"),
-            SqliteOptions or DotnetOptions => null,
+            SqliteOptions or DotnetOptions or ServerOptions => null,
             not null => (
                 $"an application cannot connect to '{name}', which is a model without a network protocol",
-                "refer to an SQLite database or to another application"
+                "refer to a component of kind postgres, redis, sqlite or dotnet"
             ),
+
+            null when ServerReferences(outline).Contains(name) => null,
 
             // Log templates such as {Timestamp} are not references.
             null when name is Node or Folder || !char.IsAsciiLetterLower(name[0]) => null,
             null => (
                 $"'{name}' is not a component",
-                Suggestion.DidYouMean(name, outline.Components.Keys.Append(Node).Append(Folder))
+                Suggestion.DidYouMean(name, outline.Components.Keys.Union([Node, Folder, .. ServerReferences(outline)]))
                     ?? $"write {{{{{name}}}}} for the text {{{name}}}"
             ),
         };
+
+    private static IEnumerable<string> ServerReferences(ScenarioOutline outline) =>
+        from component in outline.Components
+        from reference in (component.Value as ServerOptions)?.References(component.Key, nodes: []) ?? []
+        select reference.Reference;
 
     private static bool IsEscaped(Match match) => !match.Groups["name"].Success;
 

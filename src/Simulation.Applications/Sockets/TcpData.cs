@@ -5,22 +5,22 @@ namespace Simulation.Applications.Sockets;
 
 /// <summary>Bytes on a TCP connection. An empty array is the FIN of a half-close.</summary>
 /// <param name="bytes">The bytes, which must not change afterwards.</param>
-/// <param name="isEncrypted">Whether the connection uses TLS, whose bytes differ in every run.</param>
-internal sealed class TcpData(byte[] bytes, bool isEncrypted) : ISized
+/// <param name="opaqueContent">What the bytes are if they differ in every run, such as TLS, or else null.</param>
+internal sealed class TcpData(byte[] bytes, string? opaqueContent) : ISized
 {
     private const int PreviewLength = 60;
 
     /// <summary>The number of bytes that are searched for the end of HTTP headers.</summary>
     private const int HeadLengthMax = 1_024;
 
-    public static TcpData Fin { get; } = new([], isEncrypted: false);
+    public static TcpData Fin { get; } = new([], opaqueContent: null);
 
     public byte[] Bytes => bytes;
 
     public long PayloadBytes => bytes.Length;
 
-    /// <summary>The FNV-1a hash of the bytes, or their number if they are encrypted.</summary>
-    public ulong Hash { get; } = isEncrypted ? (ulong)bytes.Length : HashOf(bytes);
+    /// <summary>The FNV-1a hash of the bytes, or their number if they are opaque.</summary>
+    public ulong Hash { get; } = opaqueContent is not null ? (ulong)bytes.Length : HashOf(bytes);
 
     /// <summary>Returns whether bytes start with a TLS record that contains a ClientHello.</summary>
     public static bool IsClientHello(ReadOnlySpan<byte> data) =>
@@ -28,9 +28,9 @@ internal sealed class TcpData(byte[] bytes, bool isEncrypted) : ISized
 
     public override string ToString()
     {
-        if (bytes.Length == 0 || isEncrypted)
+        if (bytes.Length == 0 || opaqueContent is not null)
         {
-            return isEncrypted ? $"TcpData {bytes.Length} bytes of TLS" : "TcpData FIN";
+            return opaqueContent is null ? "TcpData FIN" : $"TcpData {bytes.Length} bytes of {opaqueContent}";
         }
 
         string text = WithoutHttpHeaders(

@@ -16,6 +16,9 @@ internal sealed class TcpNetwork(Topology topology)
     /// <summary>The processes whose connections to localhost can reach other nodes.</summary>
     public List<ProcessRef> SharingLocalhost { get; } = [];
 
+    /// <summary>The further host names, each with a function that returns the node that it currently names.</summary>
+    public Dictionary<string, Func<Node>> Aliases { get; } = new(StringComparer.OrdinalIgnoreCase);
+
     /// <summary>The open sockets by their descriptors.</summary>
     public Dictionary<nint, TcpSocket> Sockets { get; } = [];
 
@@ -62,6 +65,7 @@ internal sealed class TcpNetwork(Topology topology)
                 : topology.Nodes.FirstOrDefault(other =>
                     other.Name.Equals(name.TrimEnd('.'), StringComparison.OrdinalIgnoreCase)
                 );
+        node ??= Aliases.GetValueOrDefault(name.TrimEnd('.'))?.Invoke();
         if (node is null)
         {
             AddUnknownHost(name);

@@ -58,6 +58,9 @@ internal sealed class TcpSocket
     /// <summary>The pending asynchronous sends and connects.</summary>
     public OperationQueue Writes { get; }
 
+    /// <summary>Called when an operation may be able to make progress, for an owner that has no threads.</summary>
+    public Action? Observer { get; set; }
+
     public bool IsReadable => Backlog?.Exists(IsReady) ?? Stream?.IsReadable ?? true;
 
     public bool IsWritable => Backlog is null && (Stream?.IsWritable ?? true);
@@ -253,6 +256,7 @@ internal sealed class TcpSocket
             return;
         }
 
+        Observer?.Invoke();
         Reads.Retry();
         Writes.Retry();
         Process.Scheduler.Waiters.WakeAll(this);

@@ -27,7 +27,6 @@ internal sealed class TcpStream
 
     /// <summary>The number of sent bytes that the remote application has not read.</summary>
     private long _unreadByPeer;
-    private bool _isEncrypted;
     private bool _isReceiveEnded;
     private bool _isSendEnded;
 
@@ -52,6 +51,15 @@ internal sealed class TcpStream
 
     /// <summary>The error that the next operation returns (SO_ERROR).</summary>
     public SocketError PendingError { get; private set; }
+
+    /// <summary>The number of sent bytes that the remote application has read.</summary>
+    public long BytesReadByPeer { get; private set; }
+
+    /// <summary>What this end sends if the bytes differ in every run, such as TLS, or else null.</summary>
+    public string? OpaqueContent { get; set; }
+
+    /// <summary>Whether the fingerprint covers only the lengths of the data, in both directions.</summary>
+    public bool IsOpaque => (OpaqueContent ?? Peer?.OpaqueContent) is not null;
 
     public bool IsReadable => Available > 0 || _isReceiveEnded;
 
@@ -85,12 +93,12 @@ internal sealed class TcpStream
             return SocketError.Success;
         }
 
-        _isEncrypted |= TcpData.IsClientHello(bytes);
+        OpaqueContent ??= TcpData.IsClientHello(bytes) ? "TLS" : null;
         while (sentCount < bytes.Length && WasEstablished && Window > 0)
         {
             int length = (int)Math.Min(Math.Min(bytes.Length - sentCount, SegmentBytesMax), Window);
             Transmit(
-                new TcpData(bytes.Slice(sentCount, length).ToArray(), _isEncrypted || Peer!._isEncrypted)
+                new TcpData(bytes.Slice(sentCount, length).ToArray(), OpaqueContent ?? Peer!.OpaqueContent)
             );
             sentCount += length;
             _unreadByPeer += length;
@@ -243,6 +251,7 @@ internal sealed class TcpStream
         TcpStream sender = Peer!;
         bool wasFull = sender.Window <= 0;
         sender._unreadByPeer -= count;
+        sender.BytesReadByPeer += count;
         if (wasFull)
         {
             sender._prober.IsWindowClosed = false;

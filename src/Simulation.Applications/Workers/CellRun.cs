@@ -1,5 +1,6 @@
 using Simulation.Applications.Kinds;
 using Simulation.Applications.Processes;
+using Simulation.Applications.Servers.Native;
 using Simulation.Applications.Threading;
 using Simulation.Histories;
 using Simulation.Kernel;
@@ -59,7 +60,7 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
         try
         {
             RunResult result = ScenarioRunner.Run(cell, CreateOptions(progress));
-            if (_deployed is { Applications.Count: 0, Test: null })
+            if (_deployed is { Applications.Count: 0, Servers.Count: 0, Test: null })
             {
                 // The run has no application host, and one cannot be created after its end.
                 return new RunReply(result, _states) { Census = _census?.ToSnapshot() };
@@ -68,6 +69,10 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
             reply = new RunReply(WithVerdicts(result), _states);
         }
         catch (SimulationFailure failure) when (failure.InnerException is ApplicationBlockedException)
+        {
+            reply = Aborted(cell, failure.Message);
+        }
+        catch (Exception failure) when (failure.GetBaseException() is ServerException)
         {
             reply = Aborted(cell, failure.Message);
         }
@@ -144,6 +149,7 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
                 Expectations =
                 [
                     .. _deployed.Applications.SelectMany(one => new ApplicationVerdicts(one, cell).All()),
+                    .. _deployed.Servers.SelectMany(one => ServerVerdicts.Of(one, cell)),
                     .. _deployed.Test?.Check() ?? [],
                     .. result.Expectations,
                 ],

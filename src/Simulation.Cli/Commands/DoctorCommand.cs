@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.ComponentModel;
 using System.Runtime.InteropServices;
 using Simulation.Applications.Processes;
+using Simulation.Applications.Servers;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Reports;
@@ -10,8 +11,8 @@ using Simulation.Runtime;
 namespace Simulation.Cli.Commands;
 
 /// <summary>
-/// Checks that runs on this machine are deterministic, that .NET applications can run, and that the results and cache
-/// folders are writable.
+/// Checks that runs on this machine are deterministic, that .NET applications and real servers can run, and that the
+/// results and cache folders are writable.
 /// </summary>
 internal sealed class DoctorCommand : Command
 {
@@ -70,6 +71,22 @@ internal sealed class DoctorCommand : Command
         else if (mismatches.Count == 0)
         {
             RunSelfTest(shell, problems);
+            TestServers(shell, problems);
+        }
+    }
+
+    private static void TestServers(Shell shell, List<string> problems)
+    {
+        foreach ((string text, bool isProblem) in ServerChecks.TestInstallation())
+        {
+            if (isProblem)
+            {
+                problems.Add(text);
+            }
+            else
+            {
+                shell.Print($"servers    {text}\n");
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 using Simulation.Applications.Kinds;
 using Simulation.Applications.Processes;
+using Simulation.Applications.Servers;
 using Simulation.Applications.Workers;
 using Simulation.Cli.Invocation;
 using Simulation.Components;
@@ -37,6 +38,10 @@ internal sealed class ApplicationWorkers
         if (scenario.Runs.Any(run => run.Scenario?.HasPrograms == true))
         {
             PrepareRuntime(shell);
+            foreach (ScenarioCell cell in scenario.Runs.Select(run => run.Scenario).OfType<ScenarioCell>())
+            {
+                CheckServers(cell);
+            }
         }
     }
 
@@ -51,6 +56,7 @@ internal sealed class ApplicationWorkers
     /// <param name="options">The options and callbacks.</param>
     public RunResult? Run(ScenarioSnapshot scenario, int index, ScenarioCell cell, RunWishes options)
     {
+        CheckServers(cell);
         var request = new RunRequest(scenario, index, cell.Seed)
         {
             NamesObserved = options.NamesObserved,
@@ -106,6 +112,14 @@ internal sealed class ApplicationWorkers
         catch (RuntimeSetupException unsupported)
         {
             throw new CommandFailure(ExitCode.Unknown, unsupported.Message);
+        }
+    }
+
+    private static void CheckServers(ScenarioCell cell)
+    {
+        if (ServerChecks.FindProblem(cell) is { } problem)
+        {
+            throw new CommandFailure(ExitCode.WrongInput, problem);
         }
     }
 

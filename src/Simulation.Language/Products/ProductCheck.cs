@@ -97,7 +97,9 @@ internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)
                 ProblemCode.DoesNotFit,
                 kind.Span,
                 $"'product: {model.Name}' runs only as kind {string.Join(" or ", model.Kinds)}",
-                "remove 'kind'"
+                component.KindIn(kinds)?.Programs?.Server is null
+                    ? "remove 'kind'"
+                    : "remove 'kind' to use the model, or remove 'product' to run the real server"
             );
         }
 
@@ -114,7 +116,9 @@ internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)
                 )
                 .Select(model => $"'{model.Name}'"),
         ];
-        return containing.Length > 0 ? $"did you mean {string.Join(" or ", containing)}?"
+        return kinds.FindComponent(name)?.Programs?.Server is { } server
+                ? $"write 'product: {server.Model}' for a model, or 'kind: {name}' to run the real server"
+            : containing.Length > 0 ? $"did you mean {string.Join(" or ", containing)}?"
             : kinds.Products.Any(other => other.Keywords.Contains(name, StringComparer.OrdinalIgnoreCase))
                 ? $"remove 'product', and write the component as in 'simlab explain {name}'"
             : Suggestion.OrList(name, kinds.Models.Select(model => model.Name), "products");

@@ -221,7 +221,7 @@ public sealed class ScenarioShrinker(Func<IEnumerable<string>, int> firstFailing
             YamlList list => ShrinkList(list, toScenario),
 
             // With fewer settings or another expected value, an application would fail for a different reason.
-            YamlMap application when application["app"] is YamlScalar => application,
+            YamlMap application when (application["app"] ?? application["program"]) is YamlScalar => application,
             YamlMap map when map["p50"] is YamlScalar median && Fails(toScenario(median)) => median,
             YamlMap fault when fault["inject"] is not null && fault["every"] is not null => ShrinkMap(
                 WithoutRepetitions(fault, toScenario),

@@ -87,6 +87,9 @@ public sealed record RunFacts
     /// <summary>The audit of the writes, or null if the run needs none or was not simulated.</summary>
     internal WriteAudit? Audit { get; init; }
 
+    /// <summary>The rollbacks of each real server in the simulation.</summary>
+    internal IReadOnlyList<ServerRollbacks> Servers { get; init; } = [];
+
     /// <summary>Returns the number of occurrences of each event, sorted by name.</summary>
     public IReadOnlyList<HappeningCount> HappeningCounts() =>
         [

@@ -169,6 +169,9 @@ public sealed class WorkloadRecord
     /// <summary>The audit of the run's writes, or null if <see cref="Truth"/> accounts for all of them.</summary>
     internal WriteAudit? Audit { get; set; }
 
+    /// <summary>The writes that real servers lack or hold twice, or null if the run has no such server.</summary>
+    internal StoredWrites? Stored { get; set; }
+
     /// <summary>The component behind the target in which an operation failed, by the operation's index.</summary>
     internal IReadOnlyDictionary<int, string> FailedIn { get; init; } = new Dictionary<int, string>();
 

@@ -1,18 +1,10 @@
+using Simulation.Scenarios.Running;
+
 namespace Simulation.Real.Targets;
 
 /// <summary>Initializes and starts a PostgreSQL server with the defaults of its version.</summary>
 internal sealed class PostgresProgram : ServerProgram
 {
-    /// <summary>The folders in which common packages install each version.</summary>
-    private static readonly string[] InstallRoots =
-    [
-        "/usr/lib/postgresql",
-        "/opt/homebrew/opt",
-        "/usr/local/opt",
-        "/Library/PostgreSQL",
-        "C:/Program Files/PostgreSQL",
-    ];
-
     /// <summary>
     /// Additional connections for the superuser reserve and simlab's administrative requests.
     /// </summary>
@@ -27,15 +19,7 @@ internal sealed class PostgresProgram : ServerProgram
     public override string RunAsUser => "postgres";
 
     /// <inheritdoc/>
-    public override IReadOnlyList<string> SearchFolders =>
-        [
-            .. InstallRoots
-                .Where(Directory.Exists)
-                .SelectMany(Directory.GetDirectories)
-                .OrderByDescending(VersionOf)
-                .Select(version => Path.Combine(version, "bin")),
-            "/usr/pgsql/bin",
-        ];
+    public override IReadOnlyList<string> SearchFolders => InstalledPrograms.PostgresFolders;
 
     /// <inheritdoc/>
     public override bool NeedsFirstNodeReady => true;
@@ -142,14 +126,4 @@ internal sealed class PostgresProgram : ServerProgram
     }
 
     private static string DataFolder(ServerLayout layout) => Path.Combine(layout.Folder, "data");
-
-    private static int VersionOf(string folder)
-    {
-        string digits = string.Concat(
-            Path.GetFileName(folder)
-                .SkipWhile(letter => !char.IsAsciiDigit(letter))
-                .TakeWhile(char.IsAsciiDigit)
-        );
-        return int.TryParse(digits, out int version) ? version : 0;
-    }
 }

@@ -2,6 +2,7 @@ using System.Net;
 using Simulation.Real.Faults;
 using Simulation.Real.Guarding;
 using Simulation.Scenarios.Format;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Real.Targets;
 
@@ -145,20 +146,7 @@ internal abstract class ServerProgram
     /// <summary>Returns the full path of a program, or null if it is not installed.</summary>
     public string? Find(string name) => FindOnPath(name, SearchFolders);
 
-    /// <summary>Searches PATH and additional folders for a program. Returns its full path, or null.</summary>
-    public static string? FindOnPath(string name, params IReadOnlyList<string> folders)
-    {
-        if (name.Contains('/') || name.Contains('\\'))
-        {
-            return File.Exists(name) ? Path.GetFullPath(name) : null;
-        }
-
-        string[] endings = OperatingSystem.IsWindows() ? [".exe", ""] : [""];
-        IEnumerable<string> known = (Environment.GetEnvironmentVariable("PATH") ?? "")
-            .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
-            .Concat(folders);
-        return known
-            .SelectMany(folder => endings.Select(ending => Path.Combine(folder, name + ending)))
-            .FirstOrDefault(File.Exists);
-    }
+    /// <inheritdoc cref="InstalledPrograms.Find"/>
+    public static string? FindOnPath(string name, params IReadOnlyList<string> folders) =>
+        InstalledPrograms.Find(name, folders);
 }

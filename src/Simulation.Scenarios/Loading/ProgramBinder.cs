@@ -33,9 +33,37 @@ internal sealed class ProgramBinder(UserCodeGate gate, KindCatalog kinds, Proble
         entry.Value is YamlMap component && component.KindIn(kinds)?.Programs is { } programs
             ? entry with
             {
-                Value = programs.Keys.Aggregate(component, (map, keys) => BindKey(map, keys, programs)),
+                Value = programs.Server is { } server
+                    ? BindServer(component, programs, server)
+                    : programs.Keys.Aggregate(component, (map, keys) => BindKey(map, keys, programs)),
             }
             : entry;
+
+    /// <summary>Searches for a server that the component names without a folder, or not at all.</summary>
+    private YamlMap BindServer(YamlMap component, ProgramOptions programs, InstalledServer server)
+    {
+        string key = programs.Keys[0][0];
+        YamlNode? written = component[key] is YamlScalar { IsNull: true } ? null : component[key];
+        string? name = (written as YamlScalar)?.Text;
+        if (written is not null && name?.IndexOfAny(['/', '\\', '\0']) is not -1)
+        {
+            return BindKey(component, programs.Keys[0], programs);
+        }
+
+        var file = new YamlScalar((written ?? component["kind"] ?? component).Span, name ?? "", IsPlain: false);
+        if (gate.Request())
+        {
+            if (server.Find(name) is not { } path)
+            {
+                Report(file, $"{name ?? server.Title} is not installed", server.InstallAdvice);
+                return component;
+            }
+
+            file = file with { Text = path };
+        }
+
+        return component.With(file with { Text = key, IsPlain = true }, Admit(file, "", programs));
+    }
 
     private YamlMap BindKey(YamlMap map, string[] keys, ProgramOptions programs) =>
         (map.EntryOf(keys[0]), keys.Length) switch

@@ -17,6 +17,7 @@ internal sealed class QueryCheck(ScenarioOptions options, ProblemList problems)
     public void Check(
         IReadOnlyList<PlannedComponent> components,
         IReadOnlyList<PlannedFault> faults,
+        IReadOnlyList<string> workloads,
         YamlNode block
     )
     {
@@ -27,6 +28,7 @@ internal sealed class QueryCheck(ScenarioOptions options, ProblemList problems)
         )
         {
             Duration = options.Duration,
+            Workloads = workloads,
             PlacesOf = name =>
                 [
                     .. DeclaredNames

@@ -182,7 +182,16 @@ internal sealed class WorkloadBinder(
 
     private void CheckTargetSupportsKind(YamlNode where, WorkloadOptions options, WorkloadKind kind)
     {
-        if (FindComponent(options.Target) is { } target && !AcceptsLanguageOf(kind, target))
+        if (FindComponent(options.Target)?.Kind.Programs?.Server is { } server)
+        {
+            _problems.Error(
+                ProblemCode.DoesNotFit,
+                where.Span,
+                $"'{options.Target}' is a real {server.Title} server, to which only applications can connect",
+                $"target an application, or replace 'kind' with 'product: {server.Model}' to load a model"
+            );
+        }
+        else if (FindComponent(options.Target) is { } target && !AcceptsLanguageOf(kind, target))
         {
             _problems.Error(
                 ProblemCode.DoesNotFit,

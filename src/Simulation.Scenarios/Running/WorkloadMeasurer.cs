@@ -93,7 +93,7 @@ internal static class WorkloadMeasurer
 
     private static bool AreAllLossesKnown(WorkloadRecord run) =>
         run.Truth is null
-            ? !run.IsKept || run.Losses is { AreAll: true }
+            ? !run.IsKept || run.Losses is { AreAll: true } || run.Stored is { UnknownBecause: null }
             : run.Audit?.WhyIncomplete(run.History.Name) is null;
 
     private static int AuditedAcknowledgements(WorkloadRecord run) =>
@@ -103,7 +103,7 @@ internal static class WorkloadMeasurer
 
     private static IEnumerable<Operation>? LostWritesOf(WorkloadRecord run, WriteFates? writes) =>
         run.Audit is { } audit ? LostAtAnyHop(audit, run.History.Name)
-        : run is { IsKept: true, Truth: null } ? run.Losses?.Lost
+        : run is { IsKept: true, Truth: null } ? run.Losses?.Lost ?? run.Stored?.Lost
         : writes?.Lost;
 
     private static IEnumerable<Operation> LostAtAnyHop(WriteAudit audit, string workload) =>

@@ -1,0 +1,37 @@
+using Simulation.Applications.Servers;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Applications.Kinds;
+
+/// <summary>Reports whether a real server of a finished run met its invariants.</summary>
+internal static class ServerVerdicts
+{
+    public static IEnumerable<ExpectationOutcome> Of(ServerComponent server, ScenarioCell cell)
+    {
+        foreach (QueryInvariant invariant in server.Invariants)
+        {
+            string query = InvariantMonitor.Excerpt(invariant.Options.Text);
+            ExpectationOutcome held = ApplicationVerdicts.HeldAt(
+                cell,
+                $"{server.Name}: {invariant.Name}",
+                [server.Name, "invariants", invariant.Name]
+            );
+            if (invariant.Violation is var (at, result))
+            {
+                string was = InvariantMonitor.Excerpt(result);
+                string because = $"At {at}, {query} returned {was} instead of {invariant.Options.Expected ?? "no rows"}.";
+                yield return held with { Judgement = Judgement.Failed, Was = was, Because = because, At = at };
+            }
+            else if (invariant.FinalError is { } error)
+            {
+                string because = $"{query} did not succeed at the end of the run: {error}.";
+                yield return held with { Judgement = Judgement.Unknown, Because = because };
+            }
+            else
+            {
+                yield return held;
+            }
+        }
+    }
+}

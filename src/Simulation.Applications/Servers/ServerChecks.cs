@@ -1,0 +1,133 @@
+using Simulation.Applications.Servers.Native;
+using Simulation.Runtime;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Problems;
+using Simulation.Scenarios.Yaml;
+
+namespace Simulation.Applications.Servers;
+
+/// <summary>Starts real servers before a run, to find the problems that only they can report.</summary>
+internal static class ServerChecks
+{
+    private const int SelfTestRequests = 400;
+
+    /// <summary>The installations and settings with which a server has started in this process.</summary>
+    private static readonly HashSet<string> Passed = new(StringComparer.Ordinal);
+
+    /// <summary>Returns the first problem with a cell's servers, starting with its position, or null.</summary>
+    public static string? FindProblem(ScenarioCell cell)
+    {
+        foreach (PlannedComponent component in cell.Components)
+        {
+            if (component.Options is ServerOptions options && FindProblem(options) is var (path, message))
+            {
+                return $"{cell.SpanOf(["components", component.Name, .. path])}: {message}";
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Tests that each installed server repeats a contended workload.</summary>
+    /// <returns>A line for the user about each product, and whether it describes a problem.</returns>
+    public static IEnumerable<(string Text, bool IsProblem)> TestInstallation()
+    {
+        ServerEngine[] engines = [PostgresEngine.Instance, RedisEngine.Instance];
+        if (!OperatingSystem.IsLinux())
+        {
+            return [("real PostgreSQL and Redis servers run only on Linux", false)];
+        }
+
+        ServerEngine[] installed = [.. engines.Where(one => Keeper.Compiler is not null && one.Find(null) is not null)];
+        string[] missing =
+        [
+            .. engines.Where(engine => engine.Find(null) is null).Select(engine => engine.Package),
+            .. Keeper.Compiler is null ? ["gcc", "libc6-dev"] : (string[])[],
+        ];
+        IEnumerable<(string, bool)> lines = installed.Select(Test);
+        return missing.Length == 0
+            ? lines
+            : lines.Append(($"to run real servers, install them with: apt install {string.Join(' ', missing)}", false));
+    }
+
+    private static (string Text, bool IsProblem) Test(ServerEngine engine)
+    {
+        ServerOptions options = engine.Defaults with { Program = engine.Find(null) };
+        try
+        {
+            string version = engine.VersionOf(options.Program!);
+            var first = StandaloneServer.RunContention(options, seed: 1, SelfTestRequests);
+            return first == StandaloneServer.RunContention(options, seed: 1, SelfTestRequests)
+                ? ($"{version} repeats {SelfTestRequests} requests, of which {first.WaitCount} wait", false)
+                : ($"{version} at {options.Program} does not repeat its runs. Set 'program' to another build.", true);
+        }
+        catch (Exception failure) when (failure is ServerException or RuntimeSetupException)
+        {
+            return ($"{engine.Title} cannot run: {failure.Message}", true);
+        }
+    }
+
+    private static (string[] Path, string Message)? FindProblem(ServerOptions options)
+    {
+        IReadOnlyList<string> extensions = (options as PostgresOptions)?.Extensions ?? [];
+        string key = string.Join(
+            '\n',
+            [options.Program, .. options.Settings.Select(one => $"{one}"), .. options.DatabaseNames, "", .. extensions]
+        );
+        lock (Passed)
+        {
+            try
+            {
+                if (!Passed.Contains(key))
+                {
+                    options.Engine.VersionOf(options.Program!);
+                    StandaloneServer.TryOut(options);
+                    Passed.Add(key);
+                }
+
+                return null;
+            }
+            catch (Exception failure) when (failure is ServerException or RuntimeSetupException)
+            {
+                return Explain(failure.Message, options, extensions);
+            }
+        }
+    }
+
+    /// <summary>Finds the key that a server's message is about.</summary>
+    private static (string[] Path, string Message) Explain(
+        string message,
+        ServerOptions options,
+        IReadOnlyList<string> extensions
+    )
+    {
+        bool Quotes(string name) =>
+            message.Contains($"\"{name}\"", StringComparison.OrdinalIgnoreCase)
+            || message.Contains($"'{name} ", StringComparison.OrdinalIgnoreCase);
+
+        if (extensions.FirstOrDefault(Quotes) is { } extension)
+        {
+            return (
+                ["extensions"],
+                $"{message} To find the package of '{extension}', run: apt search postgresql {extension}"
+            );
+        }
+
+        return options.Settings.FirstOrDefault(one => Quotes(one.Key) || Quotes(one.Value)).Key is { } setting
+            ? (["settings", setting], $"{message} Correct or remove '{setting}'.")
+            : (["program"], message);
+    }
+
+    /// <summary>Returns the position of the innermost key of a path that the scenario has.</summary>
+    private static SourceSpan SpanOf(this ScenarioCell cell, string[] path)
+    {
+        (YamlNode? node, SourceSpan span) = (cell.Written, SourceSpan.Outside(cell.File));
+        foreach (string key in path)
+        {
+            YamlEntry? entry = (node as YamlMap)?.EntryOf(key);
+            (node, span) = (entry?.Value, entry?.Key.Span ?? span);
+        }
+
+        return span;
+    }
+}

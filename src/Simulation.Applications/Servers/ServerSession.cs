@@ -1,0 +1,89 @@
+using System.Buffers;
+using Simulation.Applications.Servers.Native;
+
+namespace Simulation.Applications.Servers;
+
+/// <summary>The reply to a query.</summary>
+/// <param name="Rows">The values as text. A null value is empty.</param>
+/// <param name="Error">The server's error message, or null if the query succeeded.</param>
+internal sealed record QueryResult(IReadOnlyList<string[]> Rows, string? Error = null)
+{
+    public static QueryResult Failed(string error) => new([], error);
+
+    /// <inheritdoc/>
+    public override string ToString() => Error ?? string.Join("; ", Rows.Select(row => string.Join(", ", row)));
+}
+
+/// <summary>simlab's own connection to a server, outside the simulated network. It has one query at a time.</summary>
+/// <param name="socket">The socket, or null if the server refused the connection.</param>
+internal abstract class ServerSession(ServerMachine machine, ServerSocket? socket) : IDisposable
+{
+    private const int ReadBytes = 16_384;
+
+    private readonly ArrayBufferWriter<byte> _received = new();
+
+    /// <summary>Whether the session can take a query.</summary>
+    public bool IsOpen { get; private set; } = socket is not null;
+
+    /// <summary>Sends a query and returns its result, or an error if the server cannot answer at this instant.</summary>
+    public QueryResult Query(string text)
+    {
+        Send(text);
+        if (Poll() is { } result)
+        {
+            return result;
+        }
+
+        Dispose();
+        return QueryResult.Failed("the query had to wait, for example for a lock");
+    }
+
+    /// <summary>Starts a query.</summary>
+    public void Send(string text)
+    {
+        _received.ResetWrittenCount();
+        ReadOnlySpan<byte> rest = Encode(text);
+        while (IsOpen && rest.Length > 0 && socket!.Send(rest) is > 0 and var count)
+        {
+            rest = rest[count..];
+            machine.Run();
+        }
+    }
+
+    /// <summary>Lets the server run. Returns the result of the query, or null if it has not finished.</summary>
+    public QueryResult? Poll()
+    {
+        int count = 0;
+        while (IsOpen)
+        {
+            machine.Run();
+            count = socket!.Receive(_received.GetSpan(ReadBytes));
+            if (count <= 0)
+            {
+                break;
+            }
+
+            _received.Advance(count);
+        }
+
+        if (count == ServerSocket.Closed)
+        {
+            Dispose();
+        }
+
+        return Parse(_received.WrittenSpan)
+            ?? (IsOpen ? null : QueryResult.Failed("the server does not accept connections"));
+    }
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        IsOpen = false;
+        socket?.Dispose();
+    }
+
+    protected abstract byte[] Encode(string text);
+
+    /// <summary>Returns the result in the bytes received since the query, or null if they are incomplete.</summary>
+    protected abstract QueryResult? Parse(ReadOnlySpan<byte> bytes);
+}

@@ -1,0 +1,91 @@
+using Microsoft.Win32.SafeHandles;
+using Simulation.Applications.Servers.Native;
+
+namespace Simulation.Applications.Servers;
+
+/// <summary>Follows the WAL files of a PostgreSQL primary, and finds the commit records.</summary>
+/// <remarks>
+/// The format is that of <c>XLogRecord</c> and <c>XLogPageHeaderData</c>. Segments are not recycled, so bytes that have
+/// not been written are zero.
+/// </remarks>
+/// <param name="timeline">The first eight digits of the files' names.</param>
+/// <param name="position">The start of the next record.</param>
+internal sealed class WalReader(ServerFolder folder, string timeline, long position) : IDisposable
+{
+    public const int SegmentBytes = 1 << 20;
+
+    private const int PageBytes = 8_192;
+    private const int ShortHeaderBytes = 24;
+    private const int LongHeaderBytes = 40;
+    private const int XlogManager = 0;
+    private const int TransactionManager = 1;
+    private const int Switch = 0x40;
+    private const int Commit = 0x00;
+    private const int CommitPrepared = 0x30;
+
+    private (long Number, SafeFileHandle? File) _segment = (-1, null);
+
+    /// <summary>Returns the end of each commit record that has been written since the last call.</summary>
+    public IReadOnlyList<(long Position, int Writes)> ReadCommits()
+    {
+        List<(long, int)>? commits = null;
+
+        // A header's third word has the operation, the resource manager and the checksum.
+        while (ReadWord(Advance(position, 16)) is not 0 and var word)
+        {
+            (long operation, long manager) = (word & 0xF0, (word >> 8) & 0xFF);
+            long length = ReadWord(position) & uint.MaxValue;
+            position = Advance(position, (length + 7) & ~7);
+            if (manager == TransactionManager && (operation & 0x70) is Commit or CommitPrepared)
+            {
+                (commits ??= []).Add((position, 1));
+            }
+            else if (manager == XlogManager && operation == Switch)
+            {
+                position = (position + SegmentBytes - 1) / SegmentBytes * SegmentBytes;
+            }
+        }
+
+        return commits ?? (IReadOnlyList<(long, int)>)[];
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _segment.File?.Dispose();
+
+    private static long SkipHeader(long at) =>
+        at % SegmentBytes == 0 ? at + LongHeaderBytes
+        : at % PageBytes == 0 ? at + ShortHeaderBytes
+        : at;
+
+    /// <summary>Returns the position after a number of bytes of records, which page headers interrupt.</summary>
+    private static long Advance(long at, long count)
+    {
+        while (count > 0)
+        {
+            at = SkipHeader(at);
+            long step = Math.Min(count, PageBytes - at % PageBytes);
+            (at, count) = (at + step, count - step);
+        }
+
+        return at;
+    }
+
+    /// <summary>Reads eight bytes of a record. Records are aligned, so they are on one page.</summary>
+    private long ReadWord(long at)
+    {
+        const long SegmentsPerName = (1L << 32) / SegmentBytes;
+        at = SkipHeader(at);
+        long number = at / SegmentBytes;
+        if (_segment.Number != number || _segment.File is null)
+        {
+            Dispose();
+            string name = $"{timeline}{number / SegmentsPerName:X8}{number % SegmentsPerName:X8}";
+            _segment = (number, folder.Open($"{ServerFolder.Data}/pg_wal/{name}"));
+        }
+
+        Span<byte> word = stackalloc byte[sizeof(long)];
+        return _segment.File is { } file && RandomAccess.Read(file, word, at % SegmentBytes) == word.Length
+            ? BitConverter.ToInt64(word)
+            : 0;
+    }
+}
