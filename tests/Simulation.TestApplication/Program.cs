@@ -18,6 +18,15 @@ switch (args[0])
     case "storage":
         await StorageCases.RunAsync(args[1], args[2]);
         break;
+    case "script":
+        await ServerCases.RunScriptAsync(args[1], args[2..]);
+        break;
+    case "contend":
+        await ServerCases.ContendAsync(args[1], int.Parse(args[2]));
+        break;
+    case "orders":
+        ServerCases.ServeOrders(args[1]);
+        break;
     case "background":
         await HostingCases.FailInBackgroundAsync();
         break;

@@ -44,6 +44,18 @@ internal sealed class PostgresEngine : ServerEngine
 
         """;
 
+    /// <summary>A standby refuses to start with lower limits than those that wrote its data, so these are low.</summary>
+    private const string SetupSettings = """
+        exit_on_error = on
+        log_line_prefix = ''
+        log_checkpoints = off
+        dynamic_shared_memory_type = mmap
+        max_connections = 4
+        max_wal_senders = 0
+        max_worker_processes = 0
+
+        """;
+
     private readonly Dictionary<string, FolderImage> _templates = new(StringComparer.Ordinal);
 
     public static PostgresEngine Instance { get; } = new();
@@ -88,9 +100,9 @@ internal sealed class PostgresEngine : ServerEngine
         program = program.ResolveLinkTarget(returnFinalTarget: true) as FileInfo ?? program;
         (string Database, string Sql)[] steps = [.. SetupSteps(postgres)];
         string key = RuntimeCache.KeyOf(
-            Keeper.Key,
+            typeof(PostgresEngine).Module.ModuleVersionId.ToString(),
             $"{program.FullName} {program.Length} {program.LastWriteTimeUtc.Ticks}",
-            string.Concat(steps) + AccessRules
+            string.Concat(steps)
         );
         lock (_templates)
         {
@@ -151,15 +163,16 @@ internal sealed class PostgresEngine : ServerEngine
         const string Data = ServerFolder.Data;
         string segmentSize = $"--wal-segsize={WalReader.SegmentBytes >> 20}";
         Run("initdb", "", "-D", Data, "-U", Administrator, "-A", "trust", "-E", "UTF8", "--no-locale", segmentSize);
-        folder.Write($"{Data}/postgresql.conf", "exit_on_error = on\nlog_line_prefix = ''\n");
+        folder.Write($"{Data}/postgresql.conf", SetupSettings);
         folder.Write($"{Data}/pg_hba.conf", AccessRules);
         foreach ((string database, string sql) in steps.Where(step => step.Sql.Length > 0))
         {
-            Run(Path.GetFileName(program), sql, "--single", "-D", Data, "-c", "dynamic_shared_memory_type=mmap", database);
+            Run(Path.GetFileName(program), sql, "--single", "-D", Data, database);
         }
 
-        // This leaves one WAL segment to copy in each run.
+        // This leaves one WAL segment to copy in each run. The last start records the settings that standbys check.
         Run("pg_resetwal", "", "-D", Data);
+        Run(Path.GetFileName(program), "", "--single", "-D", Data, "--max_locks_per_transaction=10", "postgres");
         return folder.CopyData();
     }
 }

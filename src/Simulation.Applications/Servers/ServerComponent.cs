@@ -35,6 +35,7 @@ internal sealed class ServerComponent
     {
         (Name, World, Options) = (deployment.Name, deployment.World, options);
         Host = ApplicationHost.Of(World);
+        Version = options.Engine.VersionOf(options.Program!);
         Template = options.Engine.Template(options);
         Node[] nodes = World.Topology.ServersIn(options.RunsOn);
         Replicas = [.. nodes.Take(options.ReplicasOn(nodes.Length)).Select(node => new ServerReplica(node))];
@@ -56,6 +57,9 @@ internal sealed class ServerComponent
     public ServerOptions Options { get; }
 
     public ApplicationHost Host { get; }
+
+    /// <summary>The product and its version, such as <c>PostgreSQL 18.1</c>.</summary>
+    public string Version { get; }
 
     /// <summary>The data of a new server.</summary>
     public FolderImage Template { get; }
@@ -148,10 +152,8 @@ internal sealed class ServerComponent
             DeployArbiters();
         }
 
-        string version = Options.Engine.VersionOf(Options.Program!);
-        RunNotes.Of(World).Add($"{Name} is a real {version} server. Another build can give another run.");
         string nodes = string.Join(' ', Replicas.Select(replica => replica.Node.Name));
-        return new Component(Name, $"{version} on {nodes}", [.. Replicas.Select(one => one.Address)], deployment.Truth)
+        return new Component(Name, $"{Version} on {nodes}", [.. Replicas.Select(one => one.Address)], deployment.Truth)
         {
             Applications = _arbiters,
             Inspect = Inspect,

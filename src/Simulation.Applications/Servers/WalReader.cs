@@ -5,8 +5,8 @@ namespace Simulation.Applications.Servers;
 
 /// <summary>Follows the WAL files of a PostgreSQL primary, and finds the commit records.</summary>
 /// <remarks>
-/// The format is that of <c>XLogRecord</c> and <c>XLogPageHeaderData</c>. Segments are not recycled, so bytes that have
-/// not been written are zero.
+/// The format is that of <c>XLogRecord</c> and <c>XLogPageHeaderData</c>. The rest of a written page is zero, but a page
+/// that has not been written can hold a copy of an earlier one.
 /// </remarks>
 /// <param name="timeline">The first eight digits of the files' names.</param>
 /// <param name="position">The start of the next record.</param>
@@ -15,6 +15,7 @@ internal sealed class WalReader(ServerFolder folder, string timeline, long posit
     public const int SegmentBytes = 1 << 20;
 
     private const int PageBytes = 8_192;
+    private const int PageAddressOffset = 8;
     private const int ShortHeaderBytes = 24;
     private const int LongHeaderBytes = 40;
     private const int XlogManager = 0;
@@ -24,6 +25,7 @@ internal sealed class WalReader(ServerFolder folder, string timeline, long posit
     private const int CommitPrepared = 0x30;
 
     private (long Number, SafeFileHandle? File) _segment = (-1, null);
+    private long _writtenPage;
 
     /// <summary>Returns the end of each commit record that has been written since the last call.</summary>
     public IReadOnlyList<(long Position, int Writes)> ReadCommits()
@@ -70,11 +72,17 @@ internal sealed class WalReader(ServerFolder folder, string timeline, long posit
         return at;
     }
 
-    /// <summary>Reads eight bytes of a record. Records are aligned, so they are on one page.</summary>
+    /// <summary>Returns eight bytes of a record, or zero if their page does not have its own address yet.</summary>
     private long ReadWord(long at)
     {
+        long page = at - at % PageBytes;
+        _writtenPage = _writtenPage == page ? page : ReadFile(page + PageAddressOffset);
+        return _writtenPage == page ? ReadFile(SkipHeader(at)) : 0;
+    }
+
+    private long ReadFile(long at)
+    {
         const long SegmentsPerName = (1L << 32) / SegmentBytes;
-        at = SkipHeader(at);
         long number = at / SegmentBytes;
         if (_segment.Number != number || _segment.File is null)
         {

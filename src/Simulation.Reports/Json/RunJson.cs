@@ -57,6 +57,7 @@ public static class RunJson
                 ToJsonList(run.Assumptions, AssumptionView.Json)
             )
             .WithOnly(run.Writes.Count > 0, "writes", ToJsonList(run.Writes, WritesJson.Of))
+            .WithOnly(run.Applications is { Servers.Count: > 0 }, "servers", run.Applications?.Servers)
             .WithOnly(run.Applications is not null, "unknown_hosts", run.Applications?.UnknownHosts)
             .WithOnly(run.Applications is not null, "unsupported_apis", run.Applications?.UnsupportedApis)
             .WithOnly(!run.IsRepeatable, "world", run.World);

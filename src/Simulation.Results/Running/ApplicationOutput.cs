@@ -15,6 +15,9 @@ internal sealed record ApplicationOutput(
     IReadOnlyList<string> UnknownHosts
 )
 {
+    /// <summary>The name and version of each real server, such as <c>db: PostgreSQL 18.1</c>.</summary>
+    public IReadOnlyList<string> Servers { get; init; } = [];
+
     /// <summary>Returns the lines up to and including a time, or all lines if it is null.</summary>
     public IEnumerable<ApplicationLogLine> LogUntil(SimTime? end) =>
         Log.TakeWhile(line => end is null || line.Time <= end);

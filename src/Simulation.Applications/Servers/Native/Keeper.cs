@@ -13,11 +13,8 @@ internal static class Keeper
     private const string LibraryName = "library";
 
     private static readonly Lazy<string> Build = new(() =>
-        RuntimeCache.Default.GetOrBuild("servers-" + Key, Compile)
+        RuntimeCache.Default.GetOrBuild("servers-" + RuntimeCache.KeyOf(SourceOf(KeeperName), SourceOf(LibraryName)), Compile)
     );
-
-    /// <summary>The hash of the sources.</summary>
-    public static string Key => field ??= RuntimeCache.KeyOf(SourceOf(KeeperName), SourceOf(LibraryName));
 
     /// <summary>The path of the C compiler, or null if there is none.</summary>
     public static string? Compiler =>

@@ -33,7 +33,7 @@ internal sealed unsafe class ServerMachine : IDisposable
 
     private const string OutboundSocket = "outbound";
     private const int TurnsAtOneInstantMax = 1_000_000;
-    private const int LogLinesShown = 4;
+    private const int LogLinesShown = 8;
 
     private readonly ServerSite _site;
     private readonly SimDuration _cpuLimit;

@@ -62,7 +62,9 @@ internal struct ThreadSlot
 
     /// <summary>The signal that the thread raises at its next turn, or zero.</summary>
     public int Signal;
-    public int Padding;
+
+    /// <summary>The number of reads in this turn that have found nothing.</summary>
+    public int EmptyReads;
 
     /// <summary>The monotonic time at which the thread's wait times out.</summary>
     public long WakeAt;

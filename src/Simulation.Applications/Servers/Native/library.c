@@ -40,6 +40,7 @@
 
 #define SLOTS_MAX 1024
 #define DESCRIPTORS_MAX 16384
+#define EMPTY_READS_MAX 200
 #define NEVER INT64_MAX
 #define SECOND 1000000000LL
 #define MILLISECOND 1000000LL
@@ -53,7 +54,7 @@ enum { FREE, LIVE, EXITING, ZOMBIE };
 
 /* SharedPage.cs has the same three structures, and describes their fields. */
 typedef struct {
-    int32_t turn, state, is_ready, waits_for_io, real_pid, pid, parent_pid, connection, signal, padding;
+    int32_t turn, state, is_ready, waits_for_io, real_pid, pid, parent_pid, connection, signal, empty_reads;
     int64_t wake_at, alarm_at;
     const void *waits_on;
 } Slot;
@@ -120,6 +121,7 @@ static int park(int64_t deadline, const void *object, int waits_for_io) {
     return_turn();
     await_turn();
     self->waits_on = NULL;
+    self->empty_reads = 0;
     if (self->alarm_at <= page->monotonic) {
         self->alarm_at = NEVER;
         raise(SIGALRM);
@@ -472,12 +474,19 @@ static int await_input(int file) {
     return count > 0 ? 0 : fail(count == 0 ? EAGAIN : errno);
 }
 
+/* Lets time pass for a thread that polls a connection without ever waiting, as a WAL sender does at times. */
+static ssize_t after_read(ssize_t result) {
+    if (result >= 0 || errno != EAGAIN || !self || ++self->empty_reads < EMPTY_READS_MAX) return result;
+    park(page->monotonic + 5 * MILLISECOND, NULL, 1);
+    return fail(EAGAIN);
+}
+
 ssize_t read(int file, void *bytes, size_t size) {
-    return await_input(file) < 0 ? -1 : syscall(SYS_read, file, bytes, size);
+    return await_input(file) < 0 ? -1 : after_read(syscall(SYS_read, file, bytes, size));
 }
 
 ssize_t recv(int file, void *bytes, size_t size, int flags) {
-    return !(flags & MSG_DONTWAIT) && await_input(file) < 0 ? -1 : REAL(recv)(file, bytes, size, flags);
+    return !(flags & MSG_DONTWAIT) && await_input(file) < 0 ? -1 : after_read(REAL(recv)(file, bytes, size, flags));
 }
 
 /* Time */
