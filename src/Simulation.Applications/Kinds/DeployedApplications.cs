@@ -27,7 +27,10 @@ internal sealed class DeployedApplications
         };
     }
 
-    public ApplicationHost Host => field ??= ApplicationHost.Of(_world);
+    /// <summary>The scenario's start date in UTC, or null for the default. Set it before using the host.</summary>
+    public DateTime? StartDate { get; set; }
+
+    public ApplicationHost Host => field ??= ApplicationHost.Of(_world, StartDate);
 
     public NodeFolders Folders => field ??= new NodeFolders(_world);
 
@@ -49,6 +52,9 @@ internal sealed class DeployedApplications
 
         return deployed;
     }
+
+    /// <inheritdoc cref="ApplicationHost.DescribeThreads"/>
+    public IReadOnlyList<string> DescribeThreads() => ApplicationHost.Find(_world)?.DescribeThreads() ?? [];
 
     /// <summary>Returns the environment variables that every application of the run gets.</summary>
     public Dictionary<string, string> CreateEnvironment()

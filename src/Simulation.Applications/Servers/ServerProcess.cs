@@ -1,7 +1,6 @@
 using Simulation.Applications.Servers.Native;
 using Simulation.Applications.Sockets;
 using Simulation.Applications.Threading;
-using Simulation.Kernel.Actors;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
@@ -259,6 +258,6 @@ internal sealed class ServerProcess(ServerComponent cluster, ServerReplica repli
     private (long Monotonic, long Unix) ReadClock() =>
         (
             (Monotonic + Uptime).Nanoseconds,
-            SimDuration.From(SimTimeProvider.Epoch - DateTimeOffset.UnixEpoch).Nanoseconds + Now.Nanoseconds
+            SimDuration.From(cluster.Host.StartDate - DateTime.UnixEpoch).Nanoseconds + Now.Nanoseconds
         );
 }

@@ -19,6 +19,7 @@ internal sealed class StoredResult
     private readonly ulong _seed;
     private readonly int _exitCode;
     private readonly bool _isReal;
+    private readonly string _servers;
     private readonly List<string?> _verdicts;
     private readonly List<(string? Workload, string? Model, string? Verdict)> _models;
 
@@ -30,6 +31,9 @@ internal sealed class StoredResult
         _seed = run.GetProperty("seed").GetUInt64();
         _exitCode = run.GetProperty("exit").GetInt32();
         _isReal = run.TryGetProperty("world", out _);
+        _servers = run.TryGetProperty("servers", out JsonElement servers)
+            ? string.Join(", ", servers.EnumerateArray())
+            : "";
         _verdicts =
         [
             .. run.GetProperty("expectations").EnumerateArray().Select(one => GetString(one, "judgement")),
@@ -106,6 +110,13 @@ internal sealed class StoredResult
     /// <exception cref="CommandFailure">The fingerprint differs although it may not.</exception>
     public string? Compare(RunResult result, bool allowsChange)
     {
+        string servers = string.Join(", ", result.Applications?.Servers ?? []);
+        if (_servers.Length > 0 && servers.Length > 0 && servers != _servers)
+        {
+            return $"warning: this run used {_servers} and now uses {servers}, so it can differ. "
+                + "To repeat it, set 'program' to the earlier server.";
+        }
+
         int exit = (int)Verdicts.Exit([result]);
         string? difference = FingerprintDifference(result) is { } changed
             ? allowsChange
