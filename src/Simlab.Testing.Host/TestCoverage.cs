@@ -94,6 +94,9 @@ internal sealed class TestCoverage(bool hasBody)
         result.Expectations.Any(one => one is { IsWarning: false, IsOfComponent: false })
         || result.Models.Any(one => !one.IsWarning)
         || cell.Components.Any(one =>
-            one.Options is DotnetOptions { MustFinish: true } or DotnetOptions { Invariants.Count: > 0 } or ServerOptions { Invariants.Count: > 0 }
+            one.Options
+                is DotnetOptions { MustFinish: true }
+                    or DotnetOptions { Invariants.Count: > 0 }
+                    or ServerOptions { Invariants.Count: > 0 }
         );
 }

@@ -37,7 +37,10 @@ internal sealed class TestRun(HostRequest request, TrialRunner runner)
                 ? Enumerable.Range(1, count).Select(seed => (ulong?)seed)
                 : [onlySeed];
         IReadOnlyList<Trial> first = Load(seeds.First());
-        if (first.Select(trial => ServerChecks.FindProblem(trial.Cell)).OfType<string>().FirstOrDefault() is { } problem)
+        if (
+            first.Select(trial => ServerChecks.FindProblem(trial.Cell)).OfType<string>().FirstOrDefault() is
+            { } problem
+        )
         {
             throw new InvalidTestException(problem);
         }

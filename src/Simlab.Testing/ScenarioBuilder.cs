@@ -55,7 +55,10 @@ internal sealed class ScenarioBuilder(DelegateReference body)
             > 1 and <= 5 => [.. Enumerable.Range(1, replicas).Select(number => $"{name}-{number}")],
             _ => throw new SimulationException($"'{name}' needs 1 to 5 replicas, not {replicas}."),
         };
-        _servers.Add(name, (nodes, $"kind: {kind}, runs-on: {List(nodes)}{(options.Length == 0 ? "" : ", ")}{options}"));
+        _servers.Add(
+            name,
+            (nodes, $"kind: {kind}, runs-on: {List(nodes)}{(options.Length == 0 ? "" : ", ")}{options}")
+        );
     }
 
     public void AddFault(string kind, TimeSpan at, TimeSpan duration, string options)
@@ -95,7 +98,9 @@ internal sealed class ScenarioBuilder(DelegateReference body)
             .Union(_databaseNodes.Values.OfType<string>())
             .Union(_servers.Values.SelectMany(server => server.Nodes))
             .DefaultIfEmpty("idle");
-        string servers = string.Concat(_servers.Select(server => $"\n  {Quote(server.Key)}: {{{server.Value.Keys}}}"));
+        string servers = string.Concat(
+            _servers.Select(server => $"\n  {Quote(server.Key)}: {{{server.Value.Keys}}}")
+        );
         var text = new StringBuilder(
             $$$"""
             scenario: v1
@@ -182,7 +187,11 @@ internal sealed class ScenarioBuilder(DelegateReference body)
 
     private void CheckNewName(string name)
     {
-        if (_databaseNodes.ContainsKey(CheckName(name)) || _servers.ContainsKey(name) || _applications.Exists(other => other.Name == name))
+        if (
+            _databaseNodes.ContainsKey(CheckName(name))
+            || _servers.ContainsKey(name)
+            || _applications.Exists(other => other.Name == name)
+        )
         {
             throw new SimulationException($"The name '{name}' is declared twice. Choose another name.");
         }

@@ -19,4 +19,9 @@ public sealed record ProgramOptions(
 /// <param name="Find">Returns the path of a program with a name, or of the usual one for null. Null if absent.</param>
 /// <param name="InstallAdvice">The suggestion if it is not found.</param>
 /// <param name="Model">The name of the product that models the server.</param>
-internal sealed record InstalledServer(string Title, Func<string?, string?> Find, string InstallAdvice, string Model);
+internal sealed record InstalledServer(
+    string Title,
+    Func<string?, string?> Find,
+    string InstallAdvice,
+    string Model
+);

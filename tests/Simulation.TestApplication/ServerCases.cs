@@ -25,7 +25,9 @@ internal static class ServerCases
                     using var session = new Session(server);
                     foreach (string[] step in own)
                     {
-                        TimeSpan wait = TimeSpan.FromSeconds(double.Parse(step[1], CultureInfo.InvariantCulture)) - clock.Elapsed;
+                        TimeSpan wait =
+                            TimeSpan.FromSeconds(double.Parse(step[1], CultureInfo.InvariantCulture))
+                            - clock.Elapsed;
                         await Task.Delay(wait > TimeSpan.Zero ? wait : TimeSpan.Zero);
                         Console.WriteLine($"{own.Key}: {await session.TryAsync(step[2])}");
                     }
@@ -45,16 +47,21 @@ internal static class ServerCases
                 .Select(async _ =>
                 {
                     using var session = new Session(server);
-                    const string Update = "update accounts set balance = balance + {0} where id = {1} returning now(), random()";
+                    const string Update =
+                        "update accounts set balance = balance + {0} where id = {1} returning now(), random()";
                     for (int count = 0; count < transfers; count++)
                     {
                         await session.QueryAsync("begin");
                         await session.TryAsync(string.Format(null, Update, 1, Random.Shared.Next(8)));
-                        string second = await session.TryAsync(string.Format(null, Update, -1, Random.Shared.Next(8)));
+                        string second = await session.TryAsync(
+                            string.Format(null, Update, -1, Random.Shared.Next(8))
+                        );
                         await session.QueryAsync("commit");
                         lock (outcomes)
                         {
-                            outcomes.Add(second.StartsWith("error", StringComparison.Ordinal) ? second : "done");
+                            outcomes.Add(
+                                second.StartsWith("error", StringComparison.Ordinal) ? second : "done"
+                            );
                         }
                     }
                 })
@@ -85,7 +92,9 @@ internal static class ServerCases
                 for (int count = number % twice == 0 ? 2 : 1; count > 0; count--)
                 {
                     await session.QueryAsync(
-                        session.IsPostgres ? $"insert into orders values ({number})" : $"RPUSH orders {number}"
+                        session.IsPostgres
+                            ? $"insert into orders values ({number})"
+                            : $"RPUSH orders {number}"
                     );
                 }
 
@@ -132,9 +141,14 @@ internal static class ServerCases
             // *N* stands for a text of N characters.
             string[] parts = query.Split('*');
             bool isLong = parts.Length == 3 && parts[1].All(char.IsAsciiDigit);
-            string sql = isLong ? parts[0] + new string('x', int.Parse(parts[1], CultureInfo.InvariantCulture)) + parts[2] : query;
+            string sql = isLong
+                ? parts[0] + new string('x', int.Parse(parts[1], CultureInfo.InvariantCulture)) + parts[2]
+                : query;
             await using var command = new NpgsqlCommand(sql, _postgres);
-            string value = Convert.ToString(await command.ExecuteScalarAsync(), CultureInfo.InvariantCulture)!;
+            string value = Convert.ToString(
+                await command.ExecuteScalarAsync(),
+                CultureInfo.InvariantCulture
+            )!;
             return value.Length > 1_000 ? $"{value.Length} characters" : value;
         }
 
@@ -165,7 +179,11 @@ internal static class ServerCases
         {
             string line = await _replies!.ReadLineAsync() ?? throw new IOException("closed");
             List<string> items = [];
-            for (int count = line[0] == '*' ? int.Parse(line[1..], CultureInfo.InvariantCulture) : 0; count > 0; count--)
+            for (
+                int count = line[0] == '*' ? int.Parse(line[1..], CultureInfo.InvariantCulture) : 0;
+                count > 0;
+                count--
+            )
             {
                 items.Add(await ReadReplyAsync());
             }

@@ -10,6 +10,13 @@ internal static class ApplicationKinds
     public static KindCatalog AddTo(KindCatalog kinds) =>
         kinds with
         {
-            Components = [.. kinds.Components, DotnetComponent.Kind, SqliteComponent.Kind, ServerComponent.PostgresKind, ServerComponent.RedisKind],
+            Components =
+            [
+                .. kinds.Components,
+                DotnetComponent.Kind,
+                SqliteComponent.Kind,
+                ServerComponent.PostgresKind,
+                ServerComponent.RedisKind,
+            ],
         };
 }

@@ -20,13 +20,24 @@ internal static class ServerVerdicts
             if (invariant.Violation is var (at, result))
             {
                 string was = InvariantMonitor.Excerpt(result);
-                string because = $"At {at}, {query} returned {was} instead of {invariant.Options.Expected ?? "no rows"}.";
-                yield return held with { Judgement = Judgement.Failed, Was = was, Because = because, At = at };
+                string because =
+                    $"At {at}, {query} returned {was} instead of {invariant.Options.Expected ?? "no rows"}.";
+                yield return held with
+                {
+                    Judgement = Judgement.Failed,
+                    Was = was,
+                    Because = because,
+                    At = at,
+                };
             }
             else if (invariant.FinalError is { } error)
             {
                 string because = $"{query} did not succeed at the end of the run: {error}.";
-                yield return held with { Judgement = Judgement.Unknown, Because = because };
+                yield return held with
+                {
+                    Judgement = Judgement.Unknown,
+                    Because = because,
+                };
             }
             else
             {

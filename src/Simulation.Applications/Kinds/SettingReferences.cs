@@ -81,8 +81,10 @@ internal static partial class SettingReferences
             null when name is Node or Folder || !char.IsAsciiLetterLower(name[0]) => null,
             null => (
                 $"'{name}' is not a component",
-                Suggestion.DidYouMean(name, outline.Components.Keys.Union([Node, Folder, .. ServerReferences(outline)]))
-                    ?? $"write {{{{{name}}}}} for the text {{{name}}}"
+                Suggestion.DidYouMean(
+                    name,
+                    outline.Components.Keys.Union([Node, Folder, .. ServerReferences(outline)])
+                ) ?? $"write {{{{{name}}}}} for the text {{{name}}}"
             ),
         };
 

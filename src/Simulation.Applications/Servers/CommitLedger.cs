@@ -32,7 +32,8 @@ internal sealed class Term(int number, Term? parent, long start)
     public List<(long Position, Commit Commit)> Commits { get; } = [];
 
     /// <summary>Returns whether a log that ends at a position of a term is a prefix of this one.</summary>
-    public bool Continues(Term other, long position) => other == this || (other == parent && position <= start);
+    public bool Continues(Term other, long position) =>
+        other == this || (other == parent && position <= start);
 }
 
 /// <summary>Records which acknowledged commits of a cluster survive its failovers and restarts.</summary>
@@ -89,7 +90,8 @@ internal sealed class CommitLedger
     }
 
     /// <summary>Returns the acknowledged commits that the current term lacks.</summary>
-    public IEnumerable<Commit> RolledBack() => _commits.Except(CommitsOf(Current)).Where(one => one.IsAcknowledged);
+    public IEnumerable<Commit> RolledBack() =>
+        _commits.Except(CommitsOf(Current)).Where(one => one.IsAcknowledged);
 
     private static IEnumerable<Commit> CommitsOf(Term term) => term.Commits.Select(one => one.Commit);
 }

@@ -127,8 +127,14 @@ internal sealed class PatroniAgent(
 
         Term current = Cluster.Ledger.Current;
         var role = new ServerRole(IsPrimary: false, primary.IpAddress);
-        _stalledFor = Status is { IsStreaming: true } ? SimDuration.Zero : _stalledFor + Cluster.HeartbeatInterval;
-        if (Replica.Term is not { } own || _stalledFor > StallTimeout || !current.Continues(own, Status?.Position ?? 0))
+        _stalledFor = Status is { IsStreaming: true }
+            ? SimDuration.Zero
+            : _stalledFor + Cluster.HeartbeatInterval;
+        if (
+            Replica.Term is not { } own
+            || _stalledFor > StallTimeout
+            || !current.Continues(own, Status?.Position ?? 0)
+        )
         {
             Rebuild(primary, role);
         }
@@ -167,7 +173,8 @@ internal sealed class PatroniAgent(
             ReportOf(other) is { Status.IsStreaming: true } report && report.Term == Replica.Term!.Number;
 
         // The standby's member key was renewed half a loop before it fell silent, on average.
-        _chosenSilentFor = _chosen is null || IsHealthy(_chosen) ? default : _chosenSilentFor + Cluster.HeartbeatInterval;
+        _chosenSilentFor =
+            _chosen is null || IsHealthy(_chosen) ? default : _chosenSilentFor + Cluster.HeartbeatInterval;
         if (_chosen is null || _chosenSilentFor > options.Ttl - options.LoopWait / 2)
         {
             Cluster.SynchronousStandby = null;

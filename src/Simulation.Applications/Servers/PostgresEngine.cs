@@ -77,11 +77,20 @@ internal sealed class PostgresEngine : ServerEngine
         setting switch
         {
             "synchronous_standby_names" => "'synchronous_mode' manages it",
-            "primary_conninfo" or "primary_slot_name" or "promote_trigger_file" => "simlab manages replication",
-            _ when setting.StartsWith("recovery_target", StringComparison.Ordinal) => "simlab manages replication",
-            "include" or "include_dir" or "include_if_exists" or "data_directory" or "config_file" or "hba_file"
-            or "ident_file" or "external_pid_file" => "the server keeps all its files in a private folder",
-            _ when setting.EndsWith("_command", StringComparison.Ordinal) => "the server cannot start programs",
+            "primary_conninfo" or "primary_slot_name" or "promote_trigger_file" =>
+                "simlab manages replication",
+            _ when setting.StartsWith("recovery_target", StringComparison.Ordinal) =>
+                "simlab manages replication",
+            "include"
+            or "include_dir"
+            or "include_if_exists"
+            or "data_directory"
+            or "config_file"
+            or "hba_file"
+            or "ident_file"
+            or "external_pid_file" => "the server keeps all its files in a private folder",
+            _ when setting.EndsWith("_command", StringComparison.Ordinal) =>
+                "the server cannot start programs",
             _ when setting == "io_method" || FixedSettings.Any(one => one.Name == setting) =>
                 "the simulation depends on it",
             _ => null,
@@ -90,8 +99,12 @@ internal sealed class PostgresEngine : ServerEngine
     public override string ConnectionString(string host, string database) =>
         $"Host={host};Database={database};Username={ApplicationRole}";
 
-    public override RunningServer Start(ServerOptions options, ServerSite site, IPAddress address, ServerRole role) =>
-        PostgresServer.Start((PostgresOptions)options, site, address, role);
+    public override RunningServer Start(
+        ServerOptions options,
+        ServerSite site,
+        IPAddress address,
+        ServerRole role
+    ) => PostgresServer.Start((PostgresOptions)options, site, address, role);
 
     public override FolderImage Template(ServerOptions options)
     {
@@ -110,7 +123,8 @@ internal sealed class PostgresEngine : ServerEngine
             {
                 string entry = RuntimeCache.Default.GetOrBuild(
                     "postgres-" + key,
-                    folder => Initialize(program.FullName, steps).WriteTo(Path.Combine(folder, ServerFolder.Data))
+                    folder =>
+                        Initialize(program.FullName, steps).WriteTo(Path.Combine(folder, ServerFolder.Data))
                 );
                 _templates[key] = template = FolderImage.Of(Path.Combine(entry, ServerFolder.Data));
             }
@@ -142,7 +156,9 @@ internal sealed class PostgresEngine : ServerEngine
         // Databases are copies of template1, including those that an application creates.
         yield return (
             "template1",
-            string.Concat(options.Extensions.Select(name => $"create extension if not exists \"{name}\" cascade\n"))
+            string.Concat(
+                options.Extensions.Select(name => $"create extension if not exists \"{name}\" cascade\n")
+            )
         );
         yield return (
             "postgres",
@@ -158,11 +174,28 @@ internal sealed class PostgresEngine : ServerEngine
     {
         using var folder = new ServerFolder();
         void Run(string tool, string input, params string[] arguments) =>
-            Keeper.RunTool(folder, input, [Path.Combine(Path.GetDirectoryName(program)!, tool), .. arguments]);
+            Keeper.RunTool(
+                folder,
+                input,
+                [Path.Combine(Path.GetDirectoryName(program)!, tool), .. arguments]
+            );
 
         const string Data = ServerFolder.Data;
         string segmentSize = $"--wal-segsize={WalReader.SegmentBytes >> 20}";
-        Run("initdb", "", "-D", Data, "-U", Administrator, "-A", "trust", "-E", "UTF8", "--no-locale", segmentSize);
+        Run(
+            "initdb",
+            "",
+            "-D",
+            Data,
+            "-U",
+            Administrator,
+            "-A",
+            "trust",
+            "-E",
+            "UTF8",
+            "--no-locale",
+            segmentSize
+        );
         folder.Write($"{Data}/postgresql.conf", SetupSettings);
         folder.Write($"{Data}/pg_hba.conf", AccessRules);
         foreach ((string database, string sql) in steps.Where(step => step.Sql.Length > 0))
@@ -172,7 +205,15 @@ internal sealed class PostgresEngine : ServerEngine
 
         // This leaves one WAL segment to copy in each run. The last start records the settings that standbys check.
         Run("pg_resetwal", "", "-D", Data);
-        Run(Path.GetFileName(program), "", "--single", "-D", Data, "--max_locks_per_transaction=10", "postgres");
+        Run(
+            Path.GetFileName(program),
+            "",
+            "--single",
+            "-D",
+            Data,
+            "--max_locks_per_transaction=10",
+            "postgres"
+        );
         return folder.CopyData();
     }
 }

@@ -30,7 +30,11 @@ internal sealed record PostgresOptions : ServerOptions, IConditionalOptions
     [Option("The time between two renewals of the leader key.", Key = "loop_wait", Min = "1s")]
     public SimDuration LoopWait { get; init; } = 10.Seconds;
 
-    [Option("How long the primary retries a renewal before it demotes itself.", Key = "retry_timeout", Min = "3s")]
+    [Option(
+        "How long the primary retries a renewal before it demotes itself.",
+        Key = "retry_timeout",
+        Min = "3s"
+    )]
     public SimDuration RetryTimeout { get; init; } = 10.Seconds;
 
     [Option(

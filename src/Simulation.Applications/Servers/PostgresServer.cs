@@ -37,7 +37,12 @@ internal sealed class PostgresServer : RunningServer
     private readonly IPAddress _address;
     private WalReader? _wal;
 
-    private PostgresServer(ServerMachine machine, PostgresOptions options, ServerFolder folder, IPAddress address)
+    private PostgresServer(
+        ServerMachine machine,
+        PostgresOptions options,
+        ServerFolder folder,
+        IPAddress address
+    )
         : base(machine) => (_options, _folder, _address) = (options, folder, address);
 
     public override string Socket => SocketName;
@@ -51,10 +56,18 @@ internal sealed class PostgresServer : RunningServer
     /// <summary>Returns the name by which a primary knows the standby at an address.</summary>
     public static string StandbyName(IPAddress address) => "standby_" + address.ToString().Replace('.', '_');
 
-    public static PostgresServer Start(PostgresOptions options, ServerSite site, IPAddress address, ServerRole role)
+    public static PostgresServer Start(
+        PostgresOptions options,
+        ServerSite site,
+        IPAddress address,
+        ServerRole role
+    )
     {
         ServerFolder folder = site.Folder;
-        Array.ForEach([$"{Data}/postmaster.pid", SocketName + ".lock", $"{Data}/standby.signal"], folder.Delete);
+        Array.ForEach(
+            [$"{Data}/postmaster.pid", SocketName + ".lock", $"{Data}/standby.signal"],
+            folder.Delete
+        );
         if (!role.IsPrimary)
         {
             folder.Write($"{Data}/standby.signal", "");
@@ -67,8 +80,19 @@ internal sealed class PostgresServer : RunningServer
             settings = settings.Append(("io_method", "sync"));
         }
 
-        string[] command = [options.Program!, "-D", Data, .. settings.Select(one => $"--{one.Name}={one.Value}")];
-        return new PostgresServer(new ServerMachine(site, command, options.CpuLimit), options, folder, address);
+        string[] command =
+        [
+            options.Program!,
+            "-D",
+            Data,
+            .. settings.Select(one => $"--{one.Name}={one.Value}"),
+        ];
+        return new PostgresServer(
+            new ServerMachine(site, command, options.CpuLimit),
+            options,
+            folder,
+            address
+        );
     }
 
     public override ServerSession Connect(string? database, bool isReadOnly) =>
@@ -80,14 +104,21 @@ internal sealed class PostgresServer : RunningServer
 
     public override ServerStatus? ReadStatus() =>
         Administer(StatusQuery).Rows is [[var isPrimary, var position, var receiver]]
-            ? new(isPrimary == "t", long.Parse(position, CultureInfo.InvariantCulture), receiver == "streaming")
+            ? new(
+                isPrimary == "t",
+                long.Parse(position, CultureInfo.InvariantCulture),
+                receiver == "streaming"
+            )
             : null;
 
     public override bool Assume(ServerRole role)
     {
         Configure(_options, _folder, _address, role);
         return Administer("select pg_reload_conf()").Error is null
-            && (!role.IsPrimary || Administer("select pg_promote(false) where pg_is_in_recovery()").Error is null);
+            && (
+                !role.IsPrimary
+                || Administer("select pg_promote(false) where pg_is_in_recovery()").Error is null
+            );
     }
 
     public override bool WatchCommits()
@@ -97,7 +128,11 @@ internal sealed class PostgresServer : RunningServer
             + "where not pg_is_in_recovery()";
         if (Administer(Query).Rows is [[var position, var file]])
         {
-            _wal = new WalReader(_folder, timeline: file[..8], long.Parse(position, CultureInfo.InvariantCulture));
+            _wal = new WalReader(
+                _folder,
+                timeline: file[..8],
+                long.Parse(position, CultureInfo.InvariantCulture)
+            );
         }
 
         return _wal is not null;
@@ -108,14 +143,20 @@ internal sealed class PostgresServer : RunningServer
         _wal?.ReadCommits() ?? [];
 
     /// <summary>Looks for ReadyForQuery. A backend that is terminated while it waits sends only a warning.</summary>
-    public override bool IsAcknowledgement(ReadOnlySpan<byte> output) => output.IndexOf("Z\0\0\0\u0005"u8) >= 0;
+    public override bool IsAcknowledgement(ReadOnlySpan<byte> output) =>
+        output.IndexOf("Z\0\0\0\u0005"u8) >= 0;
 
     protected override ServerSession ConnectAsAdministrator() =>
         new Session(this, $"user\0{PostgresEngine.Administrator}\0database\0postgres\0");
 
     protected override void OnStopped() => _wal?.Dispose();
 
-    private static void Configure(PostgresOptions options, ServerFolder folder, IPAddress address, ServerRole role)
+    private static void Configure(
+        PostgresOptions options,
+        ServerFolder folder,
+        IPAddress address,
+        ServerRole role
+    )
     {
         string upstream = role.Upstream is null
             ? ""
@@ -133,7 +174,9 @@ internal sealed class PostgresServer : RunningServer
         );
 
         static string Escape(string value) =>
-            value.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("'", "''", StringComparison.Ordinal);
+            value
+                .Replace("\\", "\\\\", StringComparison.Ordinal)
+                .Replace("'", "''", StringComparison.Ordinal);
     }
 
     private int Seconds(string setting) =>
@@ -162,7 +205,11 @@ internal sealed class PostgresServer : RunningServer
             List<string[]> rows = [];
             string? error = null;
             int readyCount = 0;
-            while (bytes.Length > 4 && BinaryPrimitives.ReadInt32BigEndian(bytes[1..]) is var size && size < bytes.Length)
+            while (
+                bytes.Length > 4
+                && BinaryPrimitives.ReadInt32BigEndian(bytes[1..]) is var size
+                && size < bytes.Length
+            )
             {
                 ReadOnlySpan<byte> body = bytes[5..(size + 1)];
                 switch ((char)bytes[0])
@@ -171,7 +218,10 @@ internal sealed class PostgresServer : RunningServer
                         rows.Add(ParseRow(body));
                         break;
                     case 'E':
-                        error = Encoding.UTF8.GetString(body).Split('\0').First(field => field.StartsWith('M'))[1..];
+                        error = Encoding
+                            .UTF8.GetString(body)
+                            .Split('\0')
+                            .First(field => field.StartsWith('M'))[1..];
                         break;
                     case 'Z' when ++readyCount == _readyCount:
                         return error is null ? new QueryResult(rows) : QueryResult.Failed(error);

@@ -42,14 +42,19 @@ internal sealed class RedisEngine : ServerEngine
     public override string? WhyRefused(string setting) =>
         setting switch
         {
-            "replicaof" or "slaveof" or "replica-announce-ip" or "cluster-enabled" or "sentinel"
+            "replicaof"
+            or "slaveof"
+            or "replica-announce-ip"
+            or "cluster-enabled"
+            or "sentinel"
             or "dual-channel-replication-enabled" => "simlab manages replication",
             "replica-priority" or "slave-priority" => "all replicas have the same settings",
             "requirepass" or "masterauth" or "primaryauth" or "aclfile" or "user" or "rename-command" =>
                 "simlab manages the server as the default user, without a password",
-            "include" or "pidfile" or "syslog-enabled" => "the server keeps all its files in a private folder",
-            _ when setting is "bind" or "tls-port" or "supervised" || FixedSettings.Any(one => one.Name == setting) =>
-                "the simulation depends on it",
+            "include" or "pidfile" or "syslog-enabled" =>
+                "the server keeps all its files in a private folder",
+            _ when setting is "bind" or "tls-port" or "supervised"
+                    || FixedSettings.Any(one => one.Name == setting) => "the simulation depends on it",
             _ => null,
         };
 
@@ -57,7 +62,12 @@ internal sealed class RedisEngine : ServerEngine
 
     public override FolderImage Template(ServerOptions options) => FolderImage.Empty;
 
-    public override RunningServer Start(ServerOptions options, ServerSite site, IPAddress address, ServerRole role)
+    public override RunningServer Start(
+        ServerOptions options,
+        ServerSite site,
+        IPAddress address,
+        ServerRole role
+    )
     {
         string[] command =
         [

@@ -42,7 +42,8 @@ internal sealed class RedisServer(ServerMachine machine) : RunningServer(machine
         );
     }
 
-    public override bool WatchCommits() => (_changeCount = ReadInfo() is { } info ? Changes(info) : null) is not null;
+    public override bool WatchCommits() =>
+        (_changeCount = ReadInfo() is { } info ? Changes(info) : null) is not null;
 
     public override IReadOnlyList<(long Position, int Writes)> ReadCommits(bool servedClient)
     {

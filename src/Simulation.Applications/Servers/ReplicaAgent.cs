@@ -143,7 +143,9 @@ internal abstract class ReplicaAgent(ServerComponent cluster, ServerReplica repl
         }
 
         _replies.Clear();
-        IEnumerable<ProcessRef> peers = cluster.Replicas.Where(one => one != replica).Select(one => one.Address);
+        IEnumerable<ProcessRef> peers = cluster
+            .Replicas.Where(one => one != replica)
+            .Select(one => one.Address);
         foreach (ProcessRef member in cluster.Arbiters.Concat(peers))
         {
             process.SendMessage(member, new Heartbeat());

@@ -58,7 +58,9 @@ internal abstract class RunningServer(ServerMachine machine) : IDisposable
 
     /// <summary>Runs a query with all rights.</summary>
     public QueryResult Administer(string query) =>
-        (_administration is { IsOpen: true } open ? open : _administration = ConnectAsAdministrator()).Query(query);
+        (_administration is { IsOpen: true } open ? open : _administration = ConnectAsAdministrator()).Query(
+            query
+        );
 
     protected abstract ServerSession ConnectAsAdministrator();
 

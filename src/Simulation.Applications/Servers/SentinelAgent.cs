@@ -21,21 +21,26 @@ internal sealed class SentinelAgent(
     private bool _hasUnknownData;
 
     /// <summary>Sentinel skips a replica that was cut off for ten times as long before the primary failed.</summary>
-    protected override bool IsEligible => !Replica.Role.IsPrimary && _disconnectedFor <= options.DownAfter * 11;
+    protected override bool IsEligible =>
+        !Replica.Role.IsPrimary && _disconnectedFor <= options.DownAfter * 11;
 
-    protected override bool IsPrimaryGone => HasMajority(vote => vote.FailedTerm == Cluster.Ledger.Current.Number);
+    protected override bool IsPrimaryGone =>
+        HasMajority(vote => vote.FailedTerm == Cluster.Ledger.Current.Number);
 
-    protected override (SimDuration Min, SimDuration Max) DecisionTime => (200.Milliseconds, 1_200.Milliseconds);
+    protected override (SimDuration Min, SimDuration Max) DecisionTime =>
+        (200.Milliseconds, 1_200.Milliseconds);
 
     /// <summary>A restarted server resumes its configured role, even if it is empty.</summary>
     protected override void Restart()
     {
-        bool hasLog = options.Setting("appendonly")?.Equals("yes", StringComparison.OrdinalIgnoreCase) == true;
+        bool hasLog =
+            options.Setting("appendonly")?.Equals("yes", StringComparison.OrdinalIgnoreCase) == true;
         bool hasSnapshot = Replica.Folder.Has($"{ServerFolder.Data}/dump.rdb");
         bool hasSaved = Replica.HasStoppedCleanly && options.Setting("save") is not "";
         if (Cluster.Primary == Replica && hasSnapshot && !hasLog && !hasSaved)
         {
-            Cluster.Ledger.IncompleteBecause ??= $"{Replica.Address.Name} restarted from a snapshot at {Now}.";
+            Cluster.Ledger.IncompleteBecause ??=
+                $"{Replica.Address.Name} restarted from a snapshot at {Now}.";
         }
 
         _hasUnknownData = Replica.Term is not null && (hasLog || hasSnapshot);
@@ -56,7 +61,8 @@ internal sealed class SentinelAgent(
     {
         if (_hasUnknownData)
         {
-            Cluster.Ledger.IncompleteBecause ??= $"{Replica.Address.Name} was promoted with data from its files.";
+            Cluster.Ledger.IncompleteBecause ??=
+                $"{Replica.Address.Name} was promoted with data from its files.";
         }
     }
 
@@ -65,7 +71,12 @@ internal sealed class SentinelAgent(
         var role = new ServerRole(IsPrimary: false, Cluster.Primary.IpAddress);
         bool wasPrimary = Replica.Role.IsPrimary;
         _replacedFor = wasPrimary ? _replacedFor + Cluster.HeartbeatInterval : SimDuration.Zero;
-        if (Replica.Role != role && (!wasPrimary || _replacedFor >= DemotedAfter) && Process.Assume(role) && wasPrimary)
+        if (
+            Replica.Role != role
+            && (!wasPrimary || _replacedFor >= DemotedAfter)
+            && Process.Assume(role)
+            && wasPrimary
+        )
         {
             Process.Report(ServerComponent.SteppedDown);
         }

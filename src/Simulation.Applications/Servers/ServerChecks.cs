@@ -38,7 +38,10 @@ internal static class ServerChecks
             return [("real PostgreSQL and Redis servers run only on Linux", false)];
         }
 
-        ServerEngine[] installed = [.. engines.Where(one => Keeper.Compiler is not null && one.Find(null) is not null)];
+        ServerEngine[] installed =
+        [
+            .. engines.Where(one => Keeper.Compiler is not null && one.Find(null) is not null),
+        ];
         string[] missing =
         [
             .. engines.Where(engine => engine.Find(null) is null).Select(engine => engine.Package),
@@ -47,7 +50,9 @@ internal static class ServerChecks
         IEnumerable<(string, bool)> lines = installed.Select(Test);
         return missing.Length == 0
             ? lines
-            : lines.Append(($"to run real servers, install them with: apt install {string.Join(' ', missing)}", false));
+            : lines.Append(
+                ($"to run real servers, install them with: apt install {string.Join(' ', missing)}", false)
+            );
     }
 
     private static (string Text, bool IsProblem) Test(ServerEngine engine)
@@ -59,7 +64,10 @@ internal static class ServerChecks
             var first = StandaloneServer.RunContention(options, seed: 1, SelfTestRequests);
             return first == StandaloneServer.RunContention(options, seed: 1, SelfTestRequests)
                 ? ($"{version} repeats {SelfTestRequests} requests, of which {first.WaitCount} wait", false)
-                : ($"{version} at {options.Program} does not repeat its runs. Set 'program' to another build.", true);
+                : (
+                    $"{version} at {options.Program} does not repeat its runs. Set 'program' to another build.",
+                    true
+                );
         }
         catch (Exception failure) when (failure is ServerException or RuntimeSetupException)
         {
@@ -72,7 +80,13 @@ internal static class ServerChecks
         IReadOnlyList<string> extensions = (options as PostgresOptions)?.Extensions ?? [];
         string key = string.Join(
             '\n',
-            [options.Program, .. options.Settings.Select(one => $"{one}"), .. options.DatabaseNames, "", .. extensions]
+            [
+                options.Program,
+                .. options.Settings.Select(one => $"{one}"),
+                .. options.DatabaseNames,
+                "",
+                .. extensions,
+            ]
         );
         lock (Passed)
         {

@@ -41,7 +41,9 @@ internal sealed class ServerComponent
         Replicas = [.. nodes.Take(options.ReplicasOn(nodes.Length)).Select(node => new ServerReplica(node))];
         Invariants = [.. options.Invariants.Select(named => new QueryInvariant(named.Key, named.Value))];
         (Primary, FirstTerm) = (Replicas[0], Ledger.Current);
-        SynchronousStandby = options is PostgresOptions { SynchronousMode: true } ? Replicas.ElementAtOrDefault(1) : null;
+        SynchronousStandby = options is PostgresOptions { SynchronousMode: true }
+            ? Replicas.ElementAtOrDefault(1)
+            : null;
     }
 
     /// <summary>The catalogue entry for PostgreSQL.</summary>
@@ -153,7 +155,12 @@ internal sealed class ServerComponent
         }
 
         string nodes = string.Join(' ', Replicas.Select(replica => replica.Node.Name));
-        return new Component(Name, $"{Version} on {nodes}", [.. Replicas.Select(one => one.Address)], deployment.Truth)
+        return new Component(
+            Name,
+            $"{Version} on {nodes}",
+            [.. Replicas.Select(one => one.Address)],
+            deployment.Truth
+        )
         {
             Applications = _arbiters,
             Inspect = Inspect,
@@ -185,7 +192,9 @@ internal sealed class ServerComponent
     {
         if (Primary.Process is not { IsWritable: true, Server: { } server } || Primary.Term != Ledger.Current)
         {
-            return QueryResult.Failed($"{Name} had no primary. Use 'liveness' to heal the faults before the end");
+            return QueryResult.Failed(
+                $"{Name} had no primary. Use 'liveness' to heal the faults before the end"
+            );
         }
 
         using ServerSession session = server.Connect(query.Database, isReadOnly: true);

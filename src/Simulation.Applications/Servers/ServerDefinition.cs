@@ -25,12 +25,19 @@ internal abstract class ServerDefinition<TOptions>(ServerEngine engine) : Compon
         ];
 
     public override ProgramOptions Programs =>
-        new([["program"]], ProblemsOf, path => [path])
+        new(
+            [
+                ["program"],
+            ],
+            ProblemsOf,
+            path => [path]
+        )
         {
             Server = new InstalledServer(
                 engine.Title,
                 engine.Find,
-                UnsupportedPlatform ?? $"install it with 'apt install {engine.Package} gcc', or set 'program'",
+                UnsupportedPlatform
+                    ?? $"install it with 'apt install {engine.Package} gcc', or set 'program'",
                 Model
             ),
         };
@@ -39,7 +46,8 @@ internal abstract class ServerDefinition<TOptions>(ServerEngine engine) : Compon
     protected abstract string Model { get; }
 
     private static string? UnsupportedPlatform =>
-        OperatingSystem.IsLinux() && RuntimeInformation.ProcessArchitecture is Architecture.X64 or Architecture.Arm64
+        OperatingSystem.IsLinux()
+        && RuntimeInformation.ProcessArchitecture is Architecture.X64 or Architecture.Arm64
             ? null
             : "a real server runs only on 64-bit Linux, so use a container or WSL";
 
@@ -59,7 +67,11 @@ internal abstract class ServerDefinition<TOptions>(ServerEngine engine) : Compon
         int available = CandidatesOf(options, nodes).Count();
         int count = options.ReplicasOn(available);
         return count > available
-                ? new(["replicas"], $"{count} replicas need as many nodes, not {available}", "add nodes to 'runs-on'")
+                ? new(
+                    ["replicas"],
+                    $"{count} replicas need as many nodes, not {available}",
+                    "add nodes to 'runs-on'"
+                )
             : count > ServerOptions.ReplicasMax
                 ? new(
                     ["runs-on"],
@@ -77,13 +89,21 @@ internal abstract class ServerDefinition<TOptions>(ServerEngine engine) : Compon
         {
             foreach (NodeSite _ in outline.Servers.Where(node => node.Name == own))
             {
-                yield return new(0, 1, $"'{own}' is the host name of the primary and also a node", "rename the node");
+                yield return new(
+                    0,
+                    1,
+                    $"'{own}' is the host name of the primary and also a node",
+                    "rename the node"
+                );
             }
         }
 
         foreach ((string name, object other) in outline.Components.TakeWhile(one => one.Key != own))
         {
-            if (other is TOptions same && NodesOf(same, outline).Intersect(nodes).FirstOrDefault() is { } shared)
+            if (
+                other is TOptions same
+                && NodesOf(same, outline).Intersect(nodes).FirstOrDefault() is { } shared
+            )
             {
                 string message = $"'{name}' and '{own}' both need port {engine.Port} of the node {shared}";
                 yield return new(0, 1, message, "give them different nodes in 'runs-on'");
@@ -93,14 +113,24 @@ internal abstract class ServerDefinition<TOptions>(ServerEngine engine) : Compon
         if (options.Stored?.Workload is { } workload && !outline.Workloads.Contains(workload))
         {
             string? nearest = Suggestion.DidYouMean(workload, outline.Workloads);
-            yield return new(0, workload.Length, $"'{workload}' is not a workload", nearest ?? "remove 'workload'")
+            yield return new(
+                0,
+                workload.Length,
+                $"'{workload}' is not a workload",
+                nearest ?? "remove 'workload'"
+            )
             {
                 Path = ["stored", "workload"],
             };
         }
         else if (options.Stored is not null && outline.Workloads.Count == 0)
         {
-            yield return new(0, 1, "'stored' counts the writes of a workload, but there is none", "use 'invariants'")
+            yield return new(
+                0,
+                1,
+                "'stored' counts the writes of a workload, but there is none",
+                "use 'invariants'"
+            )
             {
                 Path = ["stored"],
             };
@@ -131,7 +161,12 @@ internal sealed class PostgresDefinition() : ServerDefinition<PostgresOptions>(P
         "The installed PostgreSQL server on simulated time, with its own replication, for .NET applications.";
 
     public override IReadOnlyList<string> Events =>
-        [ServerComponent.FailedOver, ServerComponent.Resumed, ServerComponent.SteppedDown, ServerComponent.Copied];
+        [
+            ServerComponent.FailedOver,
+            ServerComponent.Resumed,
+            ServerComponent.SteppedDown,
+            ServerComponent.Copied,
+        ];
 
     protected override string Model => "patroni";
 }

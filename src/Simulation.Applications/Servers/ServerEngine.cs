@@ -51,7 +51,12 @@ internal abstract partial class ServerEngine
 
     /// <summary>Starts a server on the data in its folder.</summary>
     /// <param name="address">The address of its node.</param>
-    public abstract RunningServer Start(ServerOptions options, ServerSite site, IPAddress address, ServerRole role);
+    public abstract RunningServer Start(
+        ServerOptions options,
+        ServerSite site,
+        IPAddress address,
+        ServerRole role
+    );
 
     /// <summary>Returns the requests of one client in a workload in which clients wait for each other.</summary>
     public abstract IEnumerable<string> ContendedRequests(RandomStream random);
@@ -72,7 +77,8 @@ internal abstract partial class ServerEngine
 
         Match found = Version().Match(output);
         string product = found.Groups["product"].Value;
-        return (product == "Valkey" ? "Redis" : product) == Title
+        return
+            (product == "Valkey" ? "Redis" : product) == Title
             && int.Parse(found.Groups["major"].Value) >= MajorVersionMin
             ? $"{product} {found.Groups["version"].Value}"
             : throw new ServerException(

@@ -75,7 +75,9 @@ internal abstract record ServerOptions : IValidatedOptions
             (name, Engine.ConnectionString(name, DatabaseNames is [var first, ..] ? first : "")),
             ($"{name}.host", name),
             ($"{name}.hosts", string.Join(',', nodes)),
-            .. DatabaseNames.Select(database => ($"{name}.{database}", Engine.ConnectionString(name, database))),
+            .. DatabaseNames.Select(database =>
+                ($"{name}.{database}", Engine.ConnectionString(name, database))
+            ),
         ];
 
     /// <inheritdoc/>
@@ -86,13 +88,21 @@ internal abstract record ServerOptions : IValidatedOptions
     {
         foreach ((string name, string value) in Settings)
         {
-            if (name.Length == 0 || !name.All(one => char.IsAsciiLetterOrDigit(one) || one is '_' or '-' or '.'))
+            if (
+                name.Length == 0
+                || !name.All(one => char.IsAsciiLetterOrDigit(one) || one is '_' or '-' or '.')
+            )
             {
                 yield return Mistake($"'{name}' is not the name of a setting", "remove it", "settings", name);
             }
             else if (Engine.WhyRefused(name.ToLowerInvariant()) is { } reason)
             {
-                yield return Mistake($"'{name}' cannot be set, because {reason}", "remove it", "settings", name);
+                yield return Mistake(
+                    $"'{name}' cannot be set, because {reason}",
+                    "remove it",
+                    "settings",
+                    name
+                );
             }
             else if (value.Any(char.IsControl) || value.StartsWith("--", StringComparison.Ordinal))
             {

@@ -52,7 +52,13 @@ internal sealed class ServerProcess(ServerComponent cluster, ServerReplica repli
         var site = new ServerSite(Address.Name, replica.Folder, Random, ReadClock);
         Server = cluster.Options.Engine.Start(cluster.Options, site, replica.IpAddress, role);
         Server.Machine.TurnEnded = RecordCommits;
-        _relay = new ServerRelay(Server, cluster.Options.Engine.Port, cluster.Host.Network, _sockets, RunSoon);
+        _relay = new ServerRelay(
+            Server,
+            cluster.Options.Engine.Port,
+            cluster.Host.Network,
+            _sockets,
+            RunSoon
+        );
         Server.Machine.Run();
         _relay.KeepAlive(Server.KeepAlive);
         RunSoon();
@@ -148,9 +154,11 @@ internal sealed class ServerProcess(ServerComponent cluster, ServerReplica repli
 
     protected override void OnMessage(ProcessRef source, object message) => _agent.OnMessage(source, message);
 
-    protected override void OnConnected(Connection connection) => (connection.Owner as TcpStream)?.OnConnected();
+    protected override void OnConnected(Connection connection) =>
+        (connection.Owner as TcpStream)?.OnConnected();
 
-    protected override void OnReset(Connection connection) => (connection.Owner as TcpStream)?.OnDisconnected();
+    protected override void OnReset(Connection connection) =>
+        (connection.Owner as TcpStream)?.OnDisconnected();
 
     protected override void OnMessage(Connection connection, object message)
     {

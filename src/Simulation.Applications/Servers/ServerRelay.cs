@@ -23,14 +23,22 @@ internal sealed class ServerRelay
     /// <summary>Starts to listen.</summary>
     /// <param name="owner">The simulated process that owns the sockets.</param>
     /// <param name="onChanged">Called on any thread when a socket may be able to make progress.</param>
-    public ServerRelay(RunningServer server, int port, TcpNetwork network, ProcessScheduler owner, Action onChanged)
+    public ServerRelay(
+        RunningServer server,
+        int port,
+        TcpNetwork network,
+        ProcessScheduler owner,
+        Action onChanged
+    )
     {
         (_server, _network, _owner, _onChanged) = (server, network, owner, onChanged);
         _listener = CreateSocket(AddressFamily.InterNetworkV6);
         _listener.Options[SocketOptionLevel.IPv6, SocketOptionName.IPv6Only] = 0;
         if (_listener.Bind(new IPEndPoint(IPAddress.IPv6Any, port)) != SocketError.Success)
         {
-            throw new ServerException($"{owner.Address.Name} cannot start, because port {port} of its node is in use.");
+            throw new ServerException(
+                $"{owner.Address.Name} cannot start, because port {port} of its node is in use."
+            );
         }
 
         _listener.Listen(backlog: -1);
@@ -106,7 +114,8 @@ internal sealed class ServerRelay
         _links.Clear();
     }
 
-    private TcpSocket CreateSocket(AddressFamily family) => new(_network, _owner, family) { Observer = _onChanged };
+    private TcpSocket CreateSocket(AddressFamily family) =>
+        new(_network, _owner, family) { Observer = _onChanged };
 
     private bool OpenLinks()
     {
@@ -134,7 +143,9 @@ internal sealed class ServerRelay
 
         accepted!.Observer = _onChanged;
         IPEndPoint client = accepted.Remote!;
-        client = TcpNetwork.IsLocalhost(client.Address) ? new IPEndPoint(IPAddress.Loopback, client.Port) : client;
+        client = TcpNetwork.IsLocalhost(client.Address)
+            ? new IPEndPoint(IPAddress.Loopback, client.Port)
+            : client;
         if (_server.Machine.Connect(_server.Socket, client) is { } socket)
         {
             _links.Add(new ServerLink(accepted, socket, _server));

@@ -11,7 +11,8 @@ internal sealed record QueryResult(IReadOnlyList<string[]> Rows, string? Error =
     public static QueryResult Failed(string error) => new([], error);
 
     /// <inheritdoc/>
-    public override string ToString() => Error ?? string.Join("; ", Rows.Select(row => string.Join(", ", row)));
+    public override string ToString() =>
+        Error ?? string.Join("; ", Rows.Select(row => string.Join(", ", row)));
 }
 
 /// <summary>simlab's own connection to a server, outside the simulated network. It has one query at a time.</summary>

@@ -32,7 +32,11 @@ internal sealed class StandaloneServer : IDisposable
     /// <summary>Runs clients that contend for locks.</summary>
     /// <returns>The hash of every reply, its time and the log, and the number of requests that had to wait.</returns>
     /// <exception cref="ServerException">The server does not start, or keeps the turn.</exception>
-    public static (string Transcript, int WaitCount) RunContention(ServerOptions options, ulong seed, int requests)
+    public static (string Transcript, int WaitCount) RunContention(
+        ServerOptions options,
+        ulong seed,
+        int requests
+    )
     {
         using var standalone = new StandaloneServer(options, seed);
         return standalone.Contend(standalone.Start(), requests);
@@ -66,7 +70,11 @@ internal sealed class StandaloneServer : IDisposable
             .. Enumerable
                 .Range(0, ClientCount)
                 .Select(_ =>
-                    (server.Connect(null, isReadOnly: false), _options.Engine.ContendedRequests(_random).GetEnumerator(), false)
+                    (
+                        server.Connect(null, isReadOnly: false),
+                        _options.Engine.ContendedRequests(_random).GetEnumerator(),
+                        false
+                    )
                 ),
         ];
         var transcript = new StringBuilder();
@@ -94,6 +102,9 @@ internal sealed class StandaloneServer : IDisposable
         }
 
         transcript.AppendJoin('\n', server.Machine.ReadLog().Where(line => !line.Contains(_folder.Root)));
-        return (Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(transcript.ToString()))), waitCount);
+        return (
+            Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(transcript.ToString()))),
+            waitCount
+        );
     }
 }

@@ -84,7 +84,13 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
 
         return reply with
         {
-            Result = reply.Result with { Applications = OutputOf(_deployed!.Host) with { Servers = [.. _deployed.Servers.Select(one => $"{one.Name}: {one.Version}")] } },
+            Result = reply.Result with
+            {
+                Applications = OutputOf(_deployed!.Host) with
+                {
+                    Servers = [.. _deployed.Servers.Select(one => $"{one.Name}: {one.Version}")],
+                },
+            },
             TestFiles = _deployed.Test?.Files,
             Census = _census?.ToSnapshot(),
         };

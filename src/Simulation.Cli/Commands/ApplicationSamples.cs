@@ -15,6 +15,8 @@ internal static class ApplicationSamples
     [
         ("payments", "sweep payments.yaml --seeds 1..20"),
         ("akka-cluster", "run first-seed-node.yaml"),
+        ("postgres", "sweep lost-update.yaml --seeds 1..10"),
+        ("redis", "sweep lock.yaml --seeds 1..10"),
     ];
 
     /// <summary>The template names, such as <c>dotnet-payments</c>.</summary>

@@ -11,8 +11,13 @@ internal static class WriteMetrics
         Create(
             "duplicates",
             "The number of writes that took effect more than once at the end of their path.",
-            (run, query) => ServerMeasurement.AppliesTo(run) ? ServerMeasurement.Duplicates(run, query) : AuditMeasurement.Count(run, query, WriteAnomaly.Duplicated),
-            (run, query) => AuditMeasurement.FindExample(run, query, WriteAnomaly.Duplicated) ?? ServerMeasurement.FindDuplicate(run, query)
+            (run, query) =>
+                ServerMeasurement.AppliesTo(run)
+                    ? ServerMeasurement.Duplicates(run, query)
+                    : AuditMeasurement.Count(run, query, WriteAnomaly.Duplicated),
+            (run, query) =>
+                AuditMeasurement.FindExample(run, query, WriteAnomaly.Duplicated)
+                ?? ServerMeasurement.FindDuplicate(run, query)
         );
 
     public static MetricDefinition Lost { get; } =
@@ -48,8 +53,13 @@ internal static class WriteMetrics
         Create(
             "rolled_back_writes",
             "The number of acknowledged writes that a primary had not replicated when it was replaced or lost.",
-            (run, query) => ServerMeasurement.AppliesTo(run) ? ServerMeasurement.RolledBack(run, query) : CounterMeasurement.MeasureRolledBack(run, query),
-            (run, query) => AuditMeasurement.FindExample(run, query, WriteAnomaly.Lost) ?? ServerMeasurement.FindRollback(run, query)
+            (run, query) =>
+                ServerMeasurement.AppliesTo(run)
+                    ? ServerMeasurement.RolledBack(run, query)
+                    : CounterMeasurement.MeasureRolledBack(run, query),
+            (run, query) =>
+                AuditMeasurement.FindExample(run, query, WriteAnomaly.Lost)
+                ?? ServerMeasurement.FindRollback(run, query)
         );
 
     private static MetricDefinition Create(

@@ -94,7 +94,12 @@ internal sealed class CellBinder
 
         if (options is not null && _problems.ErrorCount == errorsBefore)
         {
-            new QueryCheck(options, _problems).Check(components, faults, [.. workloads.Select(one => one.Name)], _root["components"]!);
+            new QueryCheck(options, _problems).Check(
+                components,
+                faults,
+                [.. workloads.Select(one => one.Name)],
+                _root["components"]!
+            );
         }
 
         return options is null || _problems.ErrorCount > errorsBefore

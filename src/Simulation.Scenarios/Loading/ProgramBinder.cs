@@ -64,7 +64,11 @@ internal sealed class ProgramBinder(UserCodeGate gate, KindCatalog kinds, Proble
             return BindKey(component, programs.Keys[0], programs);
         }
 
-        var file = new YamlScalar((written ?? component["kind"] ?? component).Span, name ?? "", IsPlain: false);
+        var file = new YamlScalar(
+            (written ?? component["kind"] ?? component).Span,
+            name ?? "",
+            IsPlain: false
+        );
         if (gate.Request())
         {
             if (server.Find(name) is not { } path)

@@ -24,14 +24,25 @@ internal static class ServerAudit
             servers.Add(
                 new(
                     component.Name,
-                    [.. contents.RolledBack.Select(one => one with { Time = one.Time < last ? one.Time : last })],
+                    [
+                        .. contents.RolledBack.Select(one =>
+                            one with
+                            {
+                                Time = one.Time < last ? one.Time : last,
+                            }
+                        ),
+                    ],
                     contents.RollbacksUnknownBecause
                 )
             );
             if (contents.Rows is { } rows)
             {
                 Compare(
-                    [.. records.Where(record => (contents.Workload ?? record.History.Name) == record.History.Name)],
+                    [
+                        .. records.Where(record =>
+                            (contents.Workload ?? record.History.Name) == record.History.Name
+                        ),
+                    ],
                     rows,
                     contents.RowsError is { } error ? $"failed: {error}" : null,
                     component.Name
@@ -47,19 +58,29 @@ internal static class ServerAudit
         return servers;
     }
 
-    private static void Compare(WorkloadRecord[] records, IReadOnlyList<string[]> rows, string? problem, string server)
+    private static void Compare(
+        WorkloadRecord[] records,
+        IReadOnlyList<string[]> rows,
+        string? problem,
+        string server
+    )
     {
         bool hasKeys = rows is [{ Length: 2 }, ..];
         string IdOf(Operation write) =>
             (hasKeys ? write.Key + "\n" : "")
-            + (write is { Function: Functions.Cas, Argument.Items: [_, Value written] } ? written : write.Argument);
+            + (
+                write is { Function: Functions.Cas, Argument.Items: [_, Value written] }
+                    ? written
+                    : write.Argument
+            );
 
         Dictionary<string, int> counts = rows.CountBy(row => string.Join('\n', row), StringComparer.Ordinal)
             .ToDictionary(StringComparer.Ordinal);
         string[] ids = [.. records.SelectMany(WritesOf).Select(IdOf)];
         problem ??=
             rows.Count == 0 ? null
-            : !ids.Any(counts.ContainsKey) ? $"returned no value that a workload wrote, but {string.Join(", ", rows[0])}"
+            : !ids.Any(counts.ContainsKey)
+                ? $"returned no value that a workload wrote, but {string.Join(", ", rows[0])}"
             : ids.Distinct(StringComparer.Ordinal).Count() < ids.Length
                 ? "cannot tell the writes apart. Return each write's key and value, or set 'workload'"
             : null;
@@ -69,7 +90,10 @@ internal static class ServerAudit
             Operation[] Union(IReadOnlyList<Operation> earlier, Func<Operation, int, bool> matches) =>
                 [
                     .. earlier
-                        .Concat(WritesOf(record).Where(write => matches(write, counts.GetValueOrDefault(IdOf(write)))))
+                        .Concat(
+                            WritesOf(record)
+                                .Where(write => matches(write, counts.GetValueOrDefault(IdOf(write))))
+                        )
                         .DistinctBy(write => write.Index)
                         .OrderBy(write => write.Index),
                 ];
@@ -77,7 +101,10 @@ internal static class ServerAudit
             record.Stored = problem is null
                 ? before with
                 {
-                    Lost = Union(before.Lost, (write, count) => count == 0 && write.Outcome == Outcome.Succeeded),
+                    Lost = Union(
+                        before.Lost,
+                        (write, count) => count == 0 && write.Outcome == Outcome.Succeeded
+                    ),
                     Duplicated = Union(before.Duplicated, (_, count) => count > 1),
                 }
                 : before with

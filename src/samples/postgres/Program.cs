@@ -19,7 +19,9 @@ app.MapPost(
         await using var transaction = await shop.Database.BeginTransactionAsync();
         if (isAtomic)
         {
-            await shop.Accounts.ExecuteUpdateAsync(set => set.SetProperty(one => one.Balance, one => one.Balance + amount));
+            await shop.Accounts.ExecuteUpdateAsync(set =>
+                set.SetProperty(one => one.Balance, one => one.Balance + amount)
+            );
         }
         else
         {
@@ -64,5 +66,6 @@ internal sealed class Shop(DbContextOptions<Shop> options) : DbContext(options)
 
     public DbSet<Account> Accounts => Set<Account>();
 
-    protected override void OnModelCreating(ModelBuilder model) => model.Entity<Account>().HasData(new Account { Id = 1 });
+    protected override void OnModelCreating(ModelBuilder model) =>
+        model.Entity<Account>().HasData(new Account { Id = 1 });
 }

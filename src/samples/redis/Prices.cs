@@ -26,7 +26,9 @@ internal sealed class Prices(NpgsqlDataSource database, IDatabase cache, bool is
             return (long)cached;
         }
 
-        if (await Query("select price, version from prices where name = $1", name) is not var (price, version))
+        if (
+            await Query("select price, version from prices where name = $1", name) is not var (price, version)
+        )
         {
             return null;
         }

@@ -10,7 +10,11 @@ app.MapPost("/seats", seats.Sell);
 
 if (app.Configuration.GetConnectionString("Prices") is { } database)
 {
-    var prices = new Prices(NpgsqlDataSource.Create(database), redis, app.Configuration.GetValue<bool>("Versioned"));
+    var prices = new Prices(
+        NpgsqlDataSource.Create(database),
+        redis,
+        app.Configuration.GetValue<bool>("Versioned")
+    );
     await prices.CreateTable();
     app.MapGet("/prices/{name}", async (string name) => new { Price = await prices.Read(name) });
     app.MapPut("/prices/{name}/{price:long}", prices.Write);

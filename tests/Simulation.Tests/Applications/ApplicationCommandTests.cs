@@ -67,6 +67,7 @@ public sealed class ApplicationCommandTests : IDisposable
         (int exit, string output) = await _site.RunAsync("doctor");
 
         Assert.Contains("self-test  simulated time", output, StringComparison.Ordinal);
+        Assert.Matches(@"servers +(PostgreSQL \S+ repeats|.*apt install postgresql|.*Linux|.*gcc)", output);
         Assert.Equal((int)ExitCode.Held, exit);
     }
 

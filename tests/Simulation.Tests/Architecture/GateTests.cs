@@ -47,6 +47,13 @@ public sealed partial class GateTests
                 "Simlab.Testing/TestProject.cs",
                 "Simulation.Applications/Hooks/EnvironmentHooks.cs",
                 "Simulation.Applications/Kinds/ApplicationBuild.cs",
+                // Real servers, which the gate for user code has admitted.
+                "Simulation.Applications/Servers/Native/FolderImage.cs",
+                "Simulation.Applications/Servers/Native/Keeper.cs",
+                "Simulation.Applications/Servers/Native/ServerFolder.cs",
+                "Simulation.Applications/Servers/Native/TurnMonitor.cs",
+                "Simulation.Applications/Servers/PostgresEngine.cs",
+                "Simulation.Applications/Servers/ServerDefinition.cs",
                 "Simulation.Applications/Storage/NodeFolders.cs",
                 "Simulation.Applications/Threading/Watchdog.cs",
                 "Simulation.Applications/Workers/WorkerPool.cs",
@@ -60,6 +67,8 @@ public sealed partial class GateTests
                 "Simulation.Runtime/DotnetInstallation.cs",
                 "Simulation.Runtime/PatchedRuntime.cs",
                 "Simulation.Runtime/RuntimeCache.cs",
+                // The search for installed servers.
+                "Simulation.Scenarios/Running/InstalledPrograms.cs",
             ],
             Repository
                 .SourceFiles.Where(file =>

@@ -136,8 +136,8 @@ public sealed partial class KindNameTests
         ];
         return kinds
             .DistinctBy(kind => kind.Name)
-            // This kind has the name of the .NET executable, which several commands start.
-            .Where(kind => kind.Name != "dotnet")
+            // These kinds have the names of programs that several commands start.
+            .Where(kind => kind.Name is not ("dotnet" or "postgres" or "redis"))
             .ToDictionary(kind => kind.Name, kind => FolderOf(kind.Owner), StringComparer.Ordinal);
     }
 

@@ -13,7 +13,10 @@ internal static class Keeper
     private const string LibraryName = "library";
 
     private static readonly Lazy<string> Build = new(() =>
-        RuntimeCache.Default.GetOrBuild("servers-" + RuntimeCache.KeyOf(SourceOf(KeeperName), SourceOf(LibraryName)), Compile)
+        RuntimeCache.Default.GetOrBuild(
+            "servers-" + RuntimeCache.KeyOf(SourceOf(KeeperName), SourceOf(LibraryName)),
+            Compile
+        )
     );
 
     /// <summary>The path of the C compiler, or null if there is none.</summary>
@@ -42,7 +45,9 @@ internal static class Keeper
     {
         folder.Write("input", input);
         folder.Write(ServerMachine.LogFile, "");
-        using Process keeper = Start(StartInfo([folder.Root, Path.Combine(Build.Value, LibraryName), .. command]));
+        using Process keeper = Start(
+            StartInfo([folder.Root, Path.Combine(Build.Value, LibraryName), .. command])
+        );
         bool hasEnded = keeper.WaitForExit(TimeSpan.FromMinutes(2));
         keeper.StandardInput.Close();
         keeper.WaitForExit();
@@ -62,7 +67,10 @@ internal static class Keeper
 
     private static ProcessStartInfo StartInfo(params string[] arguments)
     {
-        ProcessStartInfo start = new(Path.Combine(Build.Value, KeeperName), [$"{ServerUser.Nobody}", .. arguments])
+        ProcessStartInfo start = new(
+            Path.Combine(Build.Value, KeeperName),
+            [$"{ServerUser.Nobody}", .. arguments]
+        )
         {
             RedirectStandardInput = true,
         };
@@ -89,14 +97,18 @@ internal static class Keeper
         Compile(folder, LibraryName, "-shared", "-fPIC", "-pthread", "-ldl");
         if (!OperatingSystem.IsWindows())
         {
-            File.SetUnixFileMode(Path.Combine(folder, LibraryName), UnixFileMode.UserRead | UnixFileMode.OtherRead);
+            File.SetUnixFileMode(
+                Path.Combine(folder, LibraryName),
+                UnixFileMode.UserRead | UnixFileMode.OtherRead
+            );
         }
     }
 
     private static void Compile(string folder, string name, params string[] flags)
     {
         const string Advice = "Install one with: apt install gcc libc6-dev";
-        string compiler = Compiler ?? throw new ServerException($"A real server needs a C compiler. {Advice}");
+        string compiler =
+            Compiler ?? throw new ServerException($"A real server needs a C compiler. {Advice}");
         File.WriteAllText(Path.Combine(folder, name + ".c"), SourceOf(name));
         using Process build = Start(
             new ProcessStartInfo(compiler, ["-O2", "-o", name, name + ".c", .. flags])

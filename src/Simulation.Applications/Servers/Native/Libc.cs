@@ -55,7 +55,14 @@ internal static unsafe class Libc
     public static extern int Close(int file);
 
     [DllImport(Library, EntryPoint = "mmap", SetLastError = true)]
-    public static extern nint Map(nint address, nint size, int protection, int flags, SafeHandle file, long offset);
+    public static extern nint Map(
+        nint address,
+        nint size,
+        int protection,
+        int flags,
+        SafeHandle file,
+        long offset
+    );
 
     [DllImport(Library, EntryPoint = "munmap")]
     public static extern int Unmap(void* address, nint size);

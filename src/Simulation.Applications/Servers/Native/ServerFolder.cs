@@ -48,7 +48,8 @@ internal sealed class ServerFolder : IDisposable
 
     public string Read(string name) => ServerUser.Access(() => File.ReadAllText(PathOf(name)));
 
-    public void Write(string name, string text) => ServerUser.Access(() => File.WriteAllText(PathOf(name), text));
+    public void Write(string name, string text) =>
+        ServerUser.Access(() => File.WriteAllText(PathOf(name), text));
 
     public void Delete(string name) => ServerUser.Access(() => File.Delete(PathOf(name)));
 
@@ -96,7 +97,9 @@ internal sealed class ServerFolder : IDisposable
         string place = FreeBytesOf(MemoryFolder) >= MemoryFreeBytesMin ? MemoryFolder : Path.GetTempPath();
         if (place.Length > ParentLengthMax)
         {
-            throw new ServerException($"The path {place} is too long for Unix sockets. Set TMPDIR to a shorter one.");
+            throw new ServerException(
+                $"The path {place} is too long for Unix sockets. Set TMPDIR to a shorter one."
+            );
         }
 
         Process keeper = Keeper.KeepFolderIn(place);

@@ -171,7 +171,8 @@ internal sealed unsafe class ServerMachine : IDisposable
         string input = SocketOf(connection)?.LastInput is [_, ..] text ? $" Its last input was: {text}." : "";
         string[] lines = LogFrom(Math.Max(0, RandomAccess.GetLength(_log) - 2_000), out _)
             .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        string log = lines.Length == 0 ? "" : " It last logged: " + string.Join(" | ", lines.TakeLast(LogLinesShown));
+        string log =
+            lines.Length == 0 ? "" : " It last logged: " + string.Join(" | ", lines.TakeLast(LogLinesShown));
         return new ServerException($"{_site.Name} {problem}.{input}{log}");
     }
 
@@ -235,7 +236,8 @@ internal sealed unsafe class ServerMachine : IDisposable
         {
             if (
                 Libc.FutexWait(&_page->Turn, TurnMonitor.IntervalMilliseconds)
-                && (_keeper.HasExited ? "crashed" : (monitor ??= new(_cpuLimit)).Check(slot->RealPid)) is { } problem
+                && (_keeper.HasExited ? "crashed" : (monitor ??= new(_cpuLimit)).Check(slot->RealPid))
+                    is { } problem
                 && Volatile.Read(ref _page->Turn) == 0
             )
             {

@@ -68,7 +68,9 @@ internal sealed class ServerSocket : IDisposable
     /// <summary>Sends as many bytes as fit, and returns their number or <see cref="Closed"/>.</summary>
     public int Send(ReadOnlySpan<byte> bytes)
     {
-        int count = CountOf(Libc.Send(_descriptor, in MemoryMarshal.GetReference(bytes), bytes.Length, NoSigpipe));
+        int count = CountOf(
+            Libc.Send(_descriptor, in MemoryMarshal.GetReference(bytes), bytes.Length, NoSigpipe)
+        );
         if (count > 0)
         {
             _lastInputLength = Math.Min(count, ExcerptLengthMax);
