@@ -59,6 +59,12 @@ internal sealed record PostgresOptions : ServerOptions, IConditionalOptions
     public override IReadOnlyList<string> DatabaseNames => Databases;
 
     /// <inheritdoc/>
+    public override bool ConfiguresFailover => FailoverKeys != new PostgresOptions().FailoverKeys;
+
+    private (PostgresFailover, SimDuration, SimDuration, SimDuration, ByteSize, bool) FailoverKeys =>
+        (Failover, Ttl, LoopWait, RetryTimeout, MaximumLagOnFailover, SynchronousMode);
+
+    /// <inheritdoc/>
     public IEnumerable<OptionCondition> Conditions =>
         [
             OptionCondition.Requires(

@@ -19,6 +19,9 @@ internal sealed record RedisOptions : ServerOptions, IConditionalOptions
     public override ServerEngine Engine => RedisEngine.Instance;
 
     /// <inheritdoc/>
+    public override bool ConfiguresFailover => DownAfter != new RedisOptions().DownAfter;
+
+    /// <inheritdoc/>
     public IEnumerable<OptionCondition> Conditions =>
         [OptionCondition.Requires("'replicas: 2' or more", IsReplicated, "down-after")];
 }

@@ -15,6 +15,8 @@ internal abstract class ServerDefinition<TOptions>(ServerEngine engine) : Compon
     public override IReadOnlyList<string> Roles =>
         [ServerComponent.PrimaryRole, ServerComponent.BackupRole, Arbiter.Role];
 
+    public override IReadOnlyList<KeyValuePair<string, string>> DefaultsOnOwnNodes => [new("replicas", "1")];
+
     public override RecoveryMarks RecoveryEvents => new() { Moved = [ServerComponent.FailedOver] };
 
     public override IReadOnlyList<Headline> Headlines =>
@@ -108,6 +110,14 @@ internal abstract class ServerDefinition<TOptions>(ServerEngine engine) : Compon
                 string message = $"'{name}' and '{own}' both need port {engine.Port} of the node {shared}";
                 yield return new(0, 1, message, "give them different nodes in 'runs-on'");
             }
+        }
+
+        if (nodes.Length == 1 && options is { Replicas: null, RunsOn.Count: > 0, ConfiguresFailover: true })
+        {
+            yield return new(0, 1, "the failover keys have no effect with one node", "add nodes to 'runs-on'")
+            {
+                IsWarning = true,
+            };
         }
 
         if (options.Stored?.Workload is { } workload && !outline.Workloads.Contains(workload))

@@ -57,6 +57,9 @@ internal abstract record ServerOptions : IValidatedOptions
     /// <summary>The databases in which queries can run. The first is the default.</summary>
     public virtual IReadOnlyList<string> DatabaseNames => [];
 
+    /// <summary>Whether an option that applies only to several replicas differs from its default.</summary>
+    public abstract bool ConfiguresFailover { get; }
+
     /// <summary>Whether the component may have several replicas.</summary>
     protected bool IsReplicated => Replicas is > 1 || (Replicas is null && RunsOn.Count > 0);
 
@@ -104,7 +107,7 @@ internal abstract record ServerOptions : IValidatedOptions
                     name
                 );
             }
-            else if (value.Any(char.IsControl) || value.StartsWith("--", StringComparison.Ordinal))
+            else if (value.Any(char.IsControl) || $" {value}".Contains(" --", StringComparison.Ordinal))
             {
                 yield return Mistake($"'{name}' needs a single value", "write one line", "settings", name);
             }

@@ -59,7 +59,7 @@ internal sealed class ServerProcess(ServerComponent cluster, ServerReplica repli
             _sockets,
             RunSoon
         );
-        Server.Machine.Run();
+        Server.Machine.Boot(Server.Socket);
         _relay.KeepAlive(Server.KeepAlive);
         RunSoon();
     }

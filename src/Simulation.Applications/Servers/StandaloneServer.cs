@@ -59,7 +59,7 @@ internal sealed class StandaloneServer : IDisposable
             () => (_uptime.Nanoseconds, StartUnixNanoseconds + _uptime.Nanoseconds)
         );
         _server = _options.Engine.Start(_options, site, IPAddress.Loopback, ServerRole.Primary);
-        _server.Machine.Run();
+        _server.Machine.Boot(_server.Socket);
         return _server.ReadStatus() is null ? throw _server.Machine.Failure("did not start") : _server;
     }
 

@@ -15,9 +15,9 @@ namespace Simulation.Tests.Applications;
 public sealed class ServerFailoverTests
 {
     private const string Lag = "{id: lag, at: 5s, for: 5s, inject: partition, groups: [[db-1], [db-2]]}";
-    private const string Crash = "{id: crash, at: 8s, for: 38s, inject: crash, nodes: [db-1]}";
+    private const string Crash = "{id: crash, at: 8s, inject: crash, nodes: [db-1]}";
     private const string Isolation =
-        "{id: cut, at: 5s, for: 20s, inject: partition, groups: [[db-1], [db-2, db-3]]}";
+        "{id: cut, at: 5s, for: 25s, inject: partition, groups: [[db-1], [db-2, db-3]]}";
 
     private const string FastPatroni = "ttl: 20s, loop_wait: 2s, retry_timeout: 3s";
 
@@ -69,7 +69,7 @@ public sealed class ServerFailoverTests
             Orders(
                 "postgres",
                 $"replicas: 2, {FastPatroni}, synchronous_mode: true, synchronous_mode_strict: {isStrict}",
-                "faults: [{id: it, at: 3s, for: 30s, inject: crash, nodes: [db-2]}]",
+                "faults: [{id: it, at: 3s, inject: crash, nodes: [db-2]}]",
                 seconds: 28
             )
         );
@@ -109,8 +109,8 @@ public sealed class ServerFailoverTests
 
         (int lost, int rolledBack, _) = CountsOf(run);
         Assert.InRange(Event(run, "failover").Time.TotalSeconds, 7, 10);
-        Assert.InRange(Event(run, "stepped-down").Time.TotalSeconds, 35, 37);
-        Assert.Contains(run.Workloads[0].LostWrites, write => write.Invoked.TotalSeconds > 30);
+        Assert.InRange(Event(run, "stepped-down").Time.TotalSeconds, 40, 42);
+        Assert.Contains(run.Workloads[0].LostWrites, write => write.Invoked > Event(run, "failover").Time);
         Assert.Equal(lost, rolledBack);
     }
 

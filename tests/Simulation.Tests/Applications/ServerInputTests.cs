@@ -31,7 +31,6 @@ public sealed class ServerInputTests
     [InlineData("postgres", "invariants: {a: {sql: table t, database: b}}", "no database 'b'")]
     [InlineData("postgres", "stored: {sql: table t}", "there is none")]
     [InlineData("postgres", "stored: {sql: table t, workload: w}", "'w' is not a workload")]
-    [InlineData("postgres", "product: patroni", "remove 'product' to run the real server")]
     [InlineData("redis", "settings: {port: 7000}", "the simulation depends on it")]
     [InlineData("redis", "settings: {maxmemory: 1mb --port 7000}", "needs a single value")]
     [InlineData("redis", "settings: {requirepass: x}", "without a password")]
@@ -48,6 +47,7 @@ public sealed class ServerInputTests
     [Theory]
     [InlineData("kind: postgres, program: no-such-server", "apt install postgresql")]
     [InlineData("kind: redis, program: ./missing", "missing does not exist")]
+    [InlineData("kind: postgres, program: ., product: patroni", "remove 'product' to run the real server")]
     [InlineData("product: postgres", "'kind: postgres' to run the real server")]
     [InlineData("product: patroni", "kind postgres, redis")]
     public void A_missing_server_or_a_model_in_its_place_gets_a_suggestion(string keys, string message) =>

@@ -55,6 +55,7 @@ internal static class ServerScenarios
               app:
                 kind: dotnet
                 app: {{App}}
+                thread-switches: []
                 args: [script, "{db}", {{string.Join(", ", steps.Select(Quote))}}]
             workload: []
             {{rest}}
@@ -104,8 +105,11 @@ internal static class ServerScenarios
     public static string[] LogOf(RunResult run) => [.. LinesOf(run).Select(line => line.Text)];
 
     /// <summary>Returns the time in seconds at which the application first logged a line.</summary>
-    public static double TimeOf(RunResult run, string text) =>
-        LinesOf(run).First(line => line.Text == text).Time.TotalSeconds;
+    public static double TimeOf(RunResult run, string text)
+    {
+        Assert.Contains(text, LogOf(run));
+        return LinesOf(run).First(line => line.Text == text).Time.TotalSeconds;
+    }
 
     private static IEnumerable<ApplicationLogLine> LinesOf(RunResult run)
     {

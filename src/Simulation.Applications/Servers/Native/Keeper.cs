@@ -1,5 +1,3 @@
-using System.ComponentModel;
-using System.Diagnostics;
 using Simulation.Runtime;
 using Simulation.Scenarios.Running;
 
@@ -24,20 +22,11 @@ internal static class Keeper
         InstalledPrograms.Find("cc") ?? InstalledPrograms.Find("gcc") ?? InstalledPrograms.Find("clang");
 
     /// <summary>Starts a keeper that creates a folder, prints its name, and removes it when its input ends.</summary>
-    public static Process KeepFolderIn(string parent)
-    {
-        ProcessStartInfo start = StartInfo(parent);
-        start.RedirectStandardOutput = true;
-        return Start(start);
-    }
+    public static ChildProcess KeepFolderIn(string parent) => Start([parent]);
 
-    /// <summary>Starts a server that waits for its first turn. Closing the keeper's input kills the server.</summary>
-    public static Process StartServer(ServerFolder folder, IEnumerable<string> command)
-    {
-        ProcessStartInfo start = StartInfo([folder.Root, Path.Combine(Build.Value, LibraryName), .. command]);
-        start.Environment["SIMLAB_SERVER"] = folder.Root;
-        return Start(start);
-    }
+    /// <summary>Starts a server that waits for its first turn. Disposing the keeper kills the server.</summary>
+    public static ChildProcess StartServer(string folder, IEnumerable<string> command) =>
+        Start([folder, Path.Combine(Build.Value, LibraryName), .. command], "SIMLAB_SERVER=" + folder);
 
     /// <summary>Runs a tool to its end, with a fixed clock and fixed entropy. Returns its output.</summary>
     /// <exception cref="ServerException">The tool failed.</exception>
@@ -45,51 +34,27 @@ internal static class Keeper
     {
         folder.Write("input", input);
         folder.Write(ServerMachine.LogFile, "");
-        using Process keeper = Start(
-            StartInfo([folder.Root, Path.Combine(Build.Value, LibraryName), .. command])
-        );
-        bool hasEnded = keeper.WaitForExit(TimeSpan.FromMinutes(2));
-        keeper.StandardInput.Close();
-        keeper.WaitForExit();
+        using ChildProcess keeper = Start([folder.Root, Path.Combine(Build.Value, LibraryName), .. command]);
+        int exitCode = keeper.WaitForExit();
         string output = folder.Read(ServerMachine.LogFile).Trim();
         string advice =
-            keeper.ExitCode == CannotRunExitCode && ServerUser.IsNobody
+            exitCode == CannotRunExitCode && ServerUser.IsNobody
                 ? ". simlab is root, so servers run as the user nobody. Install the server in a folder that all "
                     + "users can read, such as /opt."
                 : "";
-        return keeper.ExitCode == 0
+        return exitCode == 0
             ? output
             : throw new ServerException(
-                $"{Path.GetFileName(command[0])} {(hasEnded ? "failed" : "did not finish")}: "
+                $"{Path.GetFileName(command[0])} ended with exit code {exitCode}: "
                     + $"{string.Join(" | ", output.Split('\n').TakeLast(5))}{advice}"
             );
     }
 
-    private static ProcessStartInfo StartInfo(params string[] arguments)
-    {
-        ProcessStartInfo start = new(
-            Path.Combine(Build.Value, KeeperName),
-            [$"{ServerUser.Nobody}", .. arguments]
-        )
-        {
-            RedirectStandardInput = true,
-        };
-        start.Environment.Clear();
-        (start.Environment["LC_ALL"], start.Environment["TZ"]) = ("C", "UTC");
-        return start;
-    }
-
-    private static Process Start(ProcessStartInfo start)
-    {
-        try
-        {
-            return Process.Start(start)!;
-        }
-        catch (Win32Exception failure)
-        {
-            throw new ServerException(failure.Message);
-        }
-    }
+    private static ChildProcess Start(string[] arguments, params string[] variables) =>
+        new(
+            [Path.Combine(Build.Value, KeeperName), $"{ServerUser.Nobody}", .. arguments],
+            ["LC_ALL=C", "TZ=UTC", .. variables]
+        );
 
     private static void Compile(string folder)
     {
@@ -109,17 +74,14 @@ internal static class Keeper
         const string Advice = "Install one with: apt install gcc libc6-dev";
         string compiler =
             Compiler ?? throw new ServerException($"A real server needs a C compiler. {Advice}");
-        File.WriteAllText(Path.Combine(folder, name + ".c"), SourceOf(name));
-        using Process build = Start(
-            new ProcessStartInfo(compiler, ["-O2", "-o", name, name + ".c", .. flags])
-            {
-                WorkingDirectory = folder,
-                RedirectStandardError = true,
-            }
+        string path = Path.Combine(folder, name);
+        File.WriteAllText(path + ".c", SourceOf(name));
+        using var build = new ChildProcess(
+            [compiler, "-O2", "-o", path, path + ".c", .. flags],
+            ["PATH=" + Environment.GetEnvironmentVariable("PATH"), "TMPDIR=" + folder]
         );
-        string errors = build.StandardError.ReadToEnd().Trim();
-        build.WaitForExit();
-        if (build.ExitCode != 0)
+        string errors = build.ReadOutput();
+        if (build.WaitForExit() != 0)
         {
             throw new ServerException(
                 $"{compiler} failed: {errors}\nA real server needs a C compiler with the headers of glibc. {Advice}"

@@ -67,6 +67,27 @@ internal static unsafe class Libc
     [DllImport(Library, EntryPoint = "munmap")]
     public static extern int Unmap(void* address, nint size);
 
+    [DllImport(Library, EntryPoint = "pipe2", SetLastError = true)]
+    public static extern int Pipe(int* ends, int flags);
+
+    [DllImport(Library, EntryPoint = "read", SetLastError = true)]
+    public static extern nint Read(int file, [Out] byte[] bytes, nint size);
+
+    [DllImport(Library, EntryPoint = "posix_spawn_file_actions_init")]
+    public static extern int InitActions(void* actions);
+
+    [DllImport(Library, EntryPoint = "posix_spawn_file_actions_adddup2")]
+    public static extern int AddDuplicate(void* actions, int file, int copy);
+
+    [DllImport(Library, EntryPoint = "posix_spawn_file_actions_destroy")]
+    public static extern int DestroyActions(void* actions);
+
+    [DllImport(Library, EntryPoint = "posix_spawn")]
+    public static extern int Spawn(out int pid, nint path, void* actions, void* attributes, nint[] arguments, nint[] variables);
+
+    [DllImport(Library, EntryPoint = "waitpid", SetLastError = true)]
+    public static extern int WaitFor(int pid, out int status, int options);
+
     [DllImport(Library, EntryPoint = "setfsuid")]
     public static extern int SetFileUser(int user);
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using Microsoft.Win32.SafeHandles;
 
@@ -20,8 +19,7 @@ internal sealed class ServerFolder : IDisposable
     /// <summary>The longest parent path that leaves room for the sockets, whose paths have at most 107 bytes.</summary>
     private const int ParentLengthMax = 60;
 
-    /// <summary>The keeper must stay reachable, because it removes the parent when its pipe is finalized.</summary>
-    private static readonly Lazy<(Process Keeper, string Path)> Parent = new(CreateParent);
+    private static readonly Lazy<string> Parent = new(CreateParent);
     private static int _count;
 
     /// <exception cref="ServerException">The folder cannot be created.</exception>
@@ -29,11 +27,11 @@ internal sealed class ServerFolder : IDisposable
     {
         // All paths have the same length, so that a server uses the same amount of memory in every run.
         string number = Interlocked.Increment(ref _count).ToString("D8", CultureInfo.InvariantCulture);
-        Root = Path.Combine(Parent.Value.Path, number);
-        if (FreeBytesOf(Parent.Value.Path) < FreeBytesMin)
+        Root = Path.Combine(Parent.Value, number);
+        if (FreeBytesOf(Parent.Value) < FreeBytesMin)
         {
             throw new ServerException(
-                $"{Path.GetDirectoryName(Parent.Value.Path)} has less than {FreeBytesMin >> 20} MB free for the files "
+                $"{Path.GetDirectoryName(Parent.Value)} has less than {FreeBytesMin >> 20} MB free for the files "
                     + "of servers. Free some space, or set TMPDIR to another folder."
             );
         }
@@ -92,7 +90,7 @@ internal sealed class ServerFolder : IDisposable
     private static long FreeBytesOf(string folder) =>
         Directory.Exists(folder) ? new DriveInfo(folder).AvailableFreeSpace : 0;
 
-    private static (Process Keeper, string Path) CreateParent()
+    private static string CreateParent()
     {
         string place = FreeBytesOf(MemoryFolder) >= MemoryFreeBytesMin ? MemoryFolder : Path.GetTempPath();
         if (place.Length > ParentLengthMax)
@@ -102,9 +100,10 @@ internal sealed class ServerFolder : IDisposable
             );
         }
 
-        Process keeper = Keeper.KeepFolderIn(place);
-        return keeper.StandardOutput.ReadLine() is { } name
-            ? (keeper, Path.Combine(place, name))
+        // The keeper is never disposed, so that its input stays open until this process ends.
+        string name = Keeper.KeepFolderIn(place).ReadOutput();
+        return name.StartsWith("simlab-servers-", StringComparison.Ordinal)
+            ? Path.Combine(place, name)
             : throw new ServerException(
                 $"A server's user cannot create a folder in {place}. Set TMPDIR to a folder that all users can write to."
             );

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net;
 using System.Runtime.InteropServices;
 using System.Text;
@@ -35,16 +34,19 @@ internal sealed unsafe class ServerMachine : IDisposable
     private const int TurnsAtOneInstantMax = 1_000_000;
     private const int LogLinesShown = 8;
 
+    private static readonly SimDuration BootTimeMax = 10.Seconds;
+
     private readonly ServerSite _site;
     private readonly SimDuration _cpuLimit;
     private readonly List<ServerSocket> _sockets = [];
     private readonly List<int> _readySlots = [];
     private readonly SafeFileHandle _log;
-    private readonly Process _keeper;
+    private readonly ChildProcess _keeper;
     private readonly SharedPage* _page;
     private readonly int _outbound;
     private int _knownConnection;
     private long _logOffset;
+    private SimDuration _skipped;
     private bool _isDisposed;
 
     /// <summary>Starts the server, which waits for its first turn.</summary>
@@ -73,7 +75,7 @@ internal sealed unsafe class ServerMachine : IDisposable
         };
         site.Folder.Delete(OutboundSocket);
         _outbound = (int)Require(ServerSocket.Open(site.Folder.PathOf(OutboundSocket), listens: true));
-        _keeper = Keeper.StartServer(site.Folder, command);
+        _keeper = Keeper.StartServer(site.Folder.Root, command);
     }
 
     /// <summary>Called after each turn with the connection that the thread last read, if it is still open.</summary>
@@ -90,7 +92,7 @@ internal sealed unsafe class ServerMachine : IDisposable
     {
         get
         {
-            long now = _site.Clock().Monotonic;
+            long now = _site.Clock().Monotonic + _skipped.Nanoseconds;
             long due = long.MaxValue;
             foreach (ref ThreadSlot slot in Slots)
             {
@@ -109,6 +111,7 @@ internal sealed unsafe class ServerMachine : IDisposable
     {
         long first = TurnCount;
         (_page->MonotonicNanoseconds, _page->UnixNanoseconds) = _site.Clock();
+        _page->MonotonicNanoseconds += _skipped.Nanoseconds;
         while (!HasExited && ChooseSlot() is { } next)
         {
             if (TurnCount++ - first == TurnsAtOneInstantMax)
@@ -120,6 +123,19 @@ internal sealed unsafe class ServerMachine : IDisposable
         }
 
         return TurnCount > first;
+    }
+
+    /// <summary>Gives the first turns. Until the server has created its socket, its sleeps take no simulated time.</summary>
+    /// <param name="socket">The name of that socket in its folder.</param>
+    public void Boot(string socket)
+    {
+        _site.Folder.Delete(socket);
+        Run();
+        while (!_site.Folder.Has(socket) && _skipped < BootTimeMax && NextTurnAfter is { } sleep)
+        {
+            _skipped += sleep;
+            Run();
+        }
     }
 
     /// <summary>Connects to the server. Returns null if it does not listen.</summary>
@@ -191,8 +207,6 @@ internal sealed unsafe class ServerMachine : IDisposable
         }
 
         _isDisposed = true;
-        _keeper.StandardInput.Close();
-        _keeper.WaitForExit();
         _keeper.Dispose();
         Array.ForEach([.. _sockets], socket => socket.Dispose());
         _log.Dispose();

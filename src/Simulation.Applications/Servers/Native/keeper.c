@@ -27,6 +27,7 @@
 #include <unistd.h>
 
 #define CANNOT_RUN 126
+#define TOOL_TIMEOUT_MS 120000
 
 static void require(int condition, const char *subject) {
     if (condition) return;
@@ -70,6 +71,8 @@ static int keep_folder(void) {
     require(mkdtemp(name) != NULL, "mkdtemp");
     flock(open(name, O_RDONLY | O_DIRECTORY), LOCK_EX);
     dprintf(STDOUT_FILENO, "%s\n", name);
+    close(STDOUT_FILENO);
+    close(STDERR_FILENO);
     while (read(STDIN_FILENO, &ignored, 1) > 0) continue;
     remove_folder(name);
     return 0;
@@ -107,7 +110,8 @@ static int keep_program(int library, char **command) {
     if (child == 0) run_program(keeper, library, command);
 
     struct pollfd ends[] = {{STDIN_FILENO, POLLIN, 0}, {signalfd(-1, &exits, 0), POLLIN, 0}};
-    while (poll(ends, 2, -1) < 0 && errno == EINTR) continue;
+    int timeout_ms = getenv("SIMLAB_SERVER") ? -1 : TOOL_TIMEOUT_MS;
+    while (poll(ends, 2, timeout_ms) < 0 && errno == EINTR) continue;
 
     /* The child has not been waited for, so no other process can have its id. */
     kill(child, SIGKILL);
