@@ -71,9 +71,10 @@ internal sealed class CommitLedger
 
     /// <summary>Starts the term of a restarted server, whose positions start again.</summary>
     /// <param name="kept">The term whose commits the server has kept, or null if it is empty.</param>
-    public Term Restart(Term? kept)
+    /// <param name="isPrimary">Whether it is the cluster's primary. Otherwise the term does not rank higher.</param>
+    public Term Restart(Term? kept, bool isPrimary)
     {
-        var term = new Term(_termCount++, null, 0);
+        var term = new Term(isPrimary ? _termCount++ : kept?.Number ?? -1, null, 0);
         term.Commits.AddRange(kept?.Commits.Select(one => (0L, one.Commit)) ?? []);
         return term;
     }

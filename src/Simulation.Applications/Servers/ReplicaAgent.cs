@@ -35,6 +35,9 @@ internal abstract class ReplicaAgent(ServerComponent cluster, ServerReplica repl
     /// <summary>The range of the time that choosing and promoting a new primary takes.</summary>
     protected abstract (SimDuration Min, SimDuration Max) DecisionTime { get; }
 
+    /// <summary>The term of the replica's data at the start of the run.</summary>
+    protected virtual Term FirstTerm => cluster.FirstTerm;
+
     /// <summary>The role of a primary that has just been promoted.</summary>
     protected virtual ServerRole PromotedRole => ServerRole.Primary;
 
@@ -44,7 +47,7 @@ internal abstract class ReplicaAgent(ServerComponent cluster, ServerReplica repl
         if (!replica.HasStarted)
         {
             replica.Folder.ReplaceData(cluster.Template);
-            replica.Term = cluster.FirstTerm;
+            replica.Term = FirstTerm;
             process.StartServer(cluster.FirstRoleOf(replica));
         }
         else
@@ -112,7 +115,7 @@ internal abstract class ReplicaAgent(ServerComponent cluster, ServerReplica repl
             replica.Folder.ReplaceData(cluster.Template);
         }
 
-        replica.Term = cluster.Ledger.Restart(keepsCommits ? replica.Term : null);
+        replica.Term = cluster.Ledger.Restart(keepsCommits ? replica.Term : null, cluster.Primary == replica);
         if (cluster.Primary == replica)
         {
             cluster.Ledger.SwitchTo(replica.Term, Now);

@@ -12,6 +12,7 @@ internal sealed record ServerStatus(bool IsPrimary, long Position, bool IsStream
 internal abstract class RunningServer(ServerMachine machine) : IDisposable
 {
     private ServerSession? _administration;
+    private bool _isAdministering;
 
     public ServerMachine Machine => machine;
 
@@ -56,11 +57,20 @@ internal abstract class RunningServer(ServerMachine machine) : IDisposable
         OnStopped();
     }
 
-    /// <summary>Runs a query with all rights.</summary>
-    public QueryResult Administer(string query) =>
-        (_administration is { IsOpen: true } open ? open : _administration = ConnectAsAdministrator()).Query(
-            query
-        );
+    /// <summary>Runs a query with all rights. It fails if it is called from a turn that another such query gave.</summary>
+    public QueryResult Administer(string query)
+    {
+        if (_isAdministering)
+        {
+            return QueryResult.Failed("another query is running");
+        }
+
+        _isAdministering = true;
+        _administration = _administration is { IsOpen: true } open ? open : ConnectAsAdministrator();
+        QueryResult result = _administration.Query(query);
+        _isAdministering = false;
+        return result;
+    }
 
     protected abstract ServerSession ConnectAsAdministrator();
 

@@ -30,6 +30,12 @@ internal sealed class SentinelAgent(
     protected override (SimDuration Min, SimDuration Max) DecisionTime =>
         (200.Milliseconds, 1_200.Milliseconds);
 
+    /// <summary>A new replica has nothing until its first synchronization.</summary>
+    protected override Term FirstTerm =>
+        Cluster.Replicas[0] == Replica
+            ? base.FirstTerm
+            : Cluster.Ledger.Restart(kept: null, isPrimary: false);
+
     /// <summary>A restarted server resumes its configured role, even if it is empty.</summary>
     protected override void Restart()
     {

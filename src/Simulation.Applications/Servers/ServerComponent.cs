@@ -204,6 +204,8 @@ internal sealed class ServerComponent
     /// <summary>Runs the final queries, and counts the commits that have been rolled back.</summary>
     private ServerContents Inspect()
     {
+        // A full disk may have made statements fail.
+        ServerFolder.RequireFreeSpace();
         foreach (QueryInvariant invariant in Invariants)
         {
             Check(invariant, isFinal: true);

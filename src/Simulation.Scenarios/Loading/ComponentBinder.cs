@@ -377,6 +377,16 @@ internal sealed class ComponentBinder(BindContext context)
         string suggestion = product is null
             ? Suggestion.OrList(name.Text, context.Kinds.Components.Select(kind => kind.Name), "components")
             : $"model {product.Name} as in 'simlab explain {product.Keywords[0]}'";
+        if (
+            product?.Keywords.FirstOrDefault(word =>
+                context.Kinds.FindComponent(word)?.Programs is not null
+            ) is
+            { } real
+        )
+        {
+            suggestion += $", or write 'kind: {real}' to run the real server";
+        }
+
         _problems.Add(
             new Problem(name.Span, ProblemCode.UnknownKind, ProblemSeverity.Error, message, suggestion)
             {

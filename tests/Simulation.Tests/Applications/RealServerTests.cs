@@ -27,7 +27,7 @@ public sealed class RealServerTests
 
         RunResult[] runs = [.. Enumerable.Range(0, Repetitions).Select(_ => Run(text))];
 
-        Assert.Matches(@"\[done, \d+\] \[error 40P01, \d+\]", LogOf(runs[0])[0]);
+        Assert.Matches(@"\[done, \d+\].*\[error 40P01, \d+\]", LogOf(runs[0])[0]);
         Assert.Single(
             runs.Select(run => (run.Fingerprint, string.Join('\n', run.Applications!.Log))).Distinct()
         );
@@ -50,6 +50,7 @@ public sealed class RealServerTests
                 "b 3 update t set v = 2 where id = 1",
                 "c 5 set lock_timeout = 500; update t set v = 3",
                 "c 6 set statement_timeout = 250; select pg_sleep(3)",
+                "b 6.5 commit",
                 "c 7 select to_char(now(), 'YYYY-MM-DD HH24:MI:SS')"
             )
         );

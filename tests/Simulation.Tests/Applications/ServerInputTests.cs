@@ -48,6 +48,7 @@ public sealed class ServerInputTests
     [InlineData("kind: postgres, program: no-such-server", "apt install postgresql")]
     [InlineData("kind: redis, program: ./missing", "missing does not exist")]
     [InlineData("kind: postgres, program: ., product: patroni", "remove 'product' to run the real server")]
+    [InlineData("kind: valkey", "'kind: redis' to run the real server")]
     [InlineData("product: postgres", "'kind: postgres' to run the real server")]
     [InlineData("product: patroni", "kind postgres, redis")]
     public void A_missing_server_or_a_model_in_its_place_gets_a_suggestion(string keys, string message) =>

@@ -83,7 +83,14 @@ internal static unsafe class Libc
     public static extern int DestroyActions(void* actions);
 
     [DllImport(Library, EntryPoint = "posix_spawn")]
-    public static extern int Spawn(out int pid, nint path, void* actions, void* attributes, nint[] arguments, nint[] variables);
+    public static extern int Spawn(
+        out int pid,
+        nint path,
+        void* actions,
+        void* attributes,
+        nint[] arguments,
+        nint[] variables
+    );
 
     [DllImport(Library, EntryPoint = "waitpid", SetLastError = true)]
     public static extern int WaitFor(int pid, out int status, int options);

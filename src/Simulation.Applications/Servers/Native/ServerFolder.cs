@@ -28,6 +28,16 @@ internal sealed class ServerFolder : IDisposable
         // All paths have the same length, so that a server uses the same amount of memory in every run.
         string number = Interlocked.Increment(ref _count).ToString("D8", CultureInfo.InvariantCulture);
         Root = Path.Combine(Parent.Value, number);
+        RequireFreeSpace();
+        ServerUser.Access(() => FolderImage.Empty.WriteTo(Root));
+    }
+
+    /// <summary>The full path.</summary>
+    public string Root { get; }
+
+    /// <exception cref="ServerException">The file system of the servers' folders is nearly full.</exception>
+    public static void RequireFreeSpace()
+    {
         if (FreeBytesOf(Parent.Value) < FreeBytesMin)
         {
             throw new ServerException(
@@ -35,12 +45,7 @@ internal sealed class ServerFolder : IDisposable
                     + "of servers. Free some space, or set TMPDIR to another folder."
             );
         }
-
-        ServerUser.Access(() => FolderImage.Empty.WriteTo(Root));
     }
-
-    /// <summary>The full path.</summary>
-    public string Root { get; }
 
     public bool Has(string name) => ServerUser.Access(() => File.Exists(PathOf(name)));
 
@@ -105,7 +110,8 @@ internal sealed class ServerFolder : IDisposable
         return name.StartsWith("simlab-servers-", StringComparison.Ordinal)
             ? Path.Combine(place, name)
             : throw new ServerException(
-                $"A server's user cannot create a folder in {place}. Set TMPDIR to a folder that all users can write to."
+                $"A server's user cannot create a folder in {place}: {name}. "
+                    + "Set TMPDIR to a folder that all users can write to."
             );
     }
 }

@@ -1,0 +1,41 @@
+using System.Net.Sockets;
+using Npgsql;
+
+namespace Simlab.Testing.Tests;
+
+public sealed class ServerTests
+{
+    [SlowFact]
+    public async Task A_body_reaches_real_servers_and_follows_a_failover()
+    {
+        Requirement.Linux("real servers");
+        Requirement.Installed("postgres", Directory.Exists("/usr/lib/postgresql") ? "postgres" : null);
+        Requirement.Installed("redis", File.Exists("/usr/bin/redis-server") ? "redis" : null);
+
+        await Simulate.Run(
+            1,
+            static async lab =>
+            {
+                string database = lab.Postgres("db", replicas: 2, "synchronous_mode: true");
+                string[] cache = lab.Redis("cache").Split(':');
+                lab.Faults.Crash("db-1", at: TimeSpan.FromSeconds(5), TimeSpan.FromMinutes(1));
+
+                await Query(database, "create table orders as select 42 number");
+                await Task.Delay(TimeSpan.FromSeconds(40));
+                Assert.Equal(42, await Query(database, "delete from orders returning number"));
+
+                using var redis = new TcpClient(cache[0], int.Parse(cache[1]));
+                await redis.GetStream().WriteAsync("PING\r\n"u8.ToArray());
+                using var replies = new StreamReader(redis.GetStream());
+                Assert.Equal("+PONG", await replies.ReadLineAsync());
+            }
+        );
+    }
+
+    private static async Task<object?> Query(string database, string sql)
+    {
+        await using var source = NpgsqlDataSource.Create(database);
+        await using NpgsqlCommand command = source.CreateCommand(sql);
+        return await command.ExecuteScalarAsync();
+    }
+}
