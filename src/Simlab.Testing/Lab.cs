@@ -85,7 +85,7 @@ public sealed class Lab
     }
 
     /// <summary>Runs the installed PostgreSQL server, with the empty database <c>app</c>. This needs Linux.</summary>
-    /// <param name="name">The host name of the primary. Several replicas are on the nodes NAME-1, NAME-2 and so on.</param>
+    /// <param name="name">The primary's host name. Several replicas run on NAME-1, NAME-2 and so on.</param>
     /// <param name="replicas">The number of servers, including the primary.</param>
     /// <param name="options">Further keys of <c>kind: postgres</c>, such as <c>synchronous_mode: true</c>.</param>
     /// <returns>The connection string for Npgsql, which the body can use too.</returns>
@@ -96,7 +96,7 @@ public sealed class Lab
     }
 
     /// <summary>Runs the installed Redis or Valkey server. This needs Linux.</summary>
-    /// <param name="name">The host name of the primary. Several replicas are on the nodes NAME-1, NAME-2 and so on.</param>
+    /// <param name="name">The primary's host name. Several replicas run on NAME-1, NAME-2 and so on.</param>
     /// <param name="replicas">The number of servers, including the primary.</param>
     /// <param name="options">Further keys of <c>kind: redis</c>, such as <c>down-after: 5s</c>.</param>
     /// <returns>The connection string for StackExchange.Redis, which the body can use too.</returns>

@@ -165,7 +165,7 @@ internal sealed class PatroniAgent(
     }
 
     /// <summary>
-    /// Keeps commits waiting for one healthy standby. The DCS names a standby only while it has all acknowledged commits.
+    /// Keeps commits waiting for one healthy standby. The DCS names it only while it has all acknowledged commits.
     /// </summary>
     private void ChooseSynchronousStandby()
     {

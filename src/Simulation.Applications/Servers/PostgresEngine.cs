@@ -44,7 +44,7 @@ internal sealed class PostgresEngine : ServerEngine
 
         """;
 
-    /// <summary>A standby refuses to start with lower limits than those that wrote its data, so these are low.</summary>
+    /// <summary>The limits are low, because a standby refuses lower ones than those that wrote its data.</summary>
     private const string SetupSettings = """
         exit_on_error = on
         log_line_prefix = ''

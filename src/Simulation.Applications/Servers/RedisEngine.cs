@@ -92,7 +92,8 @@ internal sealed class RedisEngine : ServerEngine
             yield return $"SET lock {random.NextBelow(100)} NX PX 5";
             yield return $"BLPOP jobs{random.NextBelow(3)} 0.05";
             yield return $"LPUSH jobs{random.NextBelow(3)} job";
-            yield return "EVAL \"redis.call('sadd', 'set', 'm' .. redis.call('incr', 'n')); return redis.call('time')\" 0";
+            yield return "EVAL \"redis.call('sadd', 'set', 'm' .. redis.call('incr', 'n'))\" 0";
+            yield return "TIME";
             yield return "SRANDMEMBER set 3";
             yield return "XADD stream * field value";
         }

@@ -22,7 +22,7 @@ internal abstract class RunningServer(ServerMachine machine) : IDisposable
     /// <summary>The signal that requests a clean shutdown.</summary>
     public abstract int StopSignal { get; }
 
-    /// <summary>The TCP keep-alive of its connections, in seconds and probes. Zero means the default of Linux.</summary>
+    /// <summary>The TCP keep-alive of its connections, in seconds and probes. Zero is the default.</summary>
     public abstract (int Idle, int Interval, int Count) KeepAlive { get; }
 
     /// <summary>The server's last reported name for the history of its data, or null if it has none.</summary>
@@ -57,7 +57,7 @@ internal abstract class RunningServer(ServerMachine machine) : IDisposable
         OnStopped();
     }
 
-    /// <summary>Runs a query with all rights. It fails if it is called from a turn that another such query gave.</summary>
+    /// <summary>Runs a query with all rights. It fails during a turn that another such query has given.</summary>
     public QueryResult Administer(string query)
     {
         if (_isAdministering)

@@ -26,7 +26,7 @@ internal abstract class ServerSession(ServerMachine machine, ServerSocket? socke
     /// <summary>Whether the session can take a query.</summary>
     public bool IsOpen { get; private set; } = socket is not null;
 
-    /// <summary>Sends a query and returns its result, or an error if the server cannot answer at this instant.</summary>
+    /// <summary>Sends a query and returns its result, or an error if the server cannot answer at once.</summary>
     public QueryResult Query(string text)
     {
         Send(text);

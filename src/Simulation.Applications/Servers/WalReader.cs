@@ -5,8 +5,8 @@ namespace Simulation.Applications.Servers;
 
 /// <summary>Follows the WAL files of a PostgreSQL primary, and finds the commit records.</summary>
 /// <remarks>
-/// The format is that of <c>XLogRecord</c> and <c>XLogPageHeaderData</c>. The rest of a written page is zero, but a page
-/// that has not been written can hold a copy of an earlier one.
+/// The format is that of <c>XLogRecord</c> and <c>XLogPageHeaderData</c>. The rest of a written page is zero, but a
+/// page that has not been written can hold a copy of an earlier one.
 /// </remarks>
 /// <param name="timeline">The first eight digits of the files' names.</param>
 /// <param name="position">The start of the next record.</param>

@@ -1,7 +1,7 @@
 using Npgsql;
 using StackExchange.Redis;
 
-/// <summary>Keeps prices in PostgreSQL and caches them. If it is versioned, an old price never replaces a new one.</summary>
+/// <summary>Caches prices from PostgreSQL. If it is versioned, an old price never replaces a new one.</summary>
 internal sealed class Prices(NpgsqlDataSource database, IDatabase cache, bool isVersioned)
 {
     private const string SetIfNewer = """

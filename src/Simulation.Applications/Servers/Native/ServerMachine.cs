@@ -125,7 +125,7 @@ internal sealed unsafe class ServerMachine : IDisposable
         return TurnCount > first;
     }
 
-    /// <summary>Gives the first turns. Until the server has created its socket, its sleeps take no simulated time.</summary>
+    /// <summary>Gives the first turns. Until the server has its socket, its sleeps take no simulated time.</summary>
     /// <param name="socket">The name of that socket in its folder.</param>
     public void Boot(string socket)
     {
