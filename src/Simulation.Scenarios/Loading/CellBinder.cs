@@ -94,12 +94,7 @@ internal sealed class CellBinder
 
         if (options is not null && _problems.ErrorCount == errorsBefore)
         {
-            new QueryCheck(options, _problems).Check(
-                components,
-                faults,
-                [.. workloads.Select(one => one.Name)],
-                _root["components"]!
-            );
+            new QueryCheck(options, _problems).Check(components, faults, workloads, _root["components"]!);
         }
 
         return options is null || _problems.ErrorCount > errorsBefore

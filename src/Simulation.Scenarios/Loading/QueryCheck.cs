@@ -1,5 +1,6 @@
 using Simulation.Components;
 using Simulation.Components.Placement;
+using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Scenarios.Format;
@@ -17,7 +18,7 @@ internal sealed class QueryCheck(ScenarioOptions options, ProblemList problems)
     public void Check(
         IReadOnlyList<PlannedComponent> components,
         IReadOnlyList<PlannedFault> faults,
-        IReadOnlyList<string> workloads,
+        IReadOnlyList<WorkloadOptions> workloads,
         YamlNode block
     )
     {
@@ -28,7 +29,7 @@ internal sealed class QueryCheck(ScenarioOptions options, ProblemList problems)
         )
         {
             Duration = options.Duration,
-            Workloads = workloads,
+            Workloads = [.. workloads.Select(workload => workload.Name)],
             PlacesOf = name =>
                 [
                     .. DeclaredNames

@@ -174,15 +174,7 @@ internal sealed class WorkloadBinder(
                 )
             );
         }
-        else if (kind != LockWorkload.Kind)
-        {
-            CheckTargetSupportsKind(where, options, kind);
-        }
-    }
-
-    private void CheckTargetSupportsKind(YamlNode where, WorkloadOptions options, WorkloadKind kind)
-    {
-        if (FindComponent(options.Target)?.Kind.Programs?.Server is { } server)
+        else if (FindComponent(options.Target)?.Kind.Programs?.Server is { } server)
         {
             _problems.Error(
                 ProblemCode.DoesNotFit,
@@ -191,7 +183,15 @@ internal sealed class WorkloadBinder(
                 $"target an application, or replace 'kind' with 'product: {server.Model}' to load a model"
             );
         }
-        else if (FindComponent(options.Target) is { } target && !AcceptsLanguageOf(kind, target))
+        else if (kind != LockWorkload.Kind)
+        {
+            CheckTargetSupportsKind(where, options, kind);
+        }
+    }
+
+    private void CheckTargetSupportsKind(YamlNode where, WorkloadOptions options, WorkloadKind kind)
+    {
+        if (FindComponent(options.Target) is { } target && !AcceptsLanguageOf(kind, target))
         {
             _problems.Error(
                 ProblemCode.DoesNotFit,

@@ -30,6 +30,7 @@ public sealed partial class KindNameTests
         "Simulation.Applications/Kinds/DotnetComponent.cs: rollout",
         "Simulation.Applications/Kinds/SettingReferences.cs: rollout",
         "Simulation.Applications/Kinds/DotnetComponent.cs: latency",
+        "Simulation.Applications/Servers/ServerOptions.cs: database",
         "Simulation.Checkers/NamedAnomaly.cs: duplicate",
         "Simulation.Checkers/Specials/Logs/LogAnomalyFormatter.cs: duplicate",
         "Simulation.Experiments/Comparisons/StoredMetrics.cs: latency",

@@ -57,6 +57,10 @@ public sealed partial class SourceTests
         "Simlab.Testing.Host/",
         "Simulation.Runtime/",
         "Simulation.Applications/Workers/",
+        // The checks before a run use these caches from several threads.
+        "Simulation.Applications/Servers/PostgresEngine.cs",
+        "Simulation.Applications/Servers/ServerChecks.cs",
+        "Simulation.Applications/Servers/ServerEngine.cs",
     ];
 
     [Fact]

@@ -30,6 +30,9 @@ public sealed class PageTests : IDisposable
         "split-brain.yaml",
         "rollout.yaml",
         "throughput.yaml",
+        "lost-update.yaml",
+        "lock.yaml",
+        "stale-cache.yaml",
     ];
 
     private static readonly string[] FileEndings = [".yaml", ".edn", ".jsonl", ".json"];
