@@ -16,7 +16,7 @@ internal sealed class RuntimeCache(string root)
     /// <summary>The environment variable that overrides the location of the cache.</summary>
     public const string LocationVariable = "SIMLAB_CACHE";
 
-    /// <summary>The file that lists an entry's files and checksums. It was last written at the entry's last use.</summary>
+    /// <summary>The file with an entry's checksums. Its modification time is the entry's last use.</summary>
     private const string ManifestName = "files.txt";
     private const string BuildPrefix = "building-";
     private static readonly TimeSpan UnusedLifetime = TimeSpan.FromDays(14);
@@ -52,6 +52,7 @@ internal sealed class RuntimeCache(string root)
             ScratchFolder.DeleteAbandoned(EntriesDirectory, BuildPrefix);
             if (!IsComplete(entry))
             {
+                DeleteDamaged(entry);
                 DeleteUnusedEntries();
                 Build(entry, build);
             }
@@ -152,16 +153,20 @@ internal sealed class RuntimeCache(string root)
         {
             build(temporary.Path);
             File.WriteAllText(Path.Combine(temporary.Path, ManifestName), ManifestOf(temporary.Path));
-            if (Directory.Exists(entry) && !IsComplete(entry))
-            {
-                ScratchFolder.TryDelete(entry);
-            }
-
             Directory.Move(temporary.Path, entry);
         }
         catch (IOException) when (IsComplete(entry))
         {
             // Another process has built the same entry.
+        }
+    }
+
+    /// <summary>Deletes an entry before it is built again, because afterwards another process may have done so.</summary>
+    private static void DeleteDamaged(string entry)
+    {
+        if (Directory.Exists(entry) && !IsComplete(entry))
+        {
+            ScratchFolder.TryDelete(entry);
         }
     }
 

@@ -105,7 +105,7 @@ internal sealed record DotnetOptions : IValidatedOptions
         Min = "0s",
         Max = "1m"
     )]
-    public SimDuration Preemption { get; init; } = 1.Milliseconds;
+    public SimDuration Preemption { get; init; } = 5.Milliseconds;
 
     [Option(
         "Assemblies of ASP.NET Core of which each instance must have all static fields to itself, including caches. "
@@ -178,7 +178,7 @@ internal sealed record DotnetOptions : IValidatedOptions
             && !name.StartsWith("Microsoft.Extensions.", StringComparison.Ordinal)
         select (
             "isolated-assemblies",
-            $"'{name}' has no effect, because all packages are isolated: remove it"
+            $"'{name}' is not part of ASP.NET Core, so listing it has no effect: remove it"
         );
 }
 

@@ -82,7 +82,7 @@ internal sealed class ApplicationHost
     /// <summary>The places at which threads were switched, each once for each component.</summary>
     public List<(string Component, string Place)> SwitchedPlaces { get; } = [];
 
-    /// <summary>The places that are listed in <see cref="ApplicationOptions.ThreadSwitches"/> and were reached.</summary>
+    /// <summary>The single places in <see cref="ApplicationOptions.ThreadSwitches"/> that were reached.</summary>
     public HashSet<string> ReachedPlaces { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Why code of a process could not be isolated from the others, or null if all could.</summary>
@@ -135,13 +135,17 @@ internal sealed class ApplicationHost
         return (1_000 + (int)(bits % 86_400)).Seconds;
     }
 
-    /// <summary>Returns one line for each blocked thread. Idle thread pool workers are left out.</summary>
+    /// <summary>Returns one line for each blocked thread, and for each place that last awaited a semaphore.</summary>
     public IReadOnlyList<string> DescribeThreads() =>
         [
             .. from process in _running
             from thread in process.Threads.Threads
             where thread.IsWaiting
-            select $"{process.Ref.Name}: {thread} {Scheduler.DescribeWait(thread)}",
+            select $"{process.Ref.Name}: {thread} {Scheduler.DescribeWait(thread)}.",
+            .. from process in _running
+            from wait in process.Threads.SemaphoreWaits
+            where !wait.Value.IsCompleted
+            select $"{process.Ref.Name}: the last call of {wait.Key} did not get the semaphore.",
         ];
 
     /// <summary>Records the use of an API that is not simulated, and returns the exception for the caller.</summary>

@@ -34,6 +34,9 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
     public static RuntimeNeeds NeedsOf(ScenarioCell cell) =>
         RuntimeNeeds.Of(cell.Programs.Select(program => program.Path));
 
+    /// <summary>Starts the worker that the run will use, and returns its process id.</summary>
+    public int StartWorker() => pool.Use(NeedsOf(cell), worker => worker.Id);
+
     /// <summary>Executes the run. Returns null if it is cancelled.</summary>
     /// <exception cref="WorkerException">The run threw an exception.</exception>
     public RunReply? Execute()
@@ -71,8 +74,8 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
         && (request.Seed % SampleInterval == 1 || FailureSignature.Of(reply.Result) is not null);
 
     /// <summary>
-    /// Repeats a run in another worker. The framework sets itself up when a code path is first used, which changes that one
-    /// run. If the workers have different histories, a difference therefore counts only if it occurs again.
+    /// Repeats a run in another worker. The framework sets itself up when a code path is first used, which changes
+    /// that one run. If the workers have different histories, a difference therefore counts only if it occurs again.
     /// </summary>
     private RunReply Repeat(WorkerProcess worker, RunReply reply, WorkerProcess other)
     {
