@@ -136,7 +136,6 @@ internal sealed class ServerComponent
     {
         AllIn(World).Add(this);
         Host.Network.Aliases[Name] = () => Primary.Node;
-        World.Ending += End;
         foreach (ServerReplica replica in Replicas)
         {
 #pragma warning disable AK1000 // The kernel calls this while it creates the actor.
@@ -147,6 +146,7 @@ internal sealed class ServerComponent
             );
 #pragma warning restore AK1000
             replica.Node.Wiped += replica.Erase;
+            World.Ending += replica.Dispose;
         }
 
         if (Replicas.Count > 1)
@@ -230,13 +230,4 @@ internal sealed class ServerComponent
                 ? "With synchronous_commit off, commits are acknowledged before simlab can see them."
             : null
         );
-
-    private void End()
-    {
-        foreach (ServerReplica replica in Replicas)
-        {
-            replica.Process?.Release();
-            replica.Erase();
-        }
-    }
 }

@@ -6,7 +6,7 @@ using Simulation.Kernel.Nodes;
 namespace Simulation.Applications.Servers;
 
 /// <summary>The state of one replica that survives a crash of its node.</summary>
-internal sealed class ServerReplica(Node node)
+internal sealed class ServerReplica(Node node) : IDisposable
 {
     private ServerFolder? _folder;
 
@@ -38,5 +38,12 @@ internal sealed class ServerReplica(Node node)
     {
         _folder?.Dispose();
         (_folder, Term) = (null, null);
+    }
+
+    /// <summary>Kills the server and deletes its files, at the end of the run.</summary>
+    public void Dispose()
+    {
+        Process?.Release();
+        Erase();
     }
 }
