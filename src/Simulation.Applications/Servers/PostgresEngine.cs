@@ -31,6 +31,8 @@ internal sealed class PostgresEngine : ServerEngine
         ("logging_collector", "off"),
         ("log_destination", "stderr"),
         ("wal_recycle", "off"),
+        ("fsync", "on"),
+        ("wal_sync_method", "fdatasync"),
         // The WAL has padding bytes that differ in every run, so its compressed size would differ too.
         ("wal_compression", "off"),
     ];

@@ -53,6 +53,9 @@ internal sealed class PostgresServer : RunningServer
     public override (int Idle, int Interval, int Count) KeepAlive =>
         (Seconds("tcp_keepalives_idle"), Seconds("tcp_keepalives_interval"), Seconds("tcp_keepalives_count"));
 
+    /// <summary>A backend syncs its commit record, and may then wait for a standby before it replies.</summary>
+    public override bool WithholdsReply => Machine.HasSyncedLast;
+
     /// <summary>Returns the name by which a primary knows the standby at an address.</summary>
     public static string StandbyName(IPAddress address) => "standby_" + address.ToString().Replace('.', '_');
 

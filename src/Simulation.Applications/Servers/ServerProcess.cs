@@ -241,7 +241,13 @@ internal sealed class ServerProcess(ServerComponent cluster, ServerReplica repli
         }
 
         ServerLink? link = _relay!.ApplicationLinkOf(served);
-        foreach ((long position, int writes) in Server!.ReadCommits(servedClient: link is not null))
+        if (Server!.WithholdsReply)
+        {
+            // The reply to an earlier statement of the same batch must not count as the acknowledgement.
+            link?.CollectOutput();
+        }
+
+        foreach ((long position, int writes) in Server.ReadCommits(servedClient: link is not null))
         {
             var commit = new Commit(writes, World.Loop.Now);
             cluster.Ledger.Add(replica.Term!, position, commit);

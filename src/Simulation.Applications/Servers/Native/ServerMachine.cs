@@ -84,6 +84,9 @@ internal sealed unsafe class ServerMachine : IDisposable
     /// <summary>The number of turns so far.</summary>
     public long TurnCount { get; private set; }
 
+    /// <summary>Whether the last turn has synced a file, and has sent nothing afterwards.</summary>
+    public bool HasSyncedLast => _page->HasSyncedLast != 0;
+
     /// <summary>Whether the first process has exited, which ends the others.</summary>
     public bool HasExited => Slots[0].State != ThreadSlot.Live;
 
@@ -242,7 +245,7 @@ internal sealed unsafe class ServerMachine : IDisposable
     private void GiveTurn(int index)
     {
         ThreadSlot* slot = (ThreadSlot*)&_page->Slots + index;
-        slot->IsReady = 0;
+        (slot->IsReady, _page->HasSyncedLast) = (0, 0);
         Volatile.Write(ref slot->Turn, 1);
         Libc.FutexWake(&slot->Turn);
         TurnMonitor? monitor = null;

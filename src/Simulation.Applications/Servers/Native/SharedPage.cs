@@ -18,6 +18,9 @@ internal struct SharedPage
     public int LastConnection;
     public long MonotonicNanoseconds;
     public long UnixNanoseconds;
+
+    /// <summary>Not zero if a thread has called <c>fdatasync</c> in this turn, and <c>send</c> not since.</summary>
+    public long HasSyncedLast;
     public ulong Entropy;
 
     /// <summary>The threads. The first one is the server's main thread.</summary>

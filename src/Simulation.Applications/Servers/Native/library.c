@@ -61,7 +61,7 @@ typedef struct {
 
 typedef struct {
     int32_t turn, slot_count, last_pid, last_connection;
-    int64_t monotonic, wall;
+    int64_t monotonic, wall, has_synced_last;
     uint64_t entropy;
     Slot slots[SLOTS_MAX];
 } Page;
@@ -489,6 +489,11 @@ ssize_t recv(int file, void *bytes, size_t size, int flags) {
     return !(flags & MSG_DONTWAIT) && await_input(file) < 0 ? -1 : after_read(REAL(recv)(file, bytes, size, flags));
 }
 
+ssize_t send(int file, const void *bytes, size_t size, int flags) {
+    page->has_synced_last = 0;
+    return REAL(send)(file, bytes, size, flags);
+}
+
 /* Time */
 
 int clock_gettime(clockid_t clock, struct timespec *time) {
@@ -523,7 +528,7 @@ int getrusage(__rusage_who_t who, struct rusage *usage) {
 
 /* A simulated crash keeps all files, so syncing would only cost real time. */
 int fsync(int file) { return (void)file, 0; }
-int fdatasync(int file) { return (void)file, 0; }
+int fdatasync(int file) { return (void)file, page->has_synced_last = 1, 0; }
 
 /* Entropy, from the SplitMix64 generator */
 
