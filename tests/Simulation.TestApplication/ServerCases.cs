@@ -98,7 +98,14 @@ internal static class ServerCases
                     );
                 }
 
-                idle.Push(session);
+                if (server.Contains("Pooling=true", StringComparison.Ordinal))
+                {
+                    session.Dispose();
+                }
+                else
+                {
+                    idle.Push(session);
+                }
             }
         );
         app.Run();
@@ -134,7 +141,7 @@ internal static class ServerCases
 
             if (_postgres?.State != System.Data.ConnectionState.Open)
             {
-                _postgres = new NpgsqlConnection(server + ";Pooling=false");
+                _postgres = new NpgsqlConnection("Pooling=false;" + server);
                 await _postgres.OpenAsync();
             }
 

@@ -60,6 +60,16 @@ public sealed class ServerFailoverTests
         Assert.Equal("db-2", Event(run, "failover").Node);
     }
 
+    [SlowFact]
+    public void The_reset_of_a_pooled_connection_does_not_acknowledge_a_waiting_commit()
+    {
+        string text = Orders("postgres", "replicas: 2, synchronous_mode: true", $"faults: [{Lag}, {Crash}]");
+
+        RunResult run = Run(text.Replace("{db}", "{db};Pooling=true", StringComparison.Ordinal));
+
+        Assert.Equal((0, 0, 0), CountsOf(run));
+    }
+
     [SlowTheory]
     [InlineData("false", true)]
     [InlineData("true", false)]
