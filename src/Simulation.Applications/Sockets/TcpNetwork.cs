@@ -18,6 +18,9 @@ internal sealed class TcpNetwork(Topology topology)
     /// <summary>A sentence for each port that two nodes with a shared localhost have tried to use at once.</summary>
     public IReadOnlyList<string> PortConflicts => _portConflicts;
 
+    /// <summary>The further host names, each with a function that returns the node that it currently names.</summary>
+    public Dictionary<string, Func<Node>> Aliases { get; } = new(StringComparer.OrdinalIgnoreCase);
+
     /// <summary>The open sockets by their descriptors.</summary>
     public Dictionary<nint, TcpSocket> Sockets { get; } = [];
 
@@ -87,6 +90,7 @@ internal sealed class TcpNetwork(Topology topology)
                 : topology.Nodes.FirstOrDefault(other =>
                     other.Name.Equals(name.TrimEnd('.'), StringComparison.OrdinalIgnoreCase)
                 );
+        node ??= Aliases.GetValueOrDefault(name.TrimEnd('.'))?.Invoke();
         if (node is null)
         {
             AddUnknownHost(name);

@@ -1,6 +1,8 @@
 using System.Globalization;
 using Simulation.Applications.Kinds;
 using Simulation.Applications.Processes;
+using Simulation.Applications.Servers;
+using Simulation.Applications.Servers.Native;
 using Simulation.Applications.Threading;
 using Simulation.Histories;
 using Simulation.Kernel;
@@ -61,7 +63,7 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
         try
         {
             RunResult result = ScenarioRunner.Run(cell, CreateOptions(progress));
-            if (_deployed is { Applications.Count: 0, Test: null })
+            if (_deployed is { Applications.Count: 0, Servers.Count: 0, Test: null })
             {
                 // The run has no application host, and one cannot be created after its end.
                 return new RunReply(result, _states) { Census = _census?.ToSnapshot() };
@@ -75,10 +77,20 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
         {
             reply = Aborted(cell, failure.Message);
         }
+        catch (Exception failure) when (failure.GetBaseException() is ServerException)
+        {
+            reply = Aborted(cell, failure.Message);
+        }
 
         return reply with
         {
-            Result = reply.Result with { Applications = OutputOf(_deployed!.Host) },
+            Result = reply.Result with
+            {
+                Applications = OutputOf(_deployed!.Host) with
+                {
+                    Servers = [.. _deployed.Servers.Select(one => $"{one.Name}: {one.Version}")],
+                },
+            },
             TestFiles = _deployed.Test?.Files,
             Census = _census?.ToSnapshot(),
         };
@@ -119,6 +131,9 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
             {
                 (Journal.Trace, _deployed) = (world.Trace, DeployedApplications.Of(world));
                 _deployed.StartDate = cell.Options.StartInstant;
+
+                // A server would create the host without the start date.
+                _ = cell.Components.Any(one => one.Options is ServerOptions) ? _deployed.Host : null;
             },
         };
 
@@ -160,6 +175,7 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
                     .. _deployed.Applications.SelectMany(one =>
                         new ApplicationVerdicts(one, cell, _waitingThreads).All()
                     ),
+                    .. _deployed.Servers.SelectMany(one => ServerVerdicts.Of(one, cell)),
                     .. _deployed.Test?.Check() ?? [],
                     .. result.Expectations,
                 ],

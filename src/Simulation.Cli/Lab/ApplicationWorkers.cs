@@ -1,5 +1,6 @@
 using Simulation.Applications.Kinds;
 using Simulation.Applications.Processes;
+using Simulation.Applications.Servers;
 using Simulation.Applications.Workers;
 using Simulation.Cli.Invocation;
 using Simulation.Components;
@@ -41,6 +42,11 @@ internal sealed class ApplicationWorkers
         {
             WithRuntime(() => ApplicationRuntime.Prepare(major, shell.Say));
         }
+
+        foreach (ScenarioCell cell in scenario.Runs.Select(run => run.Scenario).OfType<ScenarioCell>())
+        {
+            CheckServers(cell);
+        }
     }
 
     /// <summary>Runs a small test application in a worker. Returns the problem, or null if there is none.</summary>
@@ -55,6 +61,7 @@ internal sealed class ApplicationWorkers
     /// <param name="options">The options and callbacks.</param>
     public RunResult? Run(ScenarioSnapshot scenario, int index, ScenarioCell cell, RunWishes options)
     {
+        CheckServers(cell);
         var request = new RunRequest(scenario, index, cell.Seed)
         {
             NamesObserved = options.NamesObserved,
@@ -110,6 +117,14 @@ internal sealed class ApplicationWorkers
         catch (RuntimeSetupException unsupported)
         {
             throw new CommandFailure(ExitCode.Unknown, unsupported.Message);
+        }
+    }
+
+    private static void CheckServers(ScenarioCell cell)
+    {
+        if (ServerChecks.FindProblem(cell) is { } problem)
+        {
+            throw new CommandFailure(ExitCode.WrongInput, problem);
         }
     }
 

@@ -261,6 +261,7 @@ public sealed class ScenarioShrinker(Func<IEnumerable<string>, int> firstFailing
                 SwitchesKey,
                 toScenario
             ),
+            YamlMap server when server["program"] is YamlScalar => server,
             YamlMap map when map["p50"] is YamlScalar median && Fails(toScenario(median)) => median,
             YamlMap fault when fault["inject"] is not null && fault["every"] is not null => ShrinkMap(
                 WithoutRepetitions(fault, toScenario),

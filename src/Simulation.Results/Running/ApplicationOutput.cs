@@ -24,6 +24,9 @@ internal sealed record ApplicationOutput(
     /// <summary>The places in the code at which the seed switched threads.</summary>
     public IReadOnlyList<(string Component, string Place)> SwitchedPlaces { get; init; } = [];
 
+    /// <summary>The name and version of each real server, such as <c>db: PostgreSQL 18.1</c>.</summary>
+    public IReadOnlyList<string> Servers { get; init; } = [];
+
     /// <summary>Returns the lines up to and including a time, or all lines if it is null.</summary>
     public IEnumerable<ApplicationLogLine> LogUntil(SimTime? end) =>
         Log.TakeWhile(line => end is null || line.Time <= end);

@@ -174,6 +174,15 @@ internal sealed class WorkloadBinder(
                 )
             );
         }
+        else if (FindComponent(options.Target)?.Kind.Programs?.Server is { } server)
+        {
+            _problems.Error(
+                ProblemCode.DoesNotFit,
+                where.Span,
+                $"'{options.Target}' is a real {server.Title} server, to which only applications can connect",
+                $"target an application, or replace 'kind' with 'product: {server.Model}' to load a model"
+            );
+        }
         else if (kind != LockWorkload.Kind)
         {
             CheckTargetSupportsKind(where, options, kind);

@@ -49,6 +49,13 @@ public sealed partial class GateTests
                 "Simlab.Testing/TestProject.cs",
                 "Simulation.Applications/Hooks/EnvironmentHooks.cs",
                 "Simulation.Applications/Kinds/ApplicationBuild.cs",
+                // Real servers, which the gate for user code has admitted.
+                "Simulation.Applications/Servers/Native/FolderImage.cs",
+                "Simulation.Applications/Servers/Native/Keeper.cs",
+                "Simulation.Applications/Servers/Native/ServerFolder.cs",
+                "Simulation.Applications/Servers/Native/TurnMonitor.cs",
+                "Simulation.Applications/Servers/PostgresEngine.cs",
+                "Simulation.Applications/Servers/ServerDefinition.cs",
                 "Simulation.Applications/Storage/NodeFolders.cs",
                 "Simulation.Applications/Threading/Watchdog.cs",
                 "Simulation.Applications/Workers/WorkerPool.cs",
@@ -66,6 +73,8 @@ public sealed partial class GateTests
                 "Simulation.Runtime/RuntimeCache.cs",
                 "Simulation.Runtime/RuntimeConfig.cs",
                 "Simulation.Runtime/ScratchFolder.cs",
+                // The search for installed servers.
+                "Simulation.Scenarios/Running/InstalledPrograms.cs",
             ],
             Repository
                 .SourceFiles.Where(file =>

@@ -30,6 +30,7 @@ public sealed partial class KindNameTests
         "Simulation.Applications/Kinds/DotnetComponent.cs: rollout",
         "Simulation.Applications/Kinds/SettingReferences.cs: rollout",
         "Simulation.Applications/Kinds/DotnetComponent.cs: latency",
+        "Simulation.Applications/Servers/ServerOptions.cs: database",
         "Simulation.Checkers/NamedAnomaly.cs: duplicate",
         "Simulation.Checkers/Specials/Logs/LogAnomalyFormatter.cs: duplicate",
         "Simulation.Experiments/Comparisons/StoredMetrics.cs: latency",
@@ -136,8 +137,8 @@ public sealed partial class KindNameTests
         ];
         return kinds
             .DistinctBy(kind => kind.Name)
-            // This kind has the name of the .NET executable, which several commands start.
-            .Where(kind => kind.Name != "dotnet")
+            // These kinds have the names of programs that several commands start.
+            .Where(kind => kind.Name is not ("dotnet" or "postgres" or "redis"))
             .ToDictionary(kind => kind.Name, kind => FolderOf(kind.Owner), StringComparer.Ordinal);
     }
 
