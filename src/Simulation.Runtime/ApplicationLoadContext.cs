@@ -148,7 +148,7 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
         }
     }
 
-    /// <summary>Returns the file from which <see cref="Prepare"/> made another. Any other path is returned as is.</summary>
+    /// <summary>Returns the file from which <see cref="Prepare"/> made another. Any other path is kept.</summary>
     public string OriginalOf(string path) => _originalPaths.GetValueOrDefault(path, path);
 
     /// <summary>Returns the handle of a native library as the application would load it, or 0 if it has none.</summary>

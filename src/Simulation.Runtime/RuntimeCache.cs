@@ -161,7 +161,7 @@ internal sealed class RuntimeCache(string root)
         }
     }
 
-    /// <summary>Deletes an entry before it is built again, because afterwards another process may have done so.</summary>
+    /// <summary>Deletes an entry before it is built again, while no other process can have done so.</summary>
     private static void DeleteDamaged(string entry)
     {
         if (Directory.Exists(entry) && !IsComplete(entry))

@@ -123,7 +123,7 @@ internal sealed class StaticStorage
             ?? Create<T>(index);
 
         /// <summary>
-        /// Runs the initializer as .NET does: other threads wait unless that would deadlock, and a failure is permanent.
+        /// Runs the initializer as .NET does: other threads wait unless that would deadlock, and a failure lasts.
         /// </summary>
         public void RunInitializer(Type type)
         {

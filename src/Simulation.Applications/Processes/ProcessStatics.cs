@@ -4,7 +4,7 @@ using Simulation.Runtime;
 
 namespace Simulation.Applications.Processes;
 
-/// <summary>One process's copies of the <see cref="CoreFields"/>, and of the static fields of other assemblies.</summary>
+/// <summary>One process's copies of the <see cref="CoreFields"/> and of other assemblies' static fields.</summary>
 internal sealed class ProcessStatics
 {
     private readonly StaticStorage _storage = new();

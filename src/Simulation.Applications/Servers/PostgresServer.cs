@@ -17,6 +17,7 @@ internal sealed class PostgresServer : RunningServer
         shared_buffers = 16MB
         wal_keep_size = 256MB
         wal_init_zero = off
+        temp_file_limit = 256MB
         timezone = UTC
         log_timezone = UTC
         log_line_prefix = '[%p] '
@@ -104,6 +105,16 @@ internal sealed class PostgresServer : RunningServer
             $"user\0{PostgresEngine.ApplicationRole}\0database\0{database ?? _options.Databases[0]}\0"
                 + $"default_transaction_read_only\0{isReadOnly}\0"
         );
+
+    public override void OnInput(ReadOnlySpan<byte> bytes)
+    {
+        if (bytes.IndexOf("synchronous_commit"u8) >= 0 || bytes.IndexOf("SYNCHRONOUS_COMMIT"u8) >= 0)
+        {
+            HidesCommitsBecause =
+                "An application mentions synchronous_commit. If that is off, commits are acknowledged before simlab "
+                + "can see them. Use 'stored' and lost_writes.";
+        }
+    }
 
     public override ServerStatus? ReadStatus() =>
         Administer(StatusQuery).Rows is [[var isPrimary, var position, var receiver]]

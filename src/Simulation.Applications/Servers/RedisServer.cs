@@ -52,8 +52,11 @@ internal sealed class RedisServer(ServerMachine machine) : RunningServer(machine
             return [];
         }
 
-        _changeCount = Changes(info);
-        return _changeCount > before ? [(Position(info), (int)(_changeCount - before))] : [];
+        // If a snapshot has lowered the count since it was last read, this turn may have made one of the changes left.
+        long changes = Changes(info);
+        long writes = changes < before ? Math.Min(changes, 1) : changes - before;
+        _changeCount = changes;
+        return writes > 0 ? [(Position(info), (int)writes)] : [];
     }
 
     public override bool IsAcknowledgement(ReadOnlySpan<byte> output) => true;

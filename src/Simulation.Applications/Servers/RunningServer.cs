@@ -45,6 +45,12 @@ internal abstract class RunningServer(ServerMachine machine) : IDisposable
     /// <summary>Starts to watch for commits. Returns false if the server does not accept writes yet.</summary>
     public abstract bool WatchCommits();
 
+    /// <summary>Why commits may be acknowledged before <see cref="ReadCommits"/> returns them, or null.</summary>
+    public string? HidesCommitsBecause { get; protected set; }
+
+    /// <summary>Is told the bytes that an application sends.</summary>
+    public virtual void OnInput(ReadOnlySpan<byte> bytes) { }
+
     /// <summary>Returns the commits of the turn that has just ended, each with its end in the log.</summary>
     /// <param name="servedClient">Whether the thread serves an application. Otherwise the result is not used.</param>
     public abstract IReadOnlyList<(long Position, int Writes)> ReadCommits(bool servedClient);

@@ -52,6 +52,7 @@ internal sealed class ServerLink(TcpSocket tcp, ServerSocket socket, RunningServ
         SocketError error = _stream.Receive(chunk.AsSpan(0, ChunkBytes), peeks: true, out int count);
         if (count > 0)
         {
+            server.OnInput(chunk.AsSpan(0, IsOfApplication ? count : 0));
             count = socket.Send(chunk.AsSpan(0, count)) is >= 0 and var sent ? sent : count;
             _stream.Receive(chunk.AsSpan(0, count), peeks: false, out _);
         }

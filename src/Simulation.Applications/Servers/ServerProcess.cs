@@ -240,6 +240,7 @@ internal sealed class ServerProcess(ServerComponent cluster, ServerReplica repli
             return;
         }
 
+        cluster.Ledger.IncompleteBecause ??= Server!.HidesCommitsBecause;
         ServerLink? link = _relay!.ApplicationLinkOf(served);
         if (Server!.WithholdsReply)
         {

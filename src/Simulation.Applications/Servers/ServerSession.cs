@@ -20,6 +20,7 @@ internal sealed record QueryResult(IReadOnlyList<string[]> Rows, string? Error =
 internal abstract class ServerSession(ServerMachine machine, ServerSocket? socket) : IDisposable
 {
     private const int ReadBytes = 16_384;
+    private const int ReplyBytesMax = 64 << 20;
 
     private readonly ArrayBufferWriter<byte> _received = new();
 
@@ -65,6 +66,11 @@ internal abstract class ServerSession(ServerMachine machine, ServerSocket? socke
             }
 
             _received.Advance(count);
+            if (_received.WrittenCount > ReplyBytesMax)
+            {
+                Dispose();
+                return QueryResult.Failed($"the reply is larger than {ReplyBytesMax >> 20} MB");
+            }
         }
 
         if (count == ServerSocket.Closed)

@@ -9,8 +9,8 @@ namespace Simulation.Applications.Servers;
 /// page that has not been written can hold a copy of an earlier one.
 /// </remarks>
 /// <param name="timeline">The first eight digits of the files' names.</param>
-/// <param name="position">The start of the next record.</param>
-internal sealed class WalReader(ServerFolder folder, string timeline, long position) : IDisposable
+/// <param name="start">The start of the first record.</param>
+internal sealed class WalReader(ServerFolder folder, string timeline, long start) : IDisposable
 {
     public const int SegmentBytes = 1 << 20;
 
@@ -25,6 +25,7 @@ internal sealed class WalReader(ServerFolder folder, string timeline, long posit
     private const int CommitPrepared = 0x30;
 
     private (long Number, SafeFileHandle? File) _segment = (-1, null);
+    private long _position = start;
     private long _writtenPage;
 
     /// <summary>Returns the end of each commit record that has been written since the last call.</summary>
@@ -33,18 +34,18 @@ internal sealed class WalReader(ServerFolder folder, string timeline, long posit
         List<(long, int)>? commits = null;
 
         // A header's third word has the operation, the resource manager and the checksum.
-        while (ReadWord(Advance(position, 16)) is not 0 and var word)
+        while (ReadWord(Advance(_position, 16)) is not 0 and var word)
         {
             (long operation, long manager) = (word & 0xF0, (word >> 8) & 0xFF);
-            long length = ReadWord(position) & uint.MaxValue;
-            position = Advance(position, (length + 7) & ~7);
+            long length = ReadWord(_position) & uint.MaxValue;
+            _position = Advance(_position, (length + 7) & ~7);
             if (manager == TransactionManager && (operation & 0x70) is Commit or CommitPrepared)
             {
-                (commits ??= []).Add((position, 1));
+                (commits ??= []).Add((_position, 1));
             }
             else if (manager == XlogManager && operation == Switch)
             {
-                position = (position + SegmentBytes - 1) / SegmentBytes * SegmentBytes;
+                _position = (_position + SegmentBytes - 1) / SegmentBytes * SegmentBytes;
             }
         }
 

@@ -91,7 +91,7 @@ public static class ScenarioRunner
         options.Census?.Take(live.World, cell.Components.Select(component => component.Name));
         RunFacts facts = CollectFacts(cell, live);
         options.AtEnd?.Invoke(live.World.Processes);
-        facts = facts with { Servers = ServerAudit.Run(live.Components, facts.Records, live.End) };
+        facts = facts with { Servers = ServerAudit.Run(cell, live.Components, facts.Records, live.End) };
         isCut |= options.Until is not null;
         facts = facts with { Audit = live.Settle(facts.Records, isCut) };
         options.KeyCensus?.Take(facts.Records);

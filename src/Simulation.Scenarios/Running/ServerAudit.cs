@@ -2,6 +2,7 @@ using Simulation.Components;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Facts;
+using Simulation.Scenarios.Loading;
 
 namespace Simulation.Scenarios.Running;
 
@@ -11,6 +12,7 @@ internal static class ServerAudit
     /// <summary>Sets <see cref="WorkloadRecord.Stored"/>, and returns each server's rollbacks.</summary>
     /// <param name="end">The end of the load. Later rollbacks are dated at its last instant.</param>
     public static IReadOnlyList<ServerRollbacks> Run(
+        ScenarioCell cell,
         IReadOnlyList<Component> components,
         IReadOnlyList<WorkloadRecord> records,
         SimTime end
@@ -44,7 +46,7 @@ internal static class ServerAudit
                         ),
                     ],
                     rows,
-                    contents.RowsError is { } error ? $"failed: {error}" : null,
+                    ProblemOf(contents),
                     component.Name
                 );
             }
@@ -55,8 +57,25 @@ internal static class ServerAudit
             record.Stored ??= new([], [], "To count lost and duplicate writes, set 'stored' on the server.");
         }
 
-        return servers;
+        IEnumerable<ServerRollbacks> models =
+            from model in cell.Components
+            where model.Kind.Programs is null && cell.Workloads.Any(workload => workload.Target == model.Name)
+            select new ServerRollbacks(
+                model.Name,
+                [],
+                $"The rollbacks behind {model.Name} are not counted beside real servers. Select one with 'component'."
+            );
+        return servers.Count == 0 ? [] : [.. servers, .. models];
     }
+
+    /// <summary>Returns why the rows prove nothing, or null. Without a rollback, no rows suggest a typo.</summary>
+    private static string? ProblemOf(ServerContents contents) =>
+        contents switch
+        {
+            { RowsError: { } error } => $"failed: {error}",
+            { Rows.Count: 0, RolledBack.Count: 0, RollbacksUnknownBecause: null } => "returned no rows",
+            _ => null,
+        };
 
     private static void Compare(
         WorkloadRecord[] records,

@@ -60,6 +60,39 @@ public sealed class ServerFailoverTests
         Assert.Equal("db-2", Event(run, "failover").Node);
     }
 
+    [SlowTheory]
+    [InlineData(
+        "\"{db}\"",
+        "\"{db};Options=-c synchronous_commit=off\"",
+        "rolled_back_writes",
+        "synchronous_commit"
+    )]
+    [InlineData("table orders", "table orders limit 0", "lost_writes", "returned no rows")]
+    [InlineData(
+        "table orders",
+        "\"select generate_series(1, 1e12), repeat('x', 9999)\"",
+        "lost_writes",
+        "larger than"
+    )]
+    [InlineData(
+        "workload: [",
+        "  model: {kind: kv-store, consistency: eventual}\nworkload: [{name: others, target: model, rate: 1/s}, ",
+        "rolled_back_writes",
+        "behind model"
+    )]
+    public void A_count_without_evidence_is_unknown(string old, string changed, string metric, string because)
+    {
+        RunResult run = Run(
+            Orders("postgres", "replicas: 1", "", seconds: 4).Replace(old, changed, StringComparison.Ordinal)
+        );
+
+        ExpectationOutcome outcome = run.Expectations.Single(one =>
+            one.That.StartsWith(metric, StringComparison.Ordinal)
+        );
+        Assert.Equal(Judgement.Unknown, outcome.Judgement);
+        Assert.Contains(because, outcome.Because, StringComparison.Ordinal);
+    }
+
     [SlowFact]
     public void The_reset_of_a_pooled_connection_does_not_acknowledge_a_waiting_commit()
     {

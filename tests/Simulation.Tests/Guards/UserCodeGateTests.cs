@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Reflection;
 using System.Text.RegularExpressions;
+using Simulation.Applications.Servers;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Sweeps;
 using Simulation.Components.Extensions;
@@ -37,6 +38,8 @@ public sealed partial class UserCodeGateTests : IDisposable
         ["RolloutOptions.App"] = ApplicationScenarios.Alone(
             Touch + $", rollout: {{at: 1s, app: {ApplicationScenarios.App} }}"
         ),
+        ["ServerOptions.Program"] = WithServer($"program: {RedisEngine.Instance.Find(null)}"),
+        ["QueryOptions.Command"] = WithServer("invariants: {empty: {command: DBSIZE, equals: 0}}"),
         [Program] = WithRealSystem("{speaks: redis, nodes: {n1: {start: [touch, '{here}/ran']}}}"),
     };
 
@@ -205,6 +208,9 @@ public sealed partial class UserCodeGateTests : IDisposable
     }
 
     private static Type ListOf(Type type) => type == typeof(string) ? typeof(string[]) : type;
+
+    private static string WithServer(string keys) =>
+        $"scenario: v1\nname: it\nduration: 2s\ncomponents: {{db: {{kind: redis, {keys} }} }}\nworkload: []\n";
 
     private void Prepare(string key)
     {

@@ -18,6 +18,7 @@ internal sealed unsafe class ChildProcess : IDisposable
     private readonly int _output;
     private int? _status;
 
+    /// <summary>Starts a program.</summary>
     /// <param name="command">The program's full path, and its arguments.</param>
     /// <param name="environment">Its variables, each as <c>NAME=value</c>.</param>
     /// <exception cref="ServerException">The program cannot be started.</exception>

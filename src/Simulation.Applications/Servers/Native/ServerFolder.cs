@@ -22,6 +22,7 @@ internal sealed class ServerFolder : IDisposable
     private static readonly Lazy<string> Parent = new(CreateParent);
     private static int _count;
 
+    /// <summary>Creates an empty folder.</summary>
     /// <exception cref="ServerException">The folder cannot be created.</exception>
     public ServerFolder()
     {
@@ -35,6 +36,7 @@ internal sealed class ServerFolder : IDisposable
     /// <summary>The full path.</summary>
     public string Root { get; }
 
+    /// <summary>Checks that a server has room for its files.</summary>
     /// <exception cref="ServerException">The file system of the servers' folders is nearly full.</exception>
     public static void RequireFreeSpace()
     {

@@ -25,8 +25,8 @@ internal sealed record ServerSite(
 /// </summary>
 internal sealed unsafe class ServerMachine : IDisposable
 {
-    /// <summary>The id of the server's first process, which accepts the connections.</summary>
-    public const int FirstPid = 100;
+    /// <summary>The id that the server sees for its first process. No real process has one so high.</summary>
+    public const int FirstPid = 5_000_000;
 
     public const string LogFile = "log";
 
@@ -222,7 +222,7 @@ internal sealed unsafe class ServerMachine : IDisposable
             ? throw new ServerException($"A server cannot start: {Marshal.GetLastPInvokeErrorMessage()}")
             : result;
 
-    private static long DueTimeOf(in ThreadSlot slot) =>
+    private static long DueTimeOf(ThreadSlot slot) =>
         slot.State != ThreadSlot.Live ? long.MaxValue
         : slot.IsReady != 0 ? 0
         : Math.Min(slot.WakeAt, slot.AlarmAt);

@@ -12,7 +12,7 @@ internal sealed class TurnMonitor(SimDuration cpuLimit)
 
     private const int TicksPerSecond = 100;
     private const int SleepingChecksMax = 20;
-    private const int LoadingChecksMax = 60;
+    private const int LoadingChecksMax = 240;
 
     private long? _firstTicks;
     private long _lastTicks;
