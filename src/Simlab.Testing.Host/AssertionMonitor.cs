@@ -34,7 +34,7 @@ internal sealed class AssertionMonitor
     ];
 
     private readonly World _world;
-    private readonly List<(Exception Failure, SimTime Time)> _thrownInBody = [];
+    private readonly List<(Exception Failure, string Text, SimTime Time)> _thrownInBody = [];
 
     public AssertionMonitor(World world)
     {
@@ -50,11 +50,11 @@ internal sealed class AssertionMonitor
     {
         AppDomain.CurrentDomain.FirstChanceException -= OnThrown;
         if (
-            _thrownInBody.Find(thrown => HasReachedServer(thrown.Failure)) is ({ } failure, var time)
+            _thrownInBody.Find(thrown => HasReachedServer(thrown.Failure)) is ({ }, var text, var time)
             && !(First?.Time <= time)
         )
         {
-            First = ("an assertion in a server of the test body", failure.ToString(), time);
+            First = ("an assertion in a server of the test body", text, time);
         }
     }
 
@@ -99,17 +99,15 @@ internal sealed class AssertionMonitor
             return;
         }
 
+        Exception failure = thrown.Exception;
+        string text = $"{failure.GetType()}: {failure.Message}\n{new StackTrace(fNeedFileInfo: true)}";
         if (process.Ref.Name == BodyProtocol.Node)
         {
-            _thrownInBody.Add((thrown.Exception, _world.Loop.Now));
+            _thrownInBody.Add((failure, text, _world.Loop.Now));
         }
         else
         {
-            First = (
-                $"an assertion in {process.Ref.Name}",
-                $"{thrown.Exception.GetType()}: {thrown.Exception.Message}\n{new StackTrace(fNeedFileInfo: true)}",
-                _world.Loop.Now
-            );
+            First = ($"an assertion in {process.Ref.Name}", text, _world.Loop.Now);
         }
     }
 }

@@ -90,7 +90,7 @@ public sealed class FalsePassTests
             async lab =>
             {
                 await using WebApplication server = WebApplication.CreateSlimBuilder().Build();
-                server.Run(_ => throw Record.Exception(() => Assert.Fail("in a handler"))!);
+                server.MapGet("/", () => Assert.Fail("in a handler"));
                 server.Urls.Add("http://localhost:5000");
                 await server.StartAsync();
                 using var http = new HttpClient();
