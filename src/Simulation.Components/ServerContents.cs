@@ -8,6 +8,9 @@ internal sealed record ServerContents
     /// <summary>The acknowledged commits that the final primary lacks, each with the time of the loss.</summary>
     public required IReadOnlyList<(SimTime Time, int Writes)> RolledBack { get; init; }
 
+    /// <summary>Whether any commit was acknowledged to an application.</summary>
+    public required bool HasCommits { get; init; }
+
     /// <summary>Why more commits may have been rolled back, or null if all are known.</summary>
     public required string? RollbacksUnknownBecause { get; init; }
 

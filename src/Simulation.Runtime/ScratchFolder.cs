@@ -2,7 +2,7 @@ namespace Simulation.Runtime;
 
 /// <summary>
 /// A private folder that is deleted when it is disposed. Its process locks a file beside it, so that another process
-/// can tell that the folder was left behind.
+/// can detect an abandoned folder.
 /// </summary>
 internal sealed class ScratchFolder : IDisposable
 {

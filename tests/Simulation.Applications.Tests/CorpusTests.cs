@@ -56,6 +56,7 @@ public sealed class CorpusTests
             select (name, RealProcess.Run(runtime, app, name).ToString()),
         ];
 
+        Assert.SkipWhen(expected.Length == 0, "SIMLAB_PROGRAMS selects no program of this project.");
         using var worker = new Worker(runtime);
         var report = new StringBuilder();
         Dictionary<string, string> fingerprints = [];

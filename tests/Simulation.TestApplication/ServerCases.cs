@@ -145,7 +145,7 @@ internal static class ServerCases
                 await _postgres.OpenAsync();
             }
 
-            // *N* stands for a text of N characters.
+            // *N* expands to N characters.
             string[] parts = query.Split('*');
             bool isLong = parts.Length == 3 && parts[1].All(char.IsAsciiDigit);
             string sql = isLong

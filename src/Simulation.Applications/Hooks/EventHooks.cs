@@ -6,7 +6,7 @@ using Simulation.Runtime;
 namespace Simulation.Applications.Hooks;
 
 /// <summary>
-/// Shows an <see cref="EventListener"/> only the events of its own process. Each process has its own lists of sources
+/// Shows an <see cref="EventListener"/> only the events of the same process. Each process has its own lists of sources
 /// and listeners, but most sources of the framework exist only once.
 /// </summary>
 internal static class EventHooks

@@ -39,6 +39,15 @@ internal static class ServerVerdicts
                     Because = because,
                 };
             }
+            else if (!server.HasReceivedRequest)
+            {
+                yield return held with
+                {
+                    Judgement = Judgement.Unknown,
+                    Because =
+                        $"No application sent a request to {server.Name}. Pass it {{{server.Name}}} in 'env'.",
+                };
+            }
             else
             {
                 yield return held;

@@ -49,6 +49,9 @@ internal sealed class CommitLedger
     /// <summary>Why more commits may have been discarded than the ledger knows, or null.</summary>
     public string? IncompleteBecause { get; set; }
 
+    /// <summary>Whether an application has read the acknowledgement of any commit.</summary>
+    public bool HasAcknowledgedCommit => _commits.Exists(one => one.IsAcknowledged);
+
     public void Add(Term term, long position, Commit commit)
     {
         term.Commits.Add((position, commit));

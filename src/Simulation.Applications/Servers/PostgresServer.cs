@@ -108,7 +108,11 @@ internal sealed class PostgresServer : RunningServer
 
     public override void OnInput(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.IndexOf("synchronous_commit"u8) >= 0 || bytes.IndexOf("SYNCHRONOUS_COMMIT"u8) >= 0)
+        if (
+            Encoding
+                .Latin1.GetString(bytes)
+                .Contains("synchronous_commit", StringComparison.OrdinalIgnoreCase)
+        )
         {
             HidesCommitsBecause =
                 "An application mentions synchronous_commit. If that is off, commits are acknowledged before simlab "

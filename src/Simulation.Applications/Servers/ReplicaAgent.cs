@@ -131,9 +131,11 @@ internal abstract class ReplicaAgent(ServerComponent cluster, ServerReplica repl
         _replies.GetValueOrDefault(other.Address) as ReplicaReport;
 
     /// <summary>Returns whether a majority of the arbiters gave a matching reply to the last heartbeat.</summary>
-    protected bool HasMajority(Func<Vote, bool> matches) =>
-        cluster.Arbiters.Count(one => _replies.GetValueOrDefault(one) is Vote vote && matches(vote)) * 2
-        > cluster.Arbiters.Count;
+    protected bool HasMajority(Func<Vote, bool> matches) => CountVotes(matches) * 2 > cluster.Arbiters.Count;
+
+    /// <summary>Returns the number of arbiters that gave a matching reply to the last heartbeat.</summary>
+    protected int CountVotes(Func<Vote, bool> matches) =>
+        cluster.Arbiters.Count(one => _replies.GetValueOrDefault(one) is Vote vote && matches(vote));
 
     private void OnHeartbeatDue()
     {

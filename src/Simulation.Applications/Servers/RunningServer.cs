@@ -48,14 +48,14 @@ internal abstract class RunningServer(ServerMachine machine) : IDisposable
     /// <summary>Why commits may be acknowledged before <see cref="ReadCommits"/> returns them, or null.</summary>
     public string? HidesCommitsBecause { get; protected set; }
 
-    /// <summary>Is told the bytes that an application sends.</summary>
+    /// <summary>Inspects the bytes that an application sends.</summary>
     public virtual void OnInput(ReadOnlySpan<byte> bytes) { }
 
     /// <summary>Returns the commits of the turn that has just ended, each with its end in the log.</summary>
     /// <param name="servedClient">Whether the thread serves an application. Otherwise the result is not used.</param>
     public abstract IReadOnlyList<(long Position, int Writes)> ReadCommits(bool servedClient);
 
-    /// <summary>Returns whether output tells a client that its earlier commits have succeeded.</summary>
+    /// <summary>Returns whether output acknowledges a client's earlier commits.</summary>
     public abstract bool IsAcknowledgement(ReadOnlySpan<byte> output);
 
     /// <summary>Kills the server.</summary>

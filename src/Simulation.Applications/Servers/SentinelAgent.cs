@@ -20,12 +20,15 @@ internal sealed class SentinelAgent(
     /// <summary>Whether the server has loaded data of which the ledger does not know the extent.</summary>
     private bool _hasUnknownData;
 
-    /// <summary>Sentinel skips a replica that was cut off for ten times as long before the primary failed.</summary>
+    /// <summary>
+    /// Sentinel skips a replica that had been disconnected for more than ten times <c>down-after</c> when it found the
+    /// primary down.
+    /// </summary>
+    /// <remarks>Source: <c>sentinelSelectSlave</c> in Redis.</remarks>
     protected override bool IsEligible =>
-        !Replica.Role.IsPrimary && _disconnectedFor <= options.DownAfter * 11;
+        !Replica.Role.IsPrimary && _disconnectedFor <= options.DownAfter * 10;
 
-    protected override bool IsPrimaryGone =>
-        HasMajority(vote => vote.FailedTerm == Cluster.Ledger.Current.Number);
+    protected override bool IsPrimaryGone => HasMajority(FindsPrimaryDown);
 
     protected override (SimDuration Min, SimDuration Max) DecisionTime =>
         (200.Milliseconds, 1_200.Milliseconds);
@@ -56,7 +59,11 @@ internal sealed class SentinelAgent(
     protected override void OnStatusRead()
     {
         bool isConnected = Replica.Role.IsPrimary || Status is { IsStreaming: true };
-        _disconnectedFor = isConnected ? SimDuration.Zero : _disconnectedFor + Cluster.HeartbeatInterval;
+        if (isConnected || CountVotes(FindsPrimaryDown) == 0)
+        {
+            _disconnectedFor = isConnected ? SimDuration.Zero : _disconnectedFor + Cluster.HeartbeatInterval;
+        }
+
         if (Status is { IsPrimary: false } && Cluster.Ledger.Find(Process.Server!.History!) is { } followed)
         {
             (Replica.Term, _hasUnknownData) = (followed, false);
@@ -87,4 +94,6 @@ internal sealed class SentinelAgent(
             Process.Report(ServerComponent.SteppedDown);
         }
     }
+
+    private bool FindsPrimaryDown(Vote vote) => vote.FailedTerm == Cluster.Ledger.Current.Number;
 }

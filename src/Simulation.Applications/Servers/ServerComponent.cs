@@ -74,6 +74,9 @@ internal sealed class ServerComponent
 
     public CommitLedger Ledger { get; } = new();
 
+    /// <summary>Whether an application has sent a request to a primary.</summary>
+    public bool HasReceivedRequest { get; set; }
+
     /// <summary>The term in which all replicas start.</summary>
     public Term FirstTerm { get; }
 
@@ -215,6 +218,7 @@ internal sealed class ServerComponent
         return new ServerContents
         {
             RolledBack = [.. Ledger.RolledBack().Select(commit => (commit.Time, commit.Writes))],
+            HasCommits = Ledger.HasAcknowledgedCommit,
             RollbacksUnknownBecause = WhyRollbacksAreUnknown(),
             Rows = stored?.Rows,
             RowsError = stored?.Error,

@@ -242,6 +242,7 @@ internal sealed class ServerProcess(ServerComponent cluster, ServerReplica repli
 
         cluster.Ledger.IncompleteBecause ??= Server!.HidesCommitsBecause;
         ServerLink? link = _relay!.ApplicationLinkOf(served);
+        cluster.HasReceivedRequest |= link is not null;
         if (Server!.WithholdsReply)
         {
             // The reply to an earlier statement of the same batch must not count as the acknowledgement.

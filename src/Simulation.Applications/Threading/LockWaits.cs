@@ -15,8 +15,8 @@ internal sealed record Deadlock(string Process, SimTime Time, IReadOnlyList<stri
 
 /// <summary>The threads of a world that wait for a lock, oldest first. It finds their deadlocks.</summary>
 /// <remarks>
-/// Only a lock's holder can tell that it holds the lock. So a thread that starts to wait tells those that wait for
-/// it, and they pass that on.
+/// .NET reports only whether the calling thread holds a lock. So a thread that starts to wait records itself as the
+/// holder for each waiter that it blocks, and wakes those waiters to do the same.
 /// </remarks>
 internal sealed class LockWaits
 {
@@ -36,7 +36,7 @@ internal sealed class LockWaits
         {
             do
             {
-                TellThoseWaitingFor(waiter);
+                RecordAsHolder(waiter);
                 RecordDeadlock(waiter);
                 if (!waiter.Thread.Block(deadline))
                 {
@@ -67,7 +67,7 @@ internal sealed class LockWaits
 
     public bool IsWaiting(SimThread thread) => _waiters.Exists(waiter => waiter.Thread == thread);
 
-    private void TellThoseWaitingFor(Waiter holder)
+    private void RecordAsHolder(Waiter holder)
     {
         holder.KnownWaitCount = _waitCount;
         foreach (Waiter other in _waiters)

@@ -45,7 +45,7 @@ internal sealed class Watchdog
 
         return cpuTime - _cpuTimeAtStep >= CpuTimeMax
             ? Describe(thread, $"has used {CpuTimeMax.TotalSeconds} s of CPU time without waiting")
-                + " Threads are not preempted, so a loop that waits for another thread must sleep or yield."
+                + " A loop that waits for another thread must sleep, yield or read a volatile field."
             : null;
     }
 

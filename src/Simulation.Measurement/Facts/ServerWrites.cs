@@ -11,7 +11,11 @@ internal sealed record ServerRollbacks(
     string Component,
     IReadOnlyList<(SimTime Time, int Writes)> Commits,
     string? UnknownBecause
-);
+)
+{
+    /// <summary>Whether any commit was acknowledged to an application.</summary>
+    public bool HasCommits { get; init; }
+}
 
 /// <summary>The result of comparing a workload's writes with the rows of real servers.</summary>
 /// <param name="Lost">The acknowledged writes that have no row.</param>

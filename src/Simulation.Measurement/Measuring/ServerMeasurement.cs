@@ -44,9 +44,10 @@ internal static class ServerMeasurement
         }
 
         var count = new Measurement.Total(RollbacksIn(run, question).Sum(one => (long)one.Writes));
-        return servers.Select(one => one.UnknownBecause).OfType<string>().FirstOrDefault() is { } reason
-            ? new Measurement.AtLeast(count, reason)
-            : count;
+        string? reason =
+            servers.Select(one => one.UnknownBecause).OfType<string>().FirstOrDefault()
+            ?? (servers.Any(one => one.HasCommits) ? null : "No commit was acknowledged to an application.");
+        return reason is null ? count : new Measurement.AtLeast(count, reason);
     }
 
     public static FailureExample? FindRollback(RunEvidence run, MetricQuery question) =>

@@ -36,6 +36,9 @@ internal static class ServerAudit
                     ],
                     contents.RollbacksUnknownBecause
                 )
+                {
+                    HasCommits = contents.HasCommits,
+                }
             );
             if (contents.Rows is { } rows)
             {
@@ -101,7 +104,7 @@ internal static class ServerAudit
             : !ids.Any(counts.ContainsKey)
                 ? $"returned no value that a workload wrote, but {string.Join(", ", rows[0])}"
             : ids.Distinct(StringComparer.Ordinal).Count() < ids.Length
-                ? "cannot tell the writes apart. Return each write's key and value, or use one workload with "
+                ? "cannot distinguish the writes. Return each write's key and value, or use one workload with "
                     + "keys: {count: 1}"
             : null;
         foreach (WorkloadRecord record in records)

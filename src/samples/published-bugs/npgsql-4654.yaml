@@ -15,7 +15,7 @@ components:
   client:
     kind: dotnet
     app: bin/npgsql-${version}/Reports.dll
-    env: {Database: "{db}", Query: select pg_sleep(15), Patience: "00:00:00.200"}
+    env: {Database: "{db}", Query: select pg_sleep(15), Timeout: "00:00:00.200"}
     thread-switches: [packages]
     write: {post: /reports}
 

@@ -77,7 +77,7 @@ public sealed class MachineTests
         @"SemaphoreSlim\.WaitAsync in RaceCases\.RunAsync \(RaceCases\.cs:\d+\) did not get"
     )]
     [InlineData("check-then-act", "exited with code 1")]
-    [InlineData("lost-update", "exited with code")]
+    [InlineData("lost-update", "exited with code [1-9]")]
     public void A_race_is_found_and_its_fix_passes(string race, string because)
     {
         Assert.Matches(because, Failures($"args: [race, {race}], must-finish: true").First().Because);

@@ -63,7 +63,7 @@ public sealed class ServerFailoverTests
     [SlowTheory]
     [InlineData(
         "\"{db}\"",
-        "\"{db};Options=-c synchronous_commit=off\"",
+        "\"{db};Options=-c Synchronous_Commit=off\"",
         "rolled_back_writes",
         "synchronous_commit"
     )]
@@ -211,6 +211,60 @@ public sealed class ServerFailoverTests
 
         Assert.DoesNotContain(run.Happened, one => one.Name == "failover");
         Assert.All(run.Expectations.Skip(1), one => Assert.Equal(Judgement.Unknown, one.Judgement));
+    }
+
+    [SlowFact]
+    public void A_redis_replica_stays_eligible_while_the_sentinels_lack_a_majority()
+    {
+        // With the default timeout, the replicas would report their link as up for 60 s.
+        const string Keys =
+            "replicas: 3, down-after: 1s, settings: {repl-timeout: 2, repl-ping-replica-period: 1}";
+        const string Split = "{id: split, at: 7s, for: 20s, inject: partition, groups: [[db-2], [db-3]]}";
+
+        RunResult run = Run(Orders("redis", Keys, $"faults: [{Split}, {Crash}]", seconds: 40));
+
+        Assert.InRange(Event(run, "failover").Time.TotalSeconds, 27, 35);
+    }
+
+    [SlowFact]
+    public void A_one_way_partition_loses_writes_only_in_its_own_cluster()
+    {
+        string lag = Lag.Replace("}", ", direction: from}", StringComparison.Ordinal);
+        string second =
+            $"  other: {{{KeysOf("redis")}, replicas: 2}}\n"
+            + $"  second: {{kind: dotnet, app: {ApplicationScenarios.App}, args: [script, '{{other}}', 'a 6 SET k 1']}}\n";
+
+        RunResult run = Run(
+            Orders("redis", "replicas: 2, down-after: 2s", $"faults: [{lag}, {Crash}]", seconds: 40)
+                .Replace("workload: [", second + "workload: [", StringComparison.Ordinal)
+                .Replace(
+                    "expect: [",
+                    "expect: [{that: rolled_back_writes(component=other) == 0}, ",
+                    StringComparison.Ordinal
+                )
+        );
+
+        int unreplicated = Acknowledged(run).Count(write => write.Invoked.TotalSeconds is >= 5 and < 8);
+        Assert.InRange(unreplicated, 1, 30);
+        Assert.Equal((unreplicated, unreplicated, 0), CountsOf(run));
+        Assert.Equal(Judgement.Held, run.Expectations[^4].Judgement);
+    }
+
+    [SlowFact]
+    public void A_server_that_no_application_uses_proves_nothing()
+    {
+        RunResult run = Run(
+            Script(
+                    KeysOf("redis") + ", invariants: {empty: {command: KEYS *}}",
+                    "expect: [{that: rolled_back_writes == 0}]"
+                )
+                .Replace("args: [script, \"{db}\", ]", "args: [idle]", StringComparison.Ordinal)
+        );
+
+        Assert.Equal(
+            [Judgement.Held, Judgement.Unknown, Judgement.Unknown],
+            run.Expectations.Select(one => one.Judgement)
+        );
     }
 
     [SlowFact]

@@ -8,7 +8,7 @@ using static Simulation.Tests.Applications.ServerScenarios;
 
 namespace Simulation.Tests.Applications;
 
-/// <summary>Tests the errors for real servers. Loading starts no server, so any file can stand in for one.</summary>
+/// <summary>Tests the errors for real servers. Loading starts no server, so any file serves as its program.</summary>
 public sealed class ServerInputTests
 {
     private const int ServerLine = 6;

@@ -38,9 +38,9 @@ internal static class Keeper
         int exitCode = keeper.WaitForExit();
         string output = folder.Read(ServerMachine.LogFile).Trim();
         string advice =
-            exitCode == CannotRunExitCode && ServerUser.IsNobody
-                ? ". simlab is root, so servers run as the user nobody. Install the server in a folder that all "
-                    + "users can read, such as /opt."
+            exitCode == CannotRunExitCode && ServerUser.IsSeparate
+                ? ". simlab is root, so servers run as an unprivileged user. Install the server in a folder that "
+                    + "all users can read, such as /opt."
                 : "";
         return exitCode == 0
             ? output
@@ -52,7 +52,7 @@ internal static class Keeper
 
     private static ChildProcess Start(string[] arguments, params string[] variables) =>
         new(
-            [Path.Combine(Build.Value, KeeperName), $"{ServerUser.Nobody}", .. arguments],
+            [Path.Combine(Build.Value, KeeperName), $"{ServerUser.UnprivilegedId}", .. arguments],
             ["LC_ALL=C", "TZ=UTC", .. variables]
         );
 

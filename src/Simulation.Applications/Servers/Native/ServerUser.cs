@@ -1,12 +1,12 @@
 namespace Simulation.Applications.Servers.Native;
 
-/// <summary>The user that owns the servers and their files. It is <c>nobody</c> if simlab runs as root.</summary>
+/// <summary>The user that owns the servers and their files. It is unprivileged if simlab runs as root.</summary>
 internal static class ServerUser
 {
-    public const int Nobody = 65_534;
+    public const int UnprivilegedId = 65_534;
 
     /// <summary>Whether servers run as another user than simlab.</summary>
-    public static bool IsNobody => Environment.IsPrivilegedProcess;
+    public static bool IsSeparate => Environment.IsPrivilegedProcess;
 
     /// <summary>
     /// Accesses files with only that user's rights, so that a link in a server's folder cannot misdirect root. The
@@ -15,7 +15,7 @@ internal static class ServerUser
     /// <exception cref="ServerException">A file cannot be accessed, or the disk is full.</exception>
     public static T Access<T>(Func<T> function)
     {
-        int? before = IsNobody ? Libc.SetFileUser(Nobody) : null;
+        int? before = IsSeparate ? Libc.SetFileUser(UnprivilegedId) : null;
         try
         {
             return function();

@@ -1,11 +1,11 @@
-// Runs one query in a transaction for each request, and cancels it after the time in the setting Patience.
+// Runs one query in a transaction for each request, and cancels it after the time in the setting Timeout.
 using System.Diagnostics;
 using Npgsql;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.Logging.ClearProviders();
 var app = builder.Build();
-var patience = app.Configuration.GetValue("Patience", TimeSpan.FromSeconds(30));
+var timeout = app.Configuration.GetValue("Timeout", TimeSpan.FromSeconds(30));
 app.MapPost(
     "/reports",
     async () =>
@@ -14,7 +14,7 @@ app.MapPost(
         await connection.OpenAsync();
         await using NpgsqlTransaction transaction = await connection.BeginTransactionAsync();
         await using var command = new NpgsqlCommand(app.Configuration["Query"], connection);
-        using var deadline = new CancellationTokenSource(patience);
+        using var deadline = new CancellationTokenSource(timeout);
         var clock = Stopwatch.StartNew();
         try
         {
@@ -26,7 +26,7 @@ app.MapPost(
             return;
         }
 
-        if (clock.Elapsed > patience + TimeSpan.FromSeconds(10))
+        if (clock.Elapsed > timeout + TimeSpan.FromSeconds(10))
         {
             Console.WriteLine($"A query ignored its cancellation, and finished after {clock.Elapsed}.");
         }
