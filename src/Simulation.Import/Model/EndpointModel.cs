@@ -17,6 +17,12 @@ internal sealed class EndpointModel(ServiceModel service, string name, string ro
     /// <summary>The fraction of requests that fail although none of their required calls did.</summary>
     public double ErrorRatio { get; set; }
 
+    /// <summary>Whether the operation changes the data of a database or cache.</summary>
+    public bool Writes { get; set; }
+
+    /// <summary>The topic or queue that a broker's operation publishes to, or null.</summary>
+    public string? Queue { get; set; }
+
     /// <summary>The called endpoints, once each.</summary>
     public List<Dependency> Dependencies { get; } = [];
 

@@ -20,6 +20,18 @@ internal sealed class ServiceModel(string name, string label)
 
     public Sourced<int> Replicas { get; set; } = new(1);
 
+    /// <summary>The locations, which the replicas take in turn. Empty if no input gives one.</summary>
+    public Sourced<IReadOnlyList<Location>> Locations { get; set; } = new([]);
+
+    /// <summary>The <c>db.system.name</c> of the calls to the service, in lowercase, or null.</summary>
+    public string? DatabaseSystem { get; set; }
+
+    /// <summary>The <c>messaging.system</c> of the calls to the service, in lowercase, or null.</summary>
+    public string? MessagingSystem { get; set; }
+
+    /// <summary>The connection pools of one replica.</summary>
+    public List<PoolModel> Pools { get; } = [];
+
     /// <summary>The workers of one replica, or null for no limit.</summary>
     public Sourced<int?> Workers { get; set; } = new(null);
 
@@ -64,6 +76,21 @@ internal sealed class ServiceModel(string name, string label)
         Endpoints.Add(endpoint);
         return endpoint;
     }
+}
+
+/// <summary>The connections of one replica to another service.</summary>
+internal sealed class PoolModel(ServiceModel target)
+{
+    public ServiceModel Target => target;
+
+    /// <summary>The number of connections, or null for no limit.</summary>
+    public Sourced<int?> Size { get; set; } = new(null);
+
+    /// <summary>The longest wait for a connection, or null for no limit.</summary>
+    public Sourced<long?> Timeout { get; set; } = new(null);
+
+    /// <summary>The most connections in use on one replica, or null if the traces do not show it.</summary>
+    public int? Peak { get; set; }
 }
 
 /// <summary>The settings of a Kubernetes workload that a cluster deployment has too.</summary>
