@@ -54,7 +54,14 @@ internal abstract record QueueCommand : ISized
     }
 
     /// <summary>Adds a consumer with a prefetch limit.</summary>
-    internal sealed record Subscribe(long Number, int Prefetch) : QueueCommand;
+    internal sealed record Subscribe(long Number, int Prefetch) : QueueCommand
+    {
+        /// <inheritdoc cref="Subscriber.IsReady"/>
+        internal Func<bool>? IsReady { get; init; }
+    }
+
+    /// <summary>Removes all ready messages.</summary>
+    internal sealed record Purge : QueueCommand;
 
     /// <summary>Removes a consumer whose connection has closed.</summary>
     internal sealed record Unsubscribe(long Number) : QueueCommand;

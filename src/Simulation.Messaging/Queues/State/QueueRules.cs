@@ -16,6 +16,12 @@ internal sealed record QueueRules
     /// <summary>The maximum number of ready messages. Null means unlimited.</summary>
     public int? MaxLength { get; init; }
 
+    /// <summary>The maximum total size of the bodies of the ready messages. Null means unlimited.</summary>
+    public long? MaxBytes { get; init; }
+
+    /// <summary>The highest priority of a classic queue, up to 255. With zero, priorities are ignored.</summary>
+    public int MaxPriority { get; init; }
+
     /// <summary>The behaviour at the maximum length.</summary>
     public OverflowRule Overflow { get; init; }
 

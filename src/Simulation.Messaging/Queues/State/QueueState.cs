@@ -34,6 +34,9 @@ internal sealed class QueueState(QueueRules rules, IQueueEffects effects)
     /// <summary>The number of ready messages.</summary>
     public int ReadyCount => _readyMessages.Count;
 
+    /// <inheritdoc cref="ReadyMessages.Bytes"/>
+    public long ReadyBytes => _readyMessages.Bytes;
+
     /// <summary>The number of unacknowledged messages.</summary>
     public long UnackedCount { get; private set; }
 
@@ -162,7 +165,7 @@ internal sealed class QueueState(QueueRules rules, IQueueEffects effects)
                 break;
             case QueueCommand.Subscribe subscribe:
                 var id = new SubscriberId(entry.Broker, subscribe.Number);
-                _subscribers.Add(id, new Subscriber(id, subscribe.Prefetch));
+                _subscribers.Add(id, new Subscriber(id, subscribe.Prefetch) { IsReady = subscribe.IsReady });
                 ScheduleConsumer(_subscribers[id]);
                 break;
             case QueueCommand.Unsubscribe end:
@@ -204,6 +207,13 @@ internal sealed class QueueState(QueueRules rules, IQueueEffects effects)
                 break;
             case QueueCommand.Release release:
                 ConsumersOn(release.Broker).ForEach(one => RequeueAll(one, hasFailed: false));
+                break;
+            case QueueCommand.Purge:
+                while (ReadyCount > 0)
+                {
+                    RemoveMessage(_readyMessages.Take());
+                }
+
                 break;
             case QueueCommand.Expire:
                 Expire(entry.At);
@@ -371,14 +381,14 @@ internal sealed class QueueState(QueueRules rules, IQueueEffects effects)
     /// <summary>Enforces the length limit, which excludes unacknowledged messages.</summary>
     private void EnforceLengthLimit()
     {
-        if (rules.MaxLength is not { } maxLength)
+        if (rules is { MaxLength: null, MaxBytes: null })
         {
             return;
         }
 
         if (rules.Overflow == OverflowRule.DropHead)
         {
-            while (_readyMessages.Count > maxLength)
+            while (_readyMessages.Count > rules.MaxLength || ReadyBytes > rules.MaxBytes)
             {
                 DeadLetter(_readyMessages.Take(), DeathReason.MaxLength);
             }
@@ -387,6 +397,7 @@ internal sealed class QueueState(QueueRules rules, IQueueEffects effects)
         }
 
         long length = _readyMessages.Count + _deadLetters.Count;
-        IsFull = length > maxLength || (IsFull && length * 100 > (long)maxLength * ResumePercent);
+        long percent = IsFull ? ResumePercent : 100;
+        IsFull = length * 100 > rules.MaxLength * percent || ReadyBytes * 100 > rules.MaxBytes * percent;
     }
 }

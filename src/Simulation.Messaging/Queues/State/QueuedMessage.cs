@@ -9,7 +9,7 @@ namespace Simulation.Components.Queues.State;
 /// <param name="Key">The message key.</param>
 /// <param name="Value">The payload.</param>
 /// <param name="Write">The write's number.</param>
-internal sealed record QueuedMessage(string Key, Value Value, int Write) : ISized
+internal record QueuedMessage(string Key, Value Value, int Write) : ISized
 {
     /// <summary>
     /// The size of the frame and properties, such as exchange, routing key and delivery mode.
@@ -21,6 +21,15 @@ internal sealed record QueuedMessage(string Key, Value Value, int Write) : ISize
 
     /// <summary>The idempotency key in the message's properties, or null if a workload published it.</summary>
     internal IdempotencyKey? Identity { get; init; }
+
+    /// <summary>The message's own TTL, or null. The shorter of this and the queue's TTL applies.</summary>
+    internal virtual SimDuration? Ttl => null;
+
+    /// <summary>The priority in a queue with <see cref="QueueRules.MaxPriority"/>. Higher ones go first.</summary>
+    internal virtual int Priority => 0;
+
+    /// <summary>The size that counts against <see cref="QueueRules.MaxBytes"/>.</summary>
+    internal virtual int BodyBytes => 0;
 
     /// <inheritdoc/>
     public long PayloadBytes => HeaderBytes + Payload.Of(Key, Value);

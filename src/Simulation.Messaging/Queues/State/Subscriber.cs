@@ -27,8 +27,15 @@ internal sealed class Subscriber(SubscriberId id, int prefetch)
     /// <summary>Whether the consumer is in the round-robin queue.</summary>
     public bool IsScheduled { get; set; }
 
+    /// <summary>
+    /// A further condition for deliveries, or null. Snapshots omit it, so only a single broker can use it. That
+    /// broker applies <see cref="QueueCommand.Trust"/> when the condition may have become true.
+    /// </summary>
+    public Func<bool>? IsReady { get; init; }
+
     /// <summary>Whether the consumer can receive another message.</summary>
-    public bool HasCapacity => !IsSuspected && !IsCancelled && Unacked.Count < prefetch;
+    public bool HasCapacity =>
+        !IsSuspected && !IsCancelled && Unacked.Count < prefetch && IsReady?.Invoke() != false;
 
     /// <summary>Restores a consumer from a snapshot.</summary>
     public static Subscriber FromImage(SubscriberImage image)
