@@ -106,6 +106,16 @@ public sealed class Lab
         return $"{name}:6379";
     }
 
+    /// <summary>Runs a simulated RabbitMQ broker on one node. It accepts any user and password.</summary>
+    /// <param name="name">The name of the broker's node, which is also its host name.</param>
+    /// <param name="options">Further keys of <c>kind: rabbitmq</c>, such as <c>consumer-timeout: 1m</c>.</param>
+    /// <returns>The URI for RabbitMQ.Client or MassTransit, which the body can use too.</returns>
+    public string RabbitMq(string name, string options = "")
+    {
+        Declare(scenario => scenario.AddServer(name, "rabbitmq", replicas: 1, options));
+        return $"amqp://guest:guest@{name}:5672";
+    }
+
     /// <summary>Starts a history of operations, which is checked when the body has returned.</summary>
     /// <param name="name">The name of the history in messages and file names.</param>
     /// <param name="model">The consistency model, such as <c>linearizable</c> or <c>counter</c>.</param>

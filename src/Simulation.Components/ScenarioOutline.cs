@@ -16,6 +16,9 @@ public sealed record ScenarioOutline(
     /// <summary>The duration of the run.</summary>
     internal SimDuration Duration { get; init; }
 
+    /// <summary>Whether a component runs a program, such as an application.</summary>
+    internal bool HasPrograms { get; init; }
+
     /// <summary>The names of the workloads.</summary>
     internal IReadOnlyList<string> Workloads { get; init; } = [];
 

@@ -193,7 +193,12 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
         if (File.ReadAllBytes(path).AsSpan().IndexOf("getaddrinfo"u8) >= 0)
         {
             Problem ??=
-                $"The native library {Path.GetFileName(path)} opens its own sockets, which simlab cannot simulate.";
+                $"The native library {Path.GetFileName(path)} opens its own sockets, which simlab cannot simulate."
+                + (
+                    path.Contains("librdkafka", StringComparison.Ordinal)
+                        ? " Confluent.Kafka needs it, and so is not supported. For a model of Kafka, see 'simlab explain kafka'."
+                        : ""
+                );
             throw new PlatformNotSupportedException(Problem);
         }
 

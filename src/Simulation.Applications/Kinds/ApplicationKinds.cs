@@ -17,6 +17,7 @@ internal static class ApplicationKinds
                 SqliteComponent.Kind,
                 ServerComponent.PostgresKind,
                 ServerComponent.RedisKind,
+                RabbitMqDefinition.Kind,
             ],
         };
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Simulation.Applications.Amqp;
 using Simulation.Applications.Servers;
 using Simulation.Components;
 using Simulation.Kernel.Options;
@@ -69,10 +70,10 @@ internal static partial class SettingReferences
                 "add the package Microsoft.Data.Sqlite or Microsoft.EntityFrameworkCore.Sqlite"
             ),
             DotnetOptions { ListenPort: null } => ($"'{name}' has no URL", $"set 'port' in '{name}'"),
-            SqliteOptions or DotnetOptions or ServerOptions => null,
+            SqliteOptions or DotnetOptions or ServerOptions or RabbitMqOptions => null,
             not null => (
                 $"an application cannot connect to '{name}', which is a model without a network protocol",
-                "refer to a component of kind postgres, redis, sqlite or dotnet"
+                "refer to a component of kind postgres, redis, rabbitmq, sqlite or dotnet"
             ),
 
             null when ServerReferences(outline).Contains(name) => null,
@@ -90,7 +91,12 @@ internal static partial class SettingReferences
 
     private static IEnumerable<string> ServerReferences(ScenarioOutline outline) =>
         from component in outline.Components
-        from reference in (component.Value as ServerOptions)?.References(component.Key, nodes: []) ?? []
+        from reference in component.Value switch
+        {
+            ServerOptions server => server.References(component.Key, nodes: []),
+            RabbitMqOptions => RabbitMqOptions.References(component.Key),
+            _ => [],
+        }
         select reference.Reference;
 
     private static bool IsEscaped(Match match) => !match.Groups["name"].Success;

@@ -32,16 +32,23 @@ internal sealed class ServerRelay
     )
     {
         (_server, _network, _owner, _onChanged) = (server, network, owner, onChanged);
-        _listener = CreateSocket(AddressFamily.InterNetworkV6);
-        _listener.Options[SocketOptionLevel.IPv6, SocketOptionName.IPv6Only] = 0;
-        if (_listener.Bind(new IPEndPoint(IPAddress.IPv6Any, port)) != SocketError.Success)
+        _listener = Listen(network, owner, port, onChanged);
+    }
+
+    /// <summary>Returns a socket that listens on all addresses of a server's node.</summary>
+    public static TcpSocket Listen(TcpNetwork network, ProcessScheduler owner, int port, Action onChanged)
+    {
+        var listener = new TcpSocket(network, owner, AddressFamily.InterNetworkV6) { Observer = onChanged };
+        listener.Options[SocketOptionLevel.IPv6, SocketOptionName.IPv6Only] = 0;
+        if (listener.Bind(new IPEndPoint(IPAddress.IPv6Any, port)) != SocketError.Success)
         {
             throw new ServerException(
                 $"{owner.Address.Name} cannot start, because port {port} of its node is in use."
             );
         }
 
-        _listener.Listen(backlog: -1);
+        listener.Listen(backlog: -1);
+        return listener;
     }
 
     /// <summary>Turns on keep-alive for later connections. A value of zero keeps the default of Linux.</summary>
@@ -114,16 +121,13 @@ internal sealed class ServerRelay
         _links.Clear();
     }
 
-    private TcpSocket CreateSocket(AddressFamily family) =>
-        new(_network, _owner, family) { Observer = _onChanged };
-
     private bool OpenLinks()
     {
         bool hasOpened = false;
         while (_server.Machine.Outgoing.TryDequeue(out (ServerSocket Socket, IPEndPoint Target) outgoing))
         {
             hasOpened = true;
-            TcpSocket tcp = CreateSocket(AddressFamily.InterNetwork);
+            var tcp = new TcpSocket(_network, _owner, AddressFamily.InterNetwork) { Observer = _onChanged };
             if (tcp.StartConnect(outgoing.Target) == SocketError.Success)
             {
                 tcp.Stream!.OpaqueContent = Replication;

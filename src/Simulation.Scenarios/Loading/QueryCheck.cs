@@ -29,6 +29,7 @@ internal sealed class QueryCheck(ScenarioOptions options, ProblemList problems)
         )
         {
             Duration = options.Duration,
+            HasPrograms = components.Any(one => one.Kind.Programs is not null),
             Workloads = [.. workloads.Select(workload => workload.Name)],
             PlacesOf = name =>
                 [

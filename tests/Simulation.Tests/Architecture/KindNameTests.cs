@@ -138,7 +138,7 @@ public sealed partial class KindNameTests
         return kinds
             .DistinctBy(kind => kind.Name)
             // These kinds have the names of programs that several commands start.
-            .Where(kind => kind.Name is not ("dotnet" or "postgres" or "redis"))
+            .Where(kind => kind.Name is not ("dotnet" or "postgres" or "redis" or "rabbitmq"))
             .ToDictionary(kind => kind.Name, kind => FolderOf(kind.Owner), StringComparer.Ordinal);
     }
 

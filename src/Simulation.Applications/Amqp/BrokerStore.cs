@@ -1,0 +1,98 @@
+using Simulation.Applications.Amqp.Routing;
+using Simulation.Kernel.Storage;
+
+namespace Simulation.Applications.Amqp;
+
+/// <summary>Keeps a broker's durable definitions and messages in a log on the simulated disk.</summary>
+internal sealed class BrokerStore
+{
+    /// <summary>The log is compacted when it exceeds twice the number of live values by this many records.</summary>
+    private const int GarbageMax = 4_096;
+
+    private readonly Disk _disk;
+    private readonly DiskLog<(long Id, object? Value)> _log;
+    private readonly SortedDictionary<long, object> _live = [];
+    private readonly Queue<(long Ticket, Action Action)> _waiting = new();
+    private long _lastTicket;
+
+    public BrokerStore(Disk disk)
+    {
+        _disk = disk;
+        _log = disk.OpenLog<(long Id, object? Value)>(
+            "broker",
+            size: record => (record.Value as StoredMessage)?.Held.Message.BodyBytes ?? 0
+        );
+        foreach ((long id, object? value) in _log.Sound())
+        {
+            Apply(id, value);
+        }
+    }
+
+    /// <summary>The stored values in the order of their IDs.</summary>
+    public IReadOnlyList<object> Values => [.. _live.Values];
+
+    /// <summary>Whether there are writes for which no sync has been started.</summary>
+    public bool IsDirty { get; private set; }
+
+    /// <inheritdoc cref="IBrokerNode.Store"/>
+    public void Write(long id, object? value)
+    {
+        if (Apply(id, value))
+        {
+            _log.Append((id, value));
+            IsDirty = true;
+        }
+    }
+
+    public void Flush()
+    {
+        if (IsDirty)
+        {
+            Compact();
+            (_lastTicket, IsDirty) = (_disk.Sync(), false);
+        }
+    }
+
+    /// <inheritdoc cref="IBrokerNode.AfterSync"/>
+    public void AfterSync(Action action)
+    {
+        Flush();
+        _waiting.Enqueue((_lastTicket, action));
+        RunSynced();
+    }
+
+    /// <summary>Calls the actions whose writes have become durable.</summary>
+    public void RunSynced()
+    {
+        while (_waiting.Count > 0 && _waiting.Peek().Ticket <= _disk.SyncedTicket)
+        {
+            _waiting.Dequeue().Action();
+        }
+    }
+
+    /// <summary>Updates the live values, and returns whether they have changed.</summary>
+    private bool Apply(long id, object? value)
+    {
+        if (value is null)
+        {
+            return _live.Remove(id);
+        }
+
+        _live[id] = value;
+        return true;
+    }
+
+    private void Compact()
+    {
+        long end = _log.End;
+        if (end - _log.First > 2 * _live.Count + GarbageMax && _disk.MayCompact)
+        {
+            foreach ((long id, object value) in _live)
+            {
+                _log.Append((id, value));
+            }
+
+            _log.TrimBefore(end);
+        }
+    }
+}
