@@ -1,6 +1,7 @@
 using Simulation.Applications.Processes;
 using Simulation.Applications.Threading;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
@@ -50,7 +51,7 @@ internal sealed class ApplicationVerdicts(
         // A crash that fails the run already explains why nothing listened.
         if (
             Options.ListenPort is { } port
-            && (Options.MayCrash || !component.Exits.Exists(IsCrash))
+            && (Options.MayCrash || !component.Exits.Exists(FailsRun))
             && !component.Instances.Any(one => Host.HasListened(one.Node, port))
         )
         {
@@ -60,6 +61,14 @@ internal sealed class ApplicationVerdicts(
         if (Options.MustFinish)
         {
             yield return CheckFinished();
+        }
+
+        foreach ((string name, RealRequestOptions page) in Options.Endpoints)
+        {
+            if (component.RequestErrors.GetValueOrDefault(page) is { } error)
+            {
+                yield return NeverServed(name, page, error);
+            }
         }
 
         foreach (InvariantMonitor invariant in component.Invariants)
@@ -92,7 +101,7 @@ internal sealed class ApplicationVerdicts(
     private ExpectationOutcome CheckCrashes()
     {
         ExpectationOutcome held = Held($"{component.Name} does not crash", "app");
-        if (component.Exits.Find(IsCrash) is not { } crash)
+        if (component.Exits.Find(FailsRun) is not { } crash)
         {
             return component.Instances.Any(instance => instance.HasStarted)
                 ? held
@@ -122,6 +131,9 @@ internal sealed class ApplicationVerdicts(
                 + (Options.MayCrash ? "" : " If that is expected, set 'may-crash'.")
                 + LastLines(crash.Process, crash.Time);
 
+    private bool FailsRun(ApplicationExit exit) =>
+        IsCrash(exit) && exit.Time >= SimTime.Zero + Options.StartPeriod;
+
     private static bool IsCrash(ApplicationExit exit) =>
         exit.UnhandledException is not null || (exit.ExitCode != 0 && !exit.WasTerminated);
 
@@ -139,6 +151,14 @@ internal sealed class ApplicationVerdicts(
             Because = WhyNotListening(port, undisturbed ?? component.Instances[0]),
         };
     }
+
+    private ExpectationOutcome NeverServed(string name, RealRequestOptions page, string error) =>
+        Held($"{component.Name} serves {page.Line.Method} {page.Line.Path}", "endpoints", name) with
+        {
+            Judgement = Judgement.Unknown,
+            Was = "never",
+            Because = $"No request succeeded. The last error was: {error}.",
+        };
 
     private string WhyNotListening(int port, Instance example)
     {

@@ -5,6 +5,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Format;
 
 namespace Simulation.Applications.Kinds;
 
@@ -50,6 +51,10 @@ internal sealed class DotnetComponent
 
     /// <summary>The exits of its instances, in order. A crash of a node is not an exit.</summary>
     public List<ApplicationExit> Exits { get; } = [];
+
+    /// <summary>The last error of each request that was sent, or null once it has succeeded.</summary>
+    public Dictionary<RealRequestOptions, string?> RequestErrors { get; } =
+        new(ReferenceEqualityComparer.Instance);
 
     /// <summary>Returns whether a process is one of the component's gateways or supervisors.</summary>
     public bool IsHelper(ProcessRef process) => process.Name.StartsWith(Name + ".", StringComparison.Ordinal);
@@ -190,6 +195,15 @@ internal sealed class DotnetDefinition : ComponentDefinition<DotnetOptions>
             ? "if 'read', 'write', 'cas' or 'take' defines an HTTP request for each operation in the 'mix'"
             : null;
 
+    internal override IReadOnlyList<EndpointOutline> EndpointOutlines(DotnetOptions options) =>
+        [
+            .. options.Endpoints.Select(one => new EndpointOutline(
+                one.Key,
+                $"{one.Value.Line.Method} {one.Value.Line.Path}",
+                []
+            )),
+        ];
+
     public override IEnumerable<string> CustomEvents(DotnetOptions options) =>
         options.Events.Select(named => named.Key);
 
@@ -203,6 +217,11 @@ internal sealed class DotnetDefinition : ComponentDefinition<DotnetOptions>
         (SimDuration? Time, string Subject, string[] Path)[] starts =
         [
             (options.StartAfter, "the application", ["start-after"]),
+            (
+                options.StartPeriod > SimDuration.Zero ? options.StartPeriod + options.RestartAfter : null,
+                "an instance that crashes late in this period",
+                ["start-period"]
+            ),
             (options.Rollout?.At, "the rollout", [DotnetComponent.RolloutKey, "at"]),
         ];
         return SettingReferences

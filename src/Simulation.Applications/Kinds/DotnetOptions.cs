@@ -1,4 +1,5 @@
 using Simulation.Applications.Processes;
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
@@ -7,7 +8,7 @@ using Simulation.Scenarios.Format;
 namespace Simulation.Applications.Kinds;
 
 /// <summary>The options of a component that runs the user's .NET application.</summary>
-internal sealed record DotnetOptions : IValidatedOptions
+internal sealed record DotnetOptions : IValidatedOptions, IConditionalOptions
 {
     private const int DefaultPort = 8080;
 
@@ -57,6 +58,13 @@ internal sealed record DotnetOptions : IValidatedOptions
     [Option("The HTTP request that dequeues a value.")]
     public RealRequestOptions? Take { get; init; }
 
+    [Option(
+        "The pages that workloads select with 'endpoint', by name, such as {home: {get: /}}. Only the success of a "
+            + "request is checked. Use it instead of 'read', 'write', 'cas' and 'take'.",
+        SuggestedFor = "pages"
+    )]
+    public IReadOnlyList<KeyValuePair<string, RealRequestOptions>> Endpoints { get; init; } = [];
+
     [Option("The conditions that the application must meet, by name. A violation fails the run.")]
     public IReadOnlyList<KeyValuePair<string, InvariantOptions>> Invariants { get; init; } = [];
 
@@ -74,6 +82,18 @@ internal sealed record DotnetOptions : IValidatedOptions
         Min = "100ms"
     )]
     public SimDuration? RestartAfter { get; init; }
+
+    [Option(
+        "Whether an instance that exits with code 0, such as a database migration, is never started again."
+    )]
+    public bool MayFinish { get; init; }
+
+    [Option(
+        "The time from the start of the run in which a crash does not fail it, because a dependency may not be "
+            + "ready. Requires 'restart-after'.",
+        Min = "0s"
+    )]
+    public SimDuration StartPeriod { get; init; }
 
     [Option(
         "Whether the application is a job, such as a test client, that must exit with code 0 on every node."
@@ -115,7 +135,9 @@ internal sealed record DotnetOptions : IValidatedOptions
 
     /// <summary>Whether workloads or invariants send HTTP requests to the application.</summary>
     public bool IsCalled =>
-        (Read ?? Write ?? Cas ?? Take) is not null || Invariants.Any(named => named.Value.Get is not null);
+        (Read ?? Write ?? Cas ?? Take) is not null
+        || Endpoints.Count > 0
+        || Invariants.Any(named => named.Value.Get is not null);
 
     /// <summary>The port on which the application must listen, or null if it need not listen.</summary>
     public int? ListenPort => Port ?? (IsCalled ? DefaultPort : null);
@@ -124,10 +146,23 @@ internal sealed record DotnetOptions : IValidatedOptions
     public IEnumerable<string> SinglePlaces =>
         ThreadSwitches.Where(place => place is not (ProcessSwitches.Projects or ProcessSwitches.Packages));
 
+    /// <inheritdoc/>
+    public IEnumerable<OptionCondition> Conditions =>
+        [
+            OptionCondition.Requires("'restart-after'", RestartAfter is not null, "start-period"),
+            OptionCondition.Excludes("'may-crash'", MayCrash, "start-period"),
+            OptionCondition.Excludes("'must-finish'", MustFinish, "may-finish"),
+            OptionCondition.Excludes("'endpoints'", Endpoints.Count > 0, "read", "write", "cas", "take"),
+        ];
+
     /// <summary>Returns the request that performs an operation, or null if there is none.</summary>
-    public RealRequestOptions? RequestFor(KvFunction function) =>
+    /// <param name="endpoint">The name of the endpoint, or null for the first.</param>
+    public RealRequestOptions? RequestFor(KvFunction function, string? endpoint = null) =>
         function switch
         {
+            _ when Endpoints.Count > 0 => Endpoints
+                .FirstOrDefault(one => one.Key == endpoint, Endpoints[0])
+                .Value,
             KvFunction.Read or KvFunction.ReadSet or KvFunction.ReadCounter => Read,
             KvFunction.Write or KvFunction.AddElement or KvFunction.Enqueue or KvFunction.Increment => Write,
             KvFunction.Cas => Cas,
@@ -158,6 +193,17 @@ internal sealed record DotnetOptions : IValidatedOptions
             if (name.Length == 0 || name.Contains('='))
             {
                 yield return ("env", $"'{name}' is not a valid variable name: write env: {{NAME: value}}");
+            }
+        }
+
+        foreach ((string name, RealRequestOptions request) in Endpoints)
+        {
+            if (request is { Value: not null } or { Mismatch.Count: > 0 })
+            {
+                yield return (
+                    "endpoints",
+                    $"only the success of '{name}' is checked: remove 'value' and 'mismatch'"
+                );
             }
         }
 

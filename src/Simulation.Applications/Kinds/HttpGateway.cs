@@ -15,6 +15,9 @@ namespace Simulation.Applications.Kinds;
 /// </summary>
 internal sealed class HttpGateway : IDisposable
 {
+    /// <summary>The markup with which Blazor ends a streamed page that has failed after sending status 200.</summary>
+    private const string StreamedError = "<blazor-ssr><template type=\"error\">";
+
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(100);
 
     private readonly DotnetComponent _component;
@@ -96,7 +99,7 @@ internal sealed class HttpGateway : IDisposable
 
     private async Task<KvReply> Execute(KvRequest request)
     {
-        if (_component.Options.RequestFor(request.Function) is not { } template)
+        if (_component.Options.RequestFor(request.Function, request.Endpoint?.Name) is not { } template)
         {
             return KvReply.To(request, KvStatus.Refused, "the application has no request for this operation");
         }
@@ -108,13 +111,16 @@ internal sealed class HttpGateway : IDisposable
             body,
             request.TimeLeft?.ToTimeSpan() ?? DefaultTimeout
         );
-        bool isRead = KvFunctions.IsRead(request.Function);
+        bool isPage = _component.Options.Endpoints.Count > 0;
+        response = isPage ? CheckPage(template, response) : response;
+        bool isRead = !isPage && KvFunctions.IsRead(request.Function);
         return response.Status switch
         {
             Response.NotSent => KvReply.Unreachable(request.Operation).For(request) with
             {
                 Reason = response.Error,
             },
+            var status when isPage && template.IsSuccess(status) => KvReply.To(request, KvStatus.Done),
             var status when template.IsSuccess(status) => Success(request, template, response.Body),
             var status when template.Mismatch.Contains(status) => KvReply.To(request, KvStatus.Mismatch),
             var status when isRead && template.IsMissingKey(status) => Success(request, template, "null"),
@@ -125,6 +131,22 @@ internal sealed class HttpGateway : IDisposable
             ),
             _ => KvReply.To(request, KvStatus.Unknown, response.Error),
         };
+    }
+
+    /// <summary>Turns a streamed error into a failure, and records whether the page has ever worked.</summary>
+    private Response CheckPage(RealRequestOptions page, Response response)
+    {
+        if (response.Body.Contains(StreamedError, StringComparison.Ordinal))
+        {
+            response = new Response(Response.None, "", "an exception while the page was streamed");
+        }
+
+        if (_component.RequestErrors.GetValueOrDefault(page, "") is not null)
+        {
+            _component.RequestErrors[page] = page.IsSuccess(response.Status) ? null : response.Error;
+        }
+
+        return response;
     }
 
     private static KvReply Success(KvRequest request, RealRequestOptions template, string body)

@@ -38,9 +38,11 @@ internal sealed class Instance
 
     /// <summary>Whether the application is a job that has exited with code 0 without being asked to.</summary>
     public bool HasFinished =>
-        Options.MustFinish
+        (Options.MustFinish || Options.MayFinish)
         && _component.Exits.Exists(exit =>
-            exit is { ExitCode: 0, WasTerminated: false } && exit.Node == Node.Name
+            exit is { ExitCode: 0, WasTerminated: false }
+            && exit.Node == Node.Name
+            && (Options.MustFinish || exit.UnhandledException is null)
         );
 
     /// <summary>Whether the new version has started and listens on its port, if it has one.</summary>

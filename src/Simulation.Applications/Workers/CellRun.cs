@@ -71,7 +71,7 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
 
             reply = _deployed!.Host.IsolationProblem is { } problem
                 ? Aborted(cell, problem)
-                : new RunReply(WithVerdicts(result), _states);
+                : new RunReply(new MissingEvidence(cell).ApplyTo(WithVerdicts(result)), _states);
         }
         catch (SimulationFailure failure) when (failure.InnerException is ApplicationBlockedException)
         {

@@ -16,6 +16,10 @@ internal sealed class SurveyCells(SurveyPlan plan)
         ),
     ];
 
+    private readonly ILookup<string, AssumptionOptions> _missingDependencies = Assumptions
+        .OfIncompleteApplications(plan.Cell)
+        .ToLookup(one => one.Component, one => one.Assumption, StringComparer.Ordinal);
+
     /// <summary>Returns cells without numbers, for a row that has no usable run.</summary>
     public IReadOnlyList<SurveyCell> Unknown() =>
         [.. plan.Cell.Workloads.Select(workload => new SurveyCell(workload.Name, [], Certainty.Unknown))];
@@ -34,19 +38,34 @@ internal sealed class SurveyCells(SurveyPlan plan)
 
     /// <summary>Returns the cells of a fault.</summary>
     /// <param name="runs">The run as written, followed by one for each of the plan's sets of alternatives.</param>
-    public IReadOnlyList<SurveyCell> Of(SingleFault fault, IReadOnlyList<FaultMeasurement> runs) =>
+    public IReadOnlyList<SurveyCell> Of(
+        SingleFault fault,
+        IReadOnlyList<FaultMeasurement> runs,
+        FaultMeasurement baseline
+    ) =>
         [
             .. plan.Cell.Workloads.Select(
-                (_, index) => CellOf(fault, index, [.. runs.Select(run => run.Workloads[index])])
+                (_, index) =>
+                    CellOf(
+                        fault,
+                        index,
+                        [.. runs.Select(run => run.Workloads[index])],
+                        baseline.Workloads[index]
+                    )
             ),
         ];
 
-    private SurveyCell CellOf(SingleFault fault, int index, WorkloadEffect[] effects)
+    private SurveyCell CellOf(SingleFault fault, int index, WorkloadEffect[] effects, WorkloadEffect healthy)
     {
         WorkloadOptions workload = plan.Cell.Workloads[index];
         ILookup<AssumptionMark, AssumptionOptions> marked = _assumptionsByWorkload[index]
+            .Concat(_missingDependencies[fault.Component ?? ""])
             .ToLookup(one => one.Marks);
-        if (marked.Contains(AssumptionMark.Unknown) || effects[0].Requests == 0)
+        bool isBrokenAnyway =
+            fault != SingleFault.None
+            && healthy.Failed == healthy.Requests
+            && WorkloadReach.RequestsPage(plan.Cell, workload);
+        if (marked.Contains(AssumptionMark.Unknown) || effects[0].Requests == 0 || isBrokenAnyway)
         {
             return new SurveyCell(workload.Name, [], Certainty.Unknown)
             {

@@ -67,6 +67,7 @@ internal static class SurveyNotes
     public static string? UnreachedNote(SurveyPlan plan, SingleFault fault) =>
         fault.Component is { } component
         && plan.Cell.Workloads.Count > 0
+        && plan.Cell.Programs.Count == 0
         && !plan.Cell.Workloads.Any(workload => WorkloadReach.Includes(plan.Cell, workload, component))
             ? "no request waits for it"
             : null;
@@ -112,13 +113,16 @@ internal static class SurveyNotes
                 ? "The scenario has no workload, so only its expectations and background delays are compared."
                 : null,
             .. WorkloadCaveats(cell, baseline),
+            .. (cell.Programs.Count == 0 ? [] : baseline?.Broken ?? []).Select(check =>
+                $"'{check}' does not hold even without a fault."
+            ),
             plan.DisabledAutoscalers.Count == 0
                 ? null
                 : "Autoscalers are turned off, because traced times are not CPU times.",
             unhosted.Length == 0
                 ? null
                 : $"Components that run no process have no rows: {string.Join(", ", unhosted)}.",
-            cell.Options.Assumptions.Count == 0
+            cell.Options.Assumptions.Count == 0 || cell.Programs.Count > 0
                 ? null
                 : "Nodes have no rows, because traces do not show which processes share one.",
             PlaceFaults.UnusedNote(cell.Options.Topology, census),
@@ -134,12 +138,18 @@ internal static class SurveyNotes
         )
         {
             string name = cell.Workloads[index].Name;
-            if (effect.Requests < SurveySchedule.RequestsWanted)
+            if (effect.Requests < SurveySchedule.RequestsWantedIn(cell))
             {
                 yield return effect.Requests == 0
                     ? $"{name} sends no requests during the faults. Use --fault-at to move them."
                     : $"{name} sends only {Figures.Some(effect.Requests, "request")} during each fault, so its results "
                         + "are less precise. Use --fault-for to measure for longer.";
+            }
+
+            if (effect.Failed > 0 && WorkloadReach.RequestsPage(cell, cell.Workloads[index]))
+            {
+                yield return $"{name} fails {SurveyCell.Percent(effect)} of its requests even without a fault. "
+                    + "'simlab run' shows why.";
             }
 
             if (effect.Violated.Count > 0)

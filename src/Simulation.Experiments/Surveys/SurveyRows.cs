@@ -82,7 +82,7 @@ internal sealed class SurveyRows(
             };
         }
 
-        IReadOnlyList<SurveyCell> cells = _cells.Of(fault, runs);
+        IReadOnlyList<SurveyCell> cells = _cells.Of(fault, runs, baseline);
         List<string> notes = [.. SurveyNotes.EffectsOf(plan, runs[0], baseline)];
         (WorkloadEffect Now, WorkloadEffect Before)[] pairs =
         [

@@ -12,7 +12,10 @@ namespace Simulation.Cli.Surveys;
 internal sealed record SurveySchedule(SimDuration Start, SimDuration Window, SimDuration Recovery)
 {
     /// <summary>The number of requests that each workload should send in the window.</summary>
-    public const int RequestsWanted = 1_000;
+    private const int RequestsWanted = 1_000;
+
+    /// <summary>The same number for an application's page, whose real code costs far more than a model.</summary>
+    private const int PageRequestsWanted = 100;
 
     /// <summary>Limits the requests in the window times the number of components, to bound the cost of a run.</summary>
     private const double WorkMax = 80_000;
@@ -74,6 +77,12 @@ internal sealed record SurveySchedule(SimDuration Start, SimDuration Window, Sim
         };
     }
 
+    /// <summary>Returns the number of requests that each workload should send in the window.</summary>
+    public static int RequestsWantedIn(ScenarioCell cell) =>
+        cell.Workloads.Any(workload => WorkloadReach.RequestsPage(cell, workload))
+            ? PageRequestsWanted
+            : RequestsWanted;
+
     private static SimDuration WindowOf(ScenarioCell cell)
     {
         double[] rates =
@@ -86,7 +95,7 @@ internal sealed record SurveySchedule(SimDuration Start, SimDuration Window, Sim
         }
 
         // The margin covers the variation of random arrivals.
-        double wanted = RequestsWanted * 1.08 / rates.Min();
+        double wanted = RequestsWantedIn(cell) * 1.08 / rates.Min();
         double affordable = WorkMax / cell.Components.Count / rates.Sum();
         double seconds = Math.Min(wanted, affordable);
         return ((int)Math.Ceiling(Math.Clamp(seconds, WindowSecondsMin, WindowSecondsMax) - 1e-6)).Seconds;

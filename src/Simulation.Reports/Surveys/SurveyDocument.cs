@@ -118,6 +118,10 @@ internal static class SurveyDocument
 
     private static string? DescribeHidden(SurveyRow[] hidden)
     {
+        int unknown = hidden.Count(row =>
+            row is { Status: RowStatus.Measured, IsHarmful: false }
+            && row.Cells.Any(cell => cell.Certainty == Certainty.Unknown)
+        );
         (int Count, string What)[] groups =
         [
             (
@@ -125,9 +129,10 @@ internal static class SurveyDocument
                 "with a smaller effect"
             ),
             (
-                hidden.Count(row => row is { Status: RowStatus.Measured, IsHarmful: false }),
+                hidden.Count(row => row is { Status: RowStatus.Measured, IsHarmful: false }) - unknown,
                 "without a visible effect"
             ),
+            (unknown, "with an unknown effect"),
             (
                 hidden.Count(row => row.Status == RowStatus.NoEffect),
                 "not tested because they touched nothing"

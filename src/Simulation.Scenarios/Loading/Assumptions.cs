@@ -66,6 +66,16 @@ internal static class Assumptions
             .Select(one => one.Name)
             .FirstOrDefault();
 
+    /// <summary>Returns the assumptions that mark an application as unknown, because a dependency is missing.</summary>
+    public static IEnumerable<(string Component, AssumptionOptions Assumption)> OfIncompleteApplications(
+        ScenarioCell cell
+    ) =>
+        from assumption in cell.Options.Assumptions
+        where assumption.Marks == AssumptionMark.Unknown
+        let name = ComponentOf(assumption, cell)
+        where name is not null && ComponentGraph.Find(cell.Components, name)?.Kind.Programs is not null
+        select (name, assumption);
+
     /// <summary>Returns whether an assumption affects the results of a workload.</summary>
     public static bool Affects(AssumptionOptions assumption, ScenarioCell cell, string workload)
     {

@@ -96,6 +96,11 @@ internal static class WorkloadReach
     public static string? RouteOf(ScenarioCell cell, WorkloadOptions workload) =>
         ComponentGraph.Find(cell.Components, workload.Target)?.EndpointFor(workload.Endpoint)?.Route;
 
+    /// <summary>Returns whether a workload calls an endpoint of the user's application.</summary>
+    public static bool RequestsPage(ScenarioCell cell, WorkloadOptions workload) =>
+        ComponentGraph.Find(cell.Components, workload.Target)
+            is { Kind.Programs: not null, Endpoints.Count: > 0 };
+
     /// <summary>Returns the calls of which one carries a client's operation further.</summary>
     public static IEnumerable<EndpointCall> ForwardedBy(PlannedComponent component, string? endpoint)
     {
