@@ -17,6 +17,7 @@ internal static class ApplicationSamples
         ("akka-cluster", "run first-seed-node.yaml"),
         ("postgres", "sweep lost-update.yaml --seeds 1..10"),
         ("redis", "sweep lock.yaml --seeds 1..10"),
+        ("aspire", "run dual-write.yaml"),
     ];
 
     /// <summary>The template names, such as <c>dotnet-payments</c>.</summary>

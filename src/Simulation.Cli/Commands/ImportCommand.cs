@@ -1,9 +1,11 @@
 using System.CommandLine;
+using Simulation.Cli.Flags;
 using Simulation.Cli.Importing;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Import;
+using Simulation.Import.Aspire;
 using Simulation.Import.Writing;
 using Simulation.Kernel.Quantities;
 using Simulation.Reports;
@@ -17,18 +19,20 @@ internal sealed class ImportCommand : Command
     private const string HelpText = """
         Build a scenario from traces (OTLP, Jaeger or Zipkin v2 JSON) and Kubernetes or Istio manifests.
         Writes NAME.yaml with its tables in NAME/, and creates NAME.facts.yaml, in which you state what the traces
-        do not show. Import reads only files and opens no network connection.
+        do not show. This reads only files and opens no network connection.
+        An Aspire AppHost, which is built and run, or its manifest gives a scenario of your real applications.
 
         Examples:
           simlab import --example
           simlab import traces/ k8s/ --name tickets
           simlab import traces.json.gz --sampled 10% --against peak-hour/
+          simlab import Shop.AppHost --name shop
         """;
 
     private const double RateMax = 1_000_000;
 
     private readonly Argument<string[]> _paths = CommonOptions.FilesArgument(
-        "Files or folders with traces and manifests, plain or gzipped."
+        "Files or folders with traces and manifests, plain or gzipped, or one Aspire AppHost or manifest."
     );
     private readonly Option<bool> _example = CommonOptions.Flag(
         "--example",
@@ -64,7 +68,8 @@ internal sealed class ImportCommand : Command
     private readonly Option<double?> _rate = QuantityOption(
         "--rate",
         "RATE",
-        "The total request rate, such as 200/s. Required for under 30 traces. Default: the traced rate.",
+        "The total request rate, such as 200/s. Required for under 30 traces. Default: the traced rate, "
+            + "or 4/s for each Aspire page.",
         "a rate above zero and up to 1000000/s, such as 200/s",
         text =>
             QuantityText.TryRate(text, out Rate rate, out _) && rate.PerSecond is > 0 and <= RateMax
@@ -85,6 +90,21 @@ internal sealed class ImportCommand : Command
         "--against",
         "TRACES",
         "Predict a second capture, such as peak hour, and print the error. Can be repeated."
+    );
+    private readonly Option<string[]> _pages = ListOption(
+        "--page",
+        "PAGE",
+        "Request this page of an Aspire project, such as web/items/1 or 'POST api/orders/{value}'. Can be repeated. "
+            + "Default: the GET routes that need no argument or login."
+    );
+    private readonly Option<string[]> _without = ListOption(
+        "--without",
+        "RESOURCE",
+        "Leave out an Aspire resource that the others do not need, such as a log server. Can be repeated."
+    );
+    private readonly Option<bool> _noExtensions = CommonOptions.Flag(
+        "--no-extensions",
+        "Refuse to build and run an Aspire AppHost."
     );
     private readonly Option<bool> _force = CommonOptions.Flag(
         "--force",
@@ -122,6 +142,9 @@ internal sealed class ImportCommand : Command
             _entry,
             _namespace,
             _against,
+            _pages,
+            _without,
+            _noExtensions,
             _force,
             _format,
         ];
@@ -130,7 +153,11 @@ internal sealed class ImportCommand : Command
             Add(option);
         }
 
-        SetAction(parsed => Run(parsed, shell, laboratory));
+        SetAction(parsed =>
+            (parsed.GetValue(_paths) ?? []).Any(AspireImportRun.Accepts)
+                ? RunAspire(parsed, shell, laboratory)
+                : Run(parsed, shell, laboratory)
+        );
     }
 
     private static string? NameProblem(string name) =>
@@ -172,8 +199,43 @@ internal sealed class ImportCommand : Command
             },
         };
 
+    private int RunAspire(ParseResult parsed, Shell shell, ILaboratory laboratory)
+    {
+        IgnoredOptions.Reject(
+            parsed,
+            "does not apply to an Aspire application",
+            _facts.Name,
+            _sampled.Name,
+            _entry.Name,
+            _namespace.Name,
+            _against.Name
+        );
+        if (parsed.GetValue(_paths) is not [string path])
+        {
+            throw new CommandFailure(
+                ExitCode.WrongCommand,
+                "import an Aspire AppHost or manifest without other files"
+            );
+        }
+
+        AspireOptions options = new(parsed.GetValue(_name)!, parsed.GetValue(_out) ?? "")
+        {
+            Pages = parsed.GetValue(_pages) ?? [],
+            Without = parsed.GetValue(_without) ?? [],
+            Rate = parsed.GetValue(_rate),
+        };
+        AspireImportRun run = new(shell, laboratory, options)
+        {
+            OverwritesEdits = parsed.GetValue(_force),
+            RefusesCode = parsed.GetValue(_noExtensions),
+            PrintsJson = parsed.GetValue(_format) == OutputFormat.Json,
+        };
+        return (int)run.Execute(path);
+    }
+
     private int Run(ParseResult parsed, Shell shell, ILaboratory laboratory)
     {
+        IgnoredOptions.Reject(parsed, "needs an Aspire AppHost or manifest", _pages.Name, _without.Name);
         bool isExample = parsed.GetValue(_example);
         string name =
             isExample && parsed.GetResult(_name)!.Implicit ? ExampleCapture.Name : parsed.GetValue(_name)!;

@@ -130,7 +130,8 @@ internal static class ImportText
             + (subjects.Length == 0 ? "" : $" ({string.Join(", ", subjects.Take(SubjectsMax))}{more})");
     }
 
-    private static void AppendList(
+    /// <summary>Appends one line for each item, with a heading before the first.</summary>
+    public static void AppendList(
         StringBuilder text,
         string heading,
         IEnumerable<string> items,

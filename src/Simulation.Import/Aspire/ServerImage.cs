@@ -1,0 +1,74 @@
+using System.Text.RegularExpressions;
+using Simulation.Import.Input;
+
+namespace Simulation.Import.Aspire;
+
+/// <summary>Translates the containers of PostgreSQL, Redis and RabbitMQ.</summary>
+internal static partial class ServerImage
+{
+    /// <summary>Returns the kind of a container, or else the reason why it is not simulated.</summary>
+    public static (string? Kind, string? Unsupported) Classify(YamlValue container)
+    {
+        string? kind = NameOf(container) switch
+        {
+            "postgres" or "postgresql" or "pgvector" or "postgis" => Resource.Postgres,
+            "redis" or "valkey" => Resource.Redis,
+            "rabbitmq" => Resource.RabbitMq,
+            _ => null,
+        };
+        bool hasFiles = container["bindMounts"]
+            .Items.Any(mount => !DataFolder().IsMatch(mount["target"].Text ?? ""));
+        return container["image"].Text is not { } image ? (null, "a container built from a Dockerfile")
+            : kind is null ? (null, $"image {image}")
+            : hasFiles ? (null, "a server with mounted scripts or settings")
+            : (kind, null);
+    }
+
+    /// <summary>Returns the PostgreSQL extension that an image adds, or null.</summary>
+    public static string? ExtensionOf(Resource server) =>
+        NameOf(server.Json) switch
+        {
+            "pgvector" => "vector",
+            "postgis" => "postgis",
+            _ => null,
+        };
+
+    /// <summary>Returns the settings on a server's command line, and whether each can be kept.</summary>
+    public static IEnumerable<(string Name, string Value, bool IsKept)> SettingsOf(Resource server) =>
+        from match in Setting()
+            .Matches(string.Concat(server.Json["args"].Items.Select(one => " " + one.Text)))
+        group match.Groups["value"].Value.Trim(' ', '"', '\'') by match.Groups["name"].Value into setting
+        where setting.Key != "requirepass"
+        let value = setting.Key == "save" ? string.Join(' ', setting) : setting.Last()
+        select (
+            setting.Key,
+            value,
+            server.Kind != Resource.RabbitMq
+                && KeptSetting().IsMatch(setting.Key)
+                && !value.ContainsAny('{', '$')
+        );
+
+    /// <summary>Returns the text that replaces a server's credential, or null for any other variable.</summary>
+    public static string? CredentialFor(string variable) =>
+        variable switch
+        {
+            "POSTGRES_USER" => "app",
+            "POSTGRES_PASSWORD" or "RABBITMQ_DEFAULT_USER" or "RABBITMQ_DEFAULT_PASS" => "guest",
+            "REDIS_PASSWORD" or "VALKEY_PASSWORD" => "",
+            _ => null,
+        };
+
+    private static string? NameOf(YamlValue container) =>
+        container["image"].Text?.Split('/')[^1].Split(':', '@')[0];
+
+    [GeneratedRegex("^/(?:data|var/lib|bitnami)(?:/|$)")]
+    private static partial Regex DataFolder();
+
+    [GeneratedRegex(@" (?:--(?<name>[\w.-]+)=?|-c (?<name>[\w.]+)=)(?<value>.*?)(?= --| -c |$)")]
+    private static partial Regex Setting();
+
+    [GeneratedRegex(
+        "^(?:save$|append|max|notify-|databases$|default_|wal_level$|synchronous_commit$)|timeout$"
+    )]
+    private static partial Regex KeptSetting();
+}
