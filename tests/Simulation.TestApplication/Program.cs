@@ -17,6 +17,11 @@ switch (args[0])
         }
 
         break;
+    case "pages" or "routes":
+        await PageCases.ServeAsync(onlyListsRoutes: args[0] == "routes");
+        break;
+    case "migrate":
+        return DateTime.UtcNow.Second < 2 ? 1 : 0;
     case "storage":
         await StorageCases.RunAsync(args[1], args[2]);
         break;

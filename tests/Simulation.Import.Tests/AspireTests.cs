@@ -1,0 +1,172 @@
+using Simulation.Import.Aspire;
+using Simulation.Import.Input;
+
+namespace Simulation.Import.Tests;
+
+/// <summary>Imports Aspire manifests, which are written here with single quotes.</summary>
+public sealed class AspireTests : ImportTestBase
+{
+    private const string Servers = """
+        'pw': {'type': 'parameter.v0', 'inputs': {'value': {'secret': true, 'default': {'value': 'hunter2'}}}},
+        'pw-uri': {'type': 'annotated.string', 'value': '{pw.value}', 'filter': 'uri'},
+        'size': {'type': 'parameter.v0', 'inputs': {'value': {'type': 'string'}}},
+        'PG': {'type': 'container.v1', 'image': 'docker.io/pgvector/pgvector:pg17', 'bindings': {'tcp': {}}},
+        'orders': {'type': 'value.v0', 'connectionString': '{PG.connectionString};Database=orders'},
+        'cache': {'type': 'container.v0', 'image': 'redis:8', 'bindings': {'tcp': {}},
+          'args': ['-c', 'redis-server --requirepass hunter2 --save 60 1 --masterauth hunter2']},
+        'api': {'type': 'project.v1', 'path': 'A.csproj', 'bindings': {'https': {'scheme': 'https'}}}
+        """;
+
+    private static readonly AspireOptions Options = new("it", "")
+    {
+        FindAssembly = _ => typeof(AspireTests).Assembly.Location,
+    };
+
+    [Theory]
+    [InlineData("{orders.connectionString}", "Host={pg.host};Username=app;Database=orders")]
+    [InlineData("{cache.connectionString}", "{cache}")]
+    [InlineData("redis://:{pw-uri.value}@{cache.bindings.tcp.host}", "redis://{cache.host}")]
+    [InlineData("postgresql://postgres:{pw.value}@{PG.bindings.tcp.host}", "postgresql://app@{pg.host}")]
+    [InlineData("{api.bindings.https.url}/a", "http://api-1:8080/a")]
+    [InlineData("{size.value} of {cache}", "12 of {{cache}}")]
+    public void A_reference_becomes_an_address_in_the_simulation(string written, string expected)
+    {
+        Write("appsettings.json", """{"Parameters": {"size": 12}}""");
+
+        Assert.Contains($"X: \"{expected}\"\n", ScenarioOf($"'env': {{'X': '{written}'}}"));
+    }
+
+    [Theory]
+    [InlineData("databases: [\"orders\"]")]
+    [InlineData("extensions: [vector]")]
+    [InlineData("save: \"60 1\"")]
+    [InlineData("services__api__http__0: \"http://api-1:8080\"")]
+    public void Servers_and_service_discovery_keep_their_configuration(string expected) =>
+        Assert.Contains(
+            expected,
+            ScenarioOf(
+                "'env': {'A': '{orders.connectionString}', 'services__api__https__0': '{api.bindings.https.url}'}"
+            )
+        );
+
+    [Theory]
+    [InlineData("'env': {'X': '{pw.value} {pw.inputs.value} {pw-uri.value}'}")]
+    [InlineData("'env': {'Stripe__ApiKey': 'hunter2', 'DB_PASS': 'hunter2', 'ApiKeys__0': 'hunter2'}")]
+    [InlineData("'env': {'Jwt__Key': 'hunter2{pw.value}'}")]
+    [InlineData("'env': {'X': '{orders.connectionString};Password=a hunter2;Timeout=3'}")]
+    [InlineData("'env': {'X': 'https://me:hunter2@example.test/?sig=hunter2'}")]
+    [InlineData("'env': {'X': 'http://me:hunter2@{api.bindings.https.host}'}")]
+    [InlineData("'env': {'X': 'Bearer hunter2', 'Y': 'sk_hunter2abcdefghijklm345'}")]
+    [InlineData(@"'env': {'X': '{\'password\': \'hunter2\'}'}")]
+    [InlineData("'args': ['--token', 'hunter2', '--password=hunter2']")]
+    public void No_secret_is_copied(string keys)
+    {
+        Write("appsettings.json", """{"Parameters": {"pw": "hunter2"}}""");
+
+        Assert.DoesNotContain("hunter2", ScenarioOf(keys));
+    }
+
+    [Theory]
+    [InlineData("'type': 'container.v0', 'image': 'mongo:8'")]
+    [InlineData("'type': 'container.v1', 'build': {'context': '.'}")]
+    [InlineData("'type': 'container.v0', 'image': 'postgres', 'bindMounts': [{'target': '/init'}]")]
+    [InlineData("'type': 'azure.bicep.v1'")]
+    [InlineData("'type': 'executable.v0'")]
+    [InlineData("'type': 'parameter.v0', 'connectionString': '{x.value}'")]
+    [InlineData("'type': 'value.v0', 'connectionString': 'Host=example.test'")]
+    [InlineData("'error': 'not supported'")]
+    public void An_unsupported_resource_marks_the_projects_that_reach_it_unless_it_is_optional(string keys)
+    {
+        string resources = $$"""
+            'x': { {{keys}} },
+            'a': {'type': 'project.v0', 'path': 'a', 'bindings': {'h': {} },
+              'env': {'ConnectionStrings__x': '{x.connectionString}', 'B': '{b.bindings.h.url}'} },
+            'b': {'type': 'project.v0', 'path': 'b', 'bindings': {'h': {} }, 'args': ['{a.bindings.h.url}']},
+            'c': {'type': 'project.v0', 'path': 'c'}
+            """;
+
+        AspireApplication application = ImportManifest(resources, Options);
+
+        Assert.Equal(["a", "b"], application.Incomplete.Select(one => one.Name));
+        Assert.StartsWith("x (", Assert.Single(application.Log.NotModelled));
+        Assert.Empty(ImportManifest(resources, Options with { Without = ["x"] }).Incomplete);
+    }
+
+    [Fact]
+    public void A_parameter_without_a_value_is_not_invented() =>
+        Assert.Contains("web depends on size", ScenarioOf("'args': ['{size.value}']"));
+
+    [Theory]
+    [InlineData("'args': ['{order.value}']", ":2:10: there is no resource 'order'; did you mean 'orders'?")]
+    [InlineData("'args': ['{api.bindings.grpc.url}']", ":2:10: 'api' has no 'bindings.grpc.url'")]
+    [InlineData("'args': ['{orders.conectionString}']", ":2:10: 'orders' has no 'conectionString'")]
+    [InlineData("'value': '{web.value}', 'args': ['{web.value}']", "cycle: web.value -> web.value")]
+    [InlineData("'args' []", ":2:8: malformed JSON")]
+    [InlineData("'env': ['A=1']", "'web' needs an object as its 'env'")]
+    public void A_mistake_is_reported_with_its_position(string keys, string expected) =>
+        Assert.Contains(expected, Assert.Throws<ImportException>(() => ScenarioOf(keys)).Message);
+
+    [Fact]
+    public void An_expansion_that_doubles_at_each_level_is_refused()
+    {
+        string levels = string.Concat(
+            Enumerable
+                .Range(0, 30)
+                .Select(level =>
+                    $"'v{level + 1}': {{'type': 'value.v0', 'value': '{{v{level}.value}}{{v{level}.value}}'}},"
+                )
+        );
+        const string Project =
+            "'v0': {'type': 'project.v0', 'path': 'a', 'value': 'x', 'args': ['{v30.value}']}";
+
+        Assert.Contains(
+            "expands to more than",
+            Assert.Throws<ImportException>(() => ImportManifest(levels + Project, Options)).Message
+        );
+    }
+
+    [Theory]
+    [InlineData("A/bin/Release/net10.0/Shop")]
+    [InlineData("artifacts/bin/A/debug/Shop")]
+    public void A_project_must_be_built(string output)
+    {
+        const string Project = "'a': {'type': 'project.v0', 'path': 'A/A.csproj'}";
+        Write(
+            "A/A.csproj",
+            "<Project><PropertyGroup><AssemblyName>Shop</AssemblyName></PropertyGroup></Project>"
+        );
+        Assert.Contains(
+            "no build of 'a'",
+            Assert.Throws<ImportException>(() => ImportManifest(Project, new("it", ""))).Message
+        );
+
+        Write(output + ".runtimeconfig.json", "{}");
+        string assembly = Path.GetFullPath(Write(output + ".dll", ""));
+
+        Assert.Equal(assembly, ImportManifest(Project, new("it", "")).Components[0].Assembly);
+    }
+
+    [Theory]
+    [InlineData("/cart", "write a project and a path")]
+    [InlineData("cache/", "not a simulated project")]
+    [InlineData("api/items/{id}", "replace {id} with a value")]
+    public void An_invalid_page_is_refused(string page, string expected) =>
+        Assert.Contains(
+            expected,
+            Assert
+                .Throws<ImportException>(() => ImportManifest(Servers, Options with { Pages = [page] }))
+                .Message
+        );
+
+    private string ScenarioOf(string keys)
+    {
+        string resources = $"'web': {{'type': 'project.v0', 'path': 'W.csproj',\n{keys} }},\n{Servers}";
+        return new AspireWriter(ImportManifest(resources, Options), Options).Write().Text.ToString();
+    }
+
+    private AspireApplication ImportManifest(string resources, AspireOptions options) =>
+        AspireApplication.Import(
+            Write("m.json", $"{{'resources': {{{resources}}} }}".Replace('\'', '"')),
+            options
+        );
+}
