@@ -90,7 +90,7 @@ internal static class Importer
     private static ImportedSystem BuildModel(ImportOptions options, FactsFile facts)
     {
         ImportLog log = new();
-        InputReader input = new(options, facts, log);
+        InputReader input = new(options, log);
         input.Read(options.Paths);
         Capture? capture = input.Spans.Spans.Count == 0 ? null : Analyze(input.Spans, options, facts, log);
         options.Progress?.Invoke(InputReader.ProgressFraction + LinkingFraction, "inferring the model");
@@ -100,7 +100,10 @@ internal static class Importer
                 ?.Workers?.Value;
         SystemModel model = capture is null
             ? new() { IsSkeleton = true }
-            : new ModelBuilder(capture, log).Build(StatedWorkers, options.Rate);
+            : new ModelBuilder(capture, call => ConnectionFacts.Prepare(call, facts.Calls), log).Build(
+                StatedWorkers,
+                options.Rate
+            );
 
         ManifestMerger manifests = new(input.Manifests, model, facts.Rename, log);
         manifests.Merge(
@@ -226,7 +229,7 @@ internal static class Importer
     )
     {
         ImportLog log = new();
-        InputReader input = new(options, facts, log);
+        InputReader input = new(options, log);
         input.Read(options.AgainstPaths);
         Capture? capture = input.Spans.Spans.Count == 0 ? null : Analyze(input.Spans, options, facts, log);
         if (capture is not { HasRate: true } || double.IsNaN(capture.Sampling.Value))

@@ -16,10 +16,10 @@ internal sealed class InputReader
     private readonly ImportLog _log;
     private readonly TraceReader _traces;
 
-    public InputReader(ImportOptions options, FactsFile facts, ImportLog log)
+    public InputReader(ImportOptions options, ImportLog log)
     {
         (_options, _log) = (options, log);
-        Spans = new(facts.Rename, options.Namespace, options.SpansMax, log);
+        Spans = new(options.Namespace, options.SpansMax, log);
         Manifests = new(options.Namespace, log);
         _traces = new(Spans, log);
     }

@@ -114,7 +114,13 @@ public abstract class ImportTestBase : IDisposable
                         : "*" + string.Join("/", call.Repeats.Select(bin => bin.Calls))
                 )
                 + (call.Concurrency > 1 ? $" {call.Concurrency} at once" : "")
-                + (call.Dependency.IsAsync.Value ? " async" : ""),
+                + (call.Dependency.IsAsync.Value ? " async" : "")
+                + (
+                    call.OnMiss is []
+                        ? ""
+                        : $" hits {Numbers.Percent(call.HitRatio.Value)} else ({string.Join(", ", call.OnMiss.Select(Describe))})"
+                ),
+            GroupStep { Hold: { } hold, Steps: [var work] } => $"hold {hold.Value.Name} {Describe(work)}",
             GroupStep group => $"({string.Join(SeparatorOf(group.Kind), group.Steps.Select(Describe))})",
             _ => "",
         };

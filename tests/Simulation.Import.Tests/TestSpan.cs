@@ -20,6 +20,9 @@ internal sealed record TestSpan(
 
     public string Instance { get; init; } = "one";
 
+    /// <summary>More resource attributes, which only OTLP is written with.</summary>
+    public IReadOnlyList<(string Key, string Value)> Resource { get; init; } = [];
+
     public bool Fails { get; init; }
 
     /// <summary>Whether the span starts a new trace and only links to its parent.</summary>
@@ -77,6 +80,7 @@ internal sealed record TestSpan(
                 [
                     Attribute(("service.name", row.Service)),
                     Attribute(("service.instance.id", row.Span.Instance)),
+                    .. (row.Span.Service.Length > 0 ? row : row.Parent!).Span.Resource.Select(Attribute),
                 ];
                 return JsonSerializer.Serialize(
                     new

@@ -124,6 +124,7 @@ internal static class ModelCheck
     )
     {
         Dictionary<string, double> reach = new(StringComparer.Ordinal);
+        step = step is CallStep { OnMiss.Count: > 0 } lookup ? lookup.AsGroup() : step;
         if (step is GroupStep group)
         {
             foreach ((string service, double next) in group.Steps.SelectMany(inner => ReachOf(inner, known)))
@@ -134,19 +135,17 @@ internal static class ModelCheck
         }
         else if (step is CallStep { Dependency.Exists.Source: Source.Observed } call)
         {
-            foreach ((string service, double once) in ReachOf(call.Dependency.Target, known))
-            {
-                double missed = call.Repeats.Sum(bin =>
-                    bin.Requests
-                    * Enumerable.Repeat(1 - once, bin.Calls).Aggregate((left, right) => left * right)
-                );
-                reach[service] = 1 - (missed / call.Repeats.Sum(bin => bin.Requests));
-            }
+            reach = ReachOf(call.Dependency.Target, known);
         }
+
+        double Missed(double once) =>
+            step.Repeats.Sum(bin =>
+                bin.Requests * Enumerable.Repeat(1 - once, bin.Calls).Aggregate((left, right) => left * right)
+            ) / step.Repeats.Sum(bin => bin.Requests);
 
         return reach.ToDictionary(
             pair => pair.Key,
-            pair => pair.Value * step.Probability,
+            pair => (1 - Missed(pair.Value)) * step.Probability,
             StringComparer.Ordinal
         );
     }

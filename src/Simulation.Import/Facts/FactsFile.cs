@@ -17,7 +17,7 @@ internal sealed record ServiceFacts(
 /// <param name="Key">The key, for error positions.</param>
 /// <param name="From">The caller, as a service or as "service/endpoint".</param>
 /// <param name="To">The callee, in the same form.</param>
-internal sealed record CallFacts(YamlValue Key, string From, string To)
+internal sealed record CallFacts(YamlValue Key, string From, string To, ConnectionFacts Connections)
 {
     public Sourced<long?>? Timeout { get; init; }
 
@@ -130,7 +130,10 @@ internal sealed class FactsFile
                 "optional",
                 "async",
                 "redraw",
-                "probability"
+                "probability",
+                "pool",
+                "hold-during",
+                "on-miss"
             );
             if (
                 key.Text?.Split("->", StringSplitOptions.TrimEntries)
@@ -145,7 +148,7 @@ internal sealed class FactsFile
             }
 
             Calls.Add(
-                new(key, from, to)
+                new(key, from, to, new(call, values))
                 {
                     Timeout = values.Timeout(call),
                     Retry = values.Retry(call),

@@ -156,6 +156,9 @@ internal sealed class FactsMerger(FactsFile facts, SystemModel model, ImportLog 
             call.Redraws = stated.Redraws?.Value ?? call.Redraws;
         }
 
+        bool isWholeEdge =
+            model.FindService(stated.From) is not null && model.FindService(stated.To) is not null;
+        stated.Connections.Merge(calls, isWholeEdge, _values, log);
         if (
             stated.IsOptional is not null
             && calls.Count > 0

@@ -1,5 +1,6 @@
 using Simulation.Import.Model;
 using Simulation.Import.Requests;
+using Simulation.Import.Traces;
 
 namespace Simulation.Import.Inference;
 
@@ -14,7 +15,7 @@ internal static class DependencyInference
 
     private const int InferredRetriesMax = 10;
 
-    /// <summary>Sets the delay and whether the call is asynchronous or optional.</summary>
+    /// <summary>Sets the delay, the kind of call, and whether it is asynchronous or optional.</summary>
     /// <param name="dependency">The dependency to fill in.</param>
     /// <param name="attempts">All its attempts.</param>
     public static void Describe(Dependency dependency, List<Request> attempts)
@@ -25,6 +26,9 @@ internal static class DependencyInference
         );
         dependency.Delay = new Samples(answered.Select(call => call.Gap)).Quantiles();
         dependency.P99 = new Samples(successes.Select(call => call.CallDuration)).Percentile(99);
+        bool isCache = DatabaseConventions.IsCache(attempts[0].Database ?? dependency.Target.Service.Label);
+        dependency.IsLookup = isCache && !dependency.Target.Writes;
+        dependency.UsesPool = !isCache && attempts[0].Database is not null;
         int outliving = attempts.Count(call =>
             call.CallEnd > call.Parent!.End + Request.RoundingNanoseconds || call.CallStart > call.Parent.End
         );
@@ -43,7 +47,7 @@ internal static class DependencyInference
                 $"{Numbers.Count(outliving, "call")} outlived the request"
             );
         }
-        else if (attempts[0].IsMessage || attempts[0].Client?.Kind == Traces.SpanKind.Producer)
+        else if (attempts[0].IsMessage || attempts[0].Client?.Kind == SpanKind.Producer)
         {
             dependency.IsAsync = new(true);
         }

@@ -1,16 +1,19 @@
 using Simulation.Import.Input;
 using Simulation.Import.Model;
 using Simulation.Import.Requests;
+using Simulation.Import.Traces;
 
 namespace Simulation.Import.Inference;
 
 /// <summary>Builds the model that a capture shows.</summary>
-internal sealed class ModelBuilder(Capture capture, ImportLog log)
+/// <param name="prepare">Gives a dependency the facts that shape its steps.</param>
+internal sealed class ModelBuilder(Capture capture, Action<Dependency> prepare, ImportLog log)
 {
     private const int SamplesMin = 20;
     private const int ReliableTracesMin = 100;
 
     private readonly SystemModel _model = new() { Sampling = capture.Sampling };
+    private readonly ConnectionPoolInference _pools = new(capture, log);
     private readonly Dictionary<EndpointKey, EndpointModel> _endpoints = [];
     private readonly List<(Dependency Dependency, List<Request> Attempts)> _dependencies = [];
 
@@ -41,7 +44,9 @@ internal sealed class ModelBuilder(Capture capture, ImportLog log)
             );
         }
 
+        _pools.MarkWaiting();
         byEndpoint.ForEach(DescribeEndpoint);
+        _pools.Describe();
         foreach (var edge in _dependencies.GroupBy(part => part.Dependency.Edge))
         {
             DependencyInference.DescribePolicy([.. edge]);
@@ -59,22 +64,27 @@ internal sealed class ModelBuilder(Capture capture, ImportLog log)
     private static List<Request> Prefer(List<Request> requests, Predicate<Request> match, int countMin = 1) =>
         requests.FindAll(match) is var preferred && preferred.Count >= countMin ? preferred : requests;
 
-    /// <summary>Returns a request's duration without the time in which it waits for a call or a retry.</summary>
-    private static long OwnTime(Request request, HashSet<EndpointKey> asynchronous)
+    /// <summary>Records the hosts and the product that the callers' spans name.</summary>
+    private static void DescribeAsPeer(ServiceModel service, List<Request> handled)
     {
-        (long waiting, long covered) = (0, request.Start);
-        for (int index = 0; index < request.Calls.Count; index++)
+        foreach (
+            Operation call in handled
+                .Select(request => request.Client?.Operation)
+                .OfType<Operation>()
+                .Distinct<Operation>(ReferenceEqualityComparer.Instance)
+        )
         {
-            Request call = request.Calls[index];
-            long end = Math.Min(Math.Max(call.CallEnd, call.NextAttempt?.CallStart ?? 0), request.End);
-            if (end > covered && !asynchronous.Contains(call.Key))
+            if (call.Host is { } host)
             {
-                waiting += Math.Max(0, end - Math.Max(call.CallStart, covered));
-                covered = end;
+                service.Hosts.UnionWith(call.Namespace is null ? [host] : [host, $"{host}.{call.Namespace}"]);
+            }
+
+            if (!service.IsTraced)
+            {
+                service.DatabaseSystem ??= call.Database;
+                service.MessagingSystem ??= call.Broker;
             }
         }
-
-        return request.Duration - waiting;
     }
 
     private void AddService(
@@ -84,20 +94,22 @@ internal sealed class ModelBuilder(Capture capture, ImportLog log)
     )
     {
         ServiceModel service = _model.AddService(label);
-        endpoints.ForEach(requests =>
-            _endpoints[requests[0].Key] = service.AddEndpoint(requests[0].Key.Name)
-        );
+        foreach (List<Request> requests in endpoints)
+        {
+            EndpointModel endpoint = _endpoints[requests[0].Key] = service.AddEndpoint(requests[0].Key.Name);
+            if (requests[0].Visibility == Visibility.Untraced)
+            {
+                endpoint.Writes = requests.Exists(call => call.Access is Access.Write or Access.Commit);
+                endpoint.Queue = requests[0].Span.Operation.Topic;
+            }
+        }
+
         List<Request> handled = Prefer(
             [.. endpoints.SelectMany(requests => requests)],
             request => request.Visibility == Visibility.Traced
         );
         service.IsTraced = handled[0].Visibility == Visibility.Traced;
-        service.Hosts.UnionWith(
-            handled
-                .Select(request => request.Client?.Operation.Host)
-                .OfType<string>()
-                .Distinct(StringComparer.Ordinal)
-        );
+        DescribeAsPeer(service, handled);
         if (service.IsTraced)
         {
             service.TracedWorkloads.UnionWith(
@@ -109,7 +121,7 @@ internal sealed class ModelBuilder(Capture capture, ImportLog log)
         }
 
         PoolInference pool = new(handled);
-        service.Replicas = pool.CountReplicas() ?? service.Replicas;
+        pool.DescribeReplicas(service);
         if (capture.IsComplete)
         {
             service.PeakConcurrency = pool.Peak;
@@ -141,47 +153,63 @@ internal sealed class ModelBuilder(Capture capture, ImportLog log)
             Dependency dependency = dependencies[calls.Key] = new(endpoint, _endpoints[calls.Key]);
             List<Request> attempts = [.. calls];
             DependencyInference.Describe(dependency, attempts);
+            prepare(dependency);
             endpoint.Dependencies.Add(dependency);
             _dependencies.Add((dependency, attempts));
         }
 
-        // A failed request may have stopped early, so it counts only if it shows a call that no other request does.
-        List<Request> shown = Prefer(requests, request => request.Visibility != Visibility.Missing);
-        List<Request> successes = Prefer(shown, request => !request.Failed);
-        HashSet<EndpointKey> usual =
-        [
-            .. successes.SelectMany(request => request.Calls).Select(call => call.Key),
-        ];
-        endpoint.Steps.AddRange(
-            StepInference.Infer(
-                endpoint,
-                [
-                    .. successes,
-                    .. shown.Where(request => request.Calls.Any(call => !usual.Contains(call.Key))),
-                ]
-            )
-        );
-
-        HashSet<EndpointKey> asynchronous =
-        [
-            .. dependencies.Where(pair => pair.Value.IsAsync.Value).Select(pair => pair.Key),
-        ];
-        List<Request> timed = Prefer(successes, request => !request.Waited, SamplesMin);
-        endpoint.ServiceTime = new(
-            new Samples(timed.Select(request => OwnTime(request, asynchronous))).Quantiles(),
-            Source.Observed,
-            Numbers.Count(timed.Count, "request")
-        );
+        DescribeWork(endpoint, requests, new(dependencies));
 
         // Failures that the model reproduces through a dependency or a timeout are not the endpoint's own.
         bool IsFatal(Request call) =>
             call is { CallFailed: true, NextAttempt: null }
             && dependencies[call.Key] is { IsOptional.Value: false, IsAsync.Value: false };
-        List<Request> unexplained = requests.FindAll(request => !request.Calls.Any(IsFatal));
+        List<Request> unexplained = requests.FindAll(request =>
+            request.PoolTimeout is null && !request.Calls.Any(IsFatal)
+        );
         int failures = unexplained.Count(request =>
             request.Failed || request is { CallFailed: true, TimedOut: false, Parent: not null }
         );
         endpoint.ErrorRatio = failures == 0 ? 0 : (double)failures / unexplained.Count;
+    }
+
+    /// <summary>Sets the steps and the service time.</summary>
+    private void DescribeWork(EndpointModel endpoint, List<Request> requests, CallSites sites)
+    {
+        HeldConnections connections = new(endpoint, sites);
+        List<Request> shown = Prefer(requests, request => request.Visibility != Visibility.Missing);
+        Dictionary<Request, Call[]> calls = shown
+            .Where(request => request.Calls.Count > 0)
+            .ToDictionary(request => request, connections.CallsOf);
+        Call[] CallsOf(Request request) => calls.GetValueOrDefault(request, []);
+        _pools.Add(
+            sites,
+            endpoint.Dependencies.Exists(call => call.UsesPool || call.HeldDuring is not null)
+                ? [.. calls.Values]
+                : []
+        );
+
+        // A failed request may have stopped early, so it counts only if it shows a call that no other request does.
+        List<Request> successes = Prefer(shown, request => !request.Failed);
+        HashSet<EndpointKey> usual =
+        [
+            .. successes.SelectMany(request => request.Calls).Select(call => call.Key),
+        ];
+        IEnumerable<Request> unusual = shown.Where(request =>
+            request.Calls.Any(call => !usual.Contains(call.Key))
+        );
+        endpoint.Steps.AddRange(
+            new StepInference(sites).Infer([.. successes.Concat(unusual).Select(CallsOf)])
+        );
+
+        List<Request> timed = Prefer(successes, request => !request.Waited, SamplesMin);
+        endpoint.ServiceTime = new(
+            new Samples(
+                timed.Select(request => sites.OwnTime(CallsOf(request), 0, request.Duration))
+            ).Quantiles(),
+            Source.Observed,
+            Numbers.Count(timed.Count, "request")
+        );
     }
 
     private void AddEntries(double? rate)

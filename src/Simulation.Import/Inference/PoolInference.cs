@@ -20,7 +20,7 @@ internal sealed class PoolInference
     /// <param name="requests">The requests that the service handled.</param>
     public PoolInference(IEnumerable<Request> requests)
     {
-        _replicas = [.. requests.GroupBy(InstanceOf, StringComparer.Ordinal).Select(group => group.ToList())];
+        _replicas = [.. requests.GroupBy(InstanceOf).Select(group => group.ToList())];
         foreach (List<Request> replica in _replicas)
         {
             Samples starts = new(replica.Select(request => request.Start));
@@ -39,11 +39,13 @@ internal sealed class PoolInference
     /// <summary>The most requests that were in progress on one replica.</summary>
     public int Peak => Math.Max(1, _levels.Select(level => level.AtStart).DefaultIfEmpty().Max());
 
-    /// <summary>Returns the most replicas that were in service at once, or null if the spans name none.</summary>
-    public Sourced<int>? CountReplicas()
+    /// <summary>Sets the most replicas that were in service at once, and their locations, if spans show them.</summary>
+    public void DescribeReplicas(ServiceModel service)
     {
-        List<(long Start, long End)> lifetimes = [];
-        foreach (List<Request> replica in _replicas.Where(replica => InstanceOf(replica[0]).Length > 0))
+        List<(long Start, long End, Location? Location)> lifetimes = [];
+        foreach (
+            List<Request> replica in _replicas.Where(replica => InstanceOf(replica[0]) is not ("", null))
+        )
         {
             // A replica was probably in service for a few more intervals than its requests show.
             (long first, long last) = (
@@ -51,16 +53,28 @@ internal sealed class PoolInference
                 replica.Max(request => request.End)
             );
             long margin = replica.Count < 10 ? long.MaxValue / 4 : (last - first) / replica.Count * 2;
-            lifetimes.Add((first - margin, last + margin));
+            lifetimes.Add((first - margin, last + margin, InstanceOf(replica[0]).Location));
         }
 
-        return lifetimes.Count == 0
-            ? null
-            : new(
-                Samples.PeakOverlap(lifetimes),
-                Source.Observed,
-                Numbers.Count(lifetimes.Count, "instance")
-            );
+        if (lifetimes.Count == 0)
+        {
+            return;
+        }
+
+        (int count, long time) = Samples.PeakOverlap(lifetimes.ConvertAll(one => (one.Start, one.End)));
+        string evidence = Numbers.Count(lifetimes.Count, "instance");
+        bool hasIds = _replicas.Exists(replica => InstanceOf(replica[0]).Id.Length > 0);
+        service.Replicas = hasIds ? new(count, Source.Observed, evidence) : new(count);
+        Location[] locations =
+        [
+            .. lifetimes
+                .Where(one => one.Start <= time && time <= one.End)
+                .Select(one => one.Location)
+                .OfType<Location>()
+                .OrderBy(location => location.ToString(), StringComparer.Ordinal),
+        ];
+        service.Locations =
+            locations.Length == 0 ? service.Locations : new(locations, Source.Observed, evidence);
     }
 
     /// <summary>Returns the pool size if calls waited at the peak concurrency and not below it, or else null.</summary>
@@ -88,8 +102,10 @@ internal sealed class PoolInference
         return MeanDuration(waited: true) > MeanDuration(waited: false) * 1.05;
     }
 
-    private static string InstanceOf(Request request) =>
-        request.Visibility == Visibility.Traced ? request.Span.Resource.Instance : "";
+    private static (string Id, Location? Location) InstanceOf(Request request) =>
+        request.Visibility == Visibility.Traced
+            ? (request.Span.Resource.Instance, request.Span.Resource.Location)
+            : ("", null);
 
     private Sourced<int?>? InferWorkers(int workers)
     {

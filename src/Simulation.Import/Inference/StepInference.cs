@@ -7,7 +7,7 @@ namespace Simulation.Import.Inference;
 /// Infers the order, parallelism and frequency of an endpoint's calls. Requests are grouped by the set of
 /// dependencies that they call, so calls that occur together, or exclude each other, also do so in the model.
 /// </summary>
-internal sealed class StepInference
+internal sealed class StepInference(CallSites sites)
 {
     private const int BranchesMax = 16;
     private const int RepeatMax = 1000;
@@ -15,31 +15,11 @@ internal sealed class StepInference
     /// <summary>The number of later calls with which a call is compared, which keeps a wide fan-out cheap.</summary>
     private const int NeighboursMax = 32;
 
-    private readonly List<Dependency> _dependencies;
-
-    private StepInference(List<Dependency> dependencies) => _dependencies = dependencies;
-
-    /// <summary>Returns the steps of an endpoint whose dependencies are known.</summary>
-    public static List<Step> Infer(EndpointModel endpoint, List<Request> requests)
-    {
-        Dictionary<EndpointKey, int> indexes = endpoint
-            .Dependencies.Index()
-            .ToDictionary(
-                pair => new EndpointKey(pair.Item.Target.Service.Label, pair.Item.Target.Route),
-                pair => pair.Index
-            );
-        List<Call[]> samples = requests.ConvertAll(request =>
-            request
-                .Calls.Where(call => !call.IsRetry)
-                .Select(call => new Call(
-                    indexes[call.Key],
-                    call.CallStart - request.Start,
-                    call.LastAttempt.CallEnd - request.Start
-                ))
-                .ToArray()
-        );
-        return new StepInference(endpoint.Dependencies).WithBranches(samples);
-    }
+    /// <summary>Returns the steps for the calls of some requests.</summary>
+    public List<Step> Infer(List<Call[]> samples) =>
+        samples.TrueForAll(calls => calls.Length == 0)
+            ? []
+            : WithBranches(sites.SeparatePositions(new CacheMisses(sites).Group(samples)));
 
     private static Step Group(GroupKind kind, List<Step> steps) =>
         steps is [var only] ? only : new GroupStep(kind, steps);
@@ -158,7 +138,7 @@ internal sealed class StepInference
         foreach (int target in order)
         {
             bool Overlaps(List<int> lane) => lane.Exists(other => overlaps.Contains((target, other)));
-            if (_dependencies[target].IsAsync.Value)
+            if (sites[target].IsAsync)
             {
                 stages.Add([
                     [target],
@@ -190,12 +170,12 @@ internal sealed class StepInference
             Group(
                 GroupKind.Parallel,
                 stage.ConvertAll(lane =>
-                    Group(GroupKind.Sequence, lane.ConvertAll<Step>(target => CallOf(target, samples)))
+                    Group(GroupKind.Sequence, lane.ConvertAll(target => StepOf(target, samples)))
                 )
             )
         );
 
-    private CallStep CallOf(int target, List<Call[]> samples)
+    private Step StepOf(int target, List<Call[]> samples)
     {
         List<Call[]> uses =
         [
@@ -207,15 +187,15 @@ internal sealed class StepInference
         [
             .. uses.Where(calls => calls.Length > 1)
                 .Select(calls =>
-                    (calls.Length, Samples.PeakOverlap(Array.ConvertAll(calls, call => call.Core)))
+                    (calls.Length, Samples.PeakOverlap(Array.ConvertAll(calls, call => call.Core)).Count)
                 ),
         ];
         int concurrency =
-            repeated.Count == 0 || _dependencies[target].IsAsync.Value ? 1
+            repeated.Count == 0 || sites[target].IsAsync ? 1
             : repeated.Count(use => use.Peak == use.Calls) >= repeated.Count * 0.9
                 ? repeated.Max(use => use.Calls)
             : (int)new Samples(repeated.Select(use => (long)use.Peak)).Median;
-        return new(_dependencies[target])
+        return BodyOf(sites[target], uses.SelectMany(calls => calls)) with
         {
             Probability = (double)uses.Count / samples.Count,
             Repeats =
@@ -228,10 +208,44 @@ internal sealed class StepInference
         };
     }
 
-    /// <summary>A call with its retries: the dependency's index, and times from the start of the request.</summary>
-    private readonly record struct Call(int Target, long Start, long End)
+    private Step BodyOf(Site site, IEnumerable<Call> calls)
     {
-        /// <summary>The interval without an eighth at each end, so that rounding does not look like overlap.</summary>
-        public (long Start, long End) Core => (Start + ((End - Start) / 8), End - ((End - Start) / 8));
+        if (site.Kind == SiteKind.Call)
+        {
+            return new CallStep(site.Dependency);
+        }
+
+        List<Call[]> inner = [.. calls.Select(call => call.Inner).Where(nested => nested.Length > 0)];
+        if (site.Kind == SiteKind.Hold)
+        {
+            // A step's delay comes before its hold, so the own time needs a group inside the one that holds.
+            GroupStep work = new(GroupKind.Sequence, Infer(inner))
+            {
+                OwnTime = new Samples(
+                    calls.Select(call => sites.OwnTime(call.Inner, call.Start, call.End))
+                ).Quantiles(),
+            };
+            return new GroupStep(GroupKind.Sequence, [work])
+            {
+                Hold = site.Dependency.HeldDuring is { } stated
+                    ? new(site.Service, stated.Source, stated.Evidence)
+                    : new(
+                        site.Service,
+                        Source.Inferred,
+                        $"held {Numbers.Count(inner.Count, "time")} across calls"
+                    ),
+            };
+        }
+
+        int lookups = calls.Count();
+        return new CallStep(site.Dependency)
+        {
+            OnMiss = Infer(inner),
+            HitRatio = new(
+                1 - ((double)inner.Count / lookups),
+                Source.Inferred,
+                $"{inner.Count} of {Numbers.Count(lookups, "lookup")} missed"
+            ),
+        };
     }
 }

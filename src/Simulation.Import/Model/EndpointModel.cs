@@ -78,6 +78,27 @@ internal sealed class Dependency(EndpointModel caller, EndpointModel target)
 
     /// <summary>Whether a retried request decides again whether to make this call.</summary>
     public bool Redraws { get; set; }
+
+    /// <summary>Whether the call goes to a database, and so takes a connection from a pool.</summary>
+    public bool UsesPool { get; set; }
+
+    /// <summary>Whether the call reads a cache whose misses may cause other calls.</summary>
+    public bool IsLookup { get; set; }
+
+    /// <summary>The stated services during whose calls this call's connection is held, or null.</summary>
+    public Sourced<IReadOnlyList<string>>? HeldDuring { get; set; }
+
+    /// <summary>The stated services that are called if this call misses, or null.</summary>
+    public Sourced<IReadOnlyList<string>>? OnMiss { get; set; }
+
+    /// <summary>The service to which a connection is stated to be held during this call, or null.</summary>
+    public Sourced<ServiceModel>? Holds { get; set; }
+
+    /// <summary>
+    /// The database whose connection may still be held during this call, and the pool size that this would take in
+    /// the traces. Null if there is none.
+    /// </summary>
+    public (ServiceModel Store, int Peak)? MayHold { get; set; }
 }
 
 /// <summary>The retries after the first attempt, and the backoff in scenario syntax or null for the default.</summary>

@@ -54,6 +54,20 @@ internal sealed class ServiceModel(string name, string label)
 
     public IEnumerable<Dependency> Dependencies => Endpoints.SelectMany(endpoint => endpoint.Dependencies);
 
+    /// <summary>Returns whether a list has the service's name in the input or in the scenario.</summary>
+    public bool IsAnyOf(IEnumerable<string> names) => names.Any(one => one == Name || one == Label);
+
+    /// <summary>Returns the pool of connections to a service, and adds it if there is none.</summary>
+    public PoolModel PoolFor(ServiceModel target)
+    {
+        if (Pools.Find(one => one.Target == target) is not { } pool)
+        {
+            Pools.Add(pool = new(target));
+        }
+
+        return pool;
+    }
+
     /// <summary>Adds an endpoint, with a scenario name that no other endpoint of the service has.</summary>
     public EndpointModel AddEndpoint(string route)
     {

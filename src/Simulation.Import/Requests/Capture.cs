@@ -33,6 +33,7 @@ internal sealed class Capture
         Action<double> progress
     )
     {
+        ServiceIdentity.Resolve(store.Spans, rename, log);
         SpanForest forest = new(store.Spans, log);
         (SpanCount, TraceCount, _keptFraction, _statedSampling) = (
             forest.SpanCount,
@@ -58,11 +59,17 @@ internal sealed class Capture
         }
 
         List<Request> trees = [.. Entries, .. roots.Fragments];
+        Omissions.ReportCalls(roots.AllEdges, trees, log);
         progress(0.5);
         EndpointNamer.Name(trees, rename, log);
         progress(0.75);
         EndpointSplitter.Split(trees, log);
         Requests = Request.Flatten(trees);
+        Omissions.ReportServices(
+            forest,
+            Requests.Select(request => request.Key.Service).Concat(ClientEdges.Select(edge => edge.From)),
+            log
+        );
         Requests.ForEach(LinkRetries);
         AddFailedClientCalls(roots.FailedClientCalls, log);
         Seconds = MeasureSeconds(log);

@@ -29,7 +29,7 @@ internal static class EndpointNamer
 
         MergePathParameters(traced);
         NamePassThroughs(traced);
-        NameUntraced(all, services, rename);
+        PeerNamer.Name(all, rename, log);
         foreach (Request request in all)
         {
             int before = request.Calls.Count;
@@ -120,83 +120,6 @@ internal static class EndpointNamer
             }
         }
     }
-
-    /// <summary>Names the callee of each client span that has no server span.</summary>
-    private static void NameUntraced(List<Request> all, HashSet<string> services, Func<string, string> rename)
-    {
-        List<Request> untraced = all.FindAll(request => request.Visibility == Visibility.Untraced);
-        Operation[] operations =
-        [
-            .. untraced
-                .Select(call => call.Span.Operation)
-                .Distinct<Operation>(ReferenceEqualityComparer.Instance),
-        ];
-        HashSet<Operation> unanswered = new(operations, ReferenceEqualityComparer.Instance);
-        HashSet<string> hosts = new(
-            operations.Select(operation => operation.Host).OfType<string>(),
-            StringComparer.Ordinal
-        );
-        List<Request> traced = all.FindAll(call =>
-            call is { Visibility: Visibility.Traced, Client: not null }
-        );
-        List<Request> answered = traced.FindAll(call => unanswered.Contains(call.Client!.Operation));
-        var byOperation = MostCommon(
-            answered,
-            call => (call.Client!.Service, call.Client.Operation),
-            call => call.Key
-        );
-        var byContext = MostCommon(
-            answered,
-            call => (call.Parent?.Key, call.Client!.Operation),
-            call => call.Key
-        );
-        var byHost = MostCommon(
-            traced.Where(call => call.Client!.Operation.Host is { } host && hosts.Contains(host)),
-            call => call.Client!.Operation.Host!,
-            call => call.Key.Service
-        );
-        ILookup<string?, string?> hostsByProduct = operations
-            .Where(operation => operation is { IsPeerAProduct: true, Host: not null })
-            .DistinctBy(operation => (operation.Peer, operation.Host))
-            .ToLookup(operation => operation.Peer, operation => operation.Host, StringComparer.Ordinal);
-        foreach (Request call in untraced)
-        {
-            Operation operation = call.Span.Operation;
-            if (
-                !call.IsMessage
-                && (
-                    byContext.TryGetValue((call.Parent?.Key, operation), out EndpointKey key)
-                    || byOperation.TryGetValue((call.Span.Service, operation), out key)
-                )
-            )
-            {
-                (call.Key, call.Visibility) = (key, Visibility.Missing);
-                continue;
-            }
-
-            string service = ServiceOf(call, hostsByProduct, byHost, services);
-            call.Key = call.Key.WithService(rename(service));
-        }
-    }
-
-    /// <summary>
-    /// Returns the untraced callee's name. Servers of the same product are distinguished by their host.
-    /// </summary>
-    private static string ServiceOf(
-        Request call,
-        ILookup<string?, string?> hostsByProduct,
-        Dictionary<string, string> servicesByHost,
-        HashSet<string> traced
-    ) =>
-        call.Span.Operation switch
-        {
-            { Peer: { } peer, IsPeerAProduct: true, Host: { } host }
-                when !call.IsMessage && hostsByProduct[peer].Skip(1).Any() => $"{peer}-{host}",
-            { Peer: null, Host: { } host } when servicesByHost.TryGetValue(host, out string? known) => known,
-            { Peer: null, Host: { } host } when host.Split('.') is [var name, _] && traced.Contains(name) =>
-                name,
-            _ => call.Key.Service,
-        };
 
     /// <summary>Returns the most frequent value for each key.</summary>
     public static Dictionary<TKey, TValue> MostCommon<TKey, TValue>(

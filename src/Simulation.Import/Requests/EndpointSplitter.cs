@@ -8,6 +8,7 @@ namespace Simulation.Import.Requests;
 internal static class EndpointSplitter
 {
     private const int RecursionMax = 32;
+    private const int RepeatsMax = 8;
     private const int RequestsMin = 10;
     private const int TimedRequestsMin = 30;
 
@@ -37,6 +38,17 @@ internal static class EndpointSplitter
                 [.. byEndpoint[key]],
                 EndpointNamer.EndpointsMax - endpointCounts[key.Service]
             );
+            foreach (
+                var calls in byEndpoint[key]
+                    .Where(call => call is { Parent: not null, IsMessage: false })
+                    .GroupBy(call => call.Parent!.Key)
+            )
+            {
+                endpointCounts[key.Service] += SplitRepeats(
+                    [.. calls],
+                    EndpointNamer.EndpointsMax - endpointCounts[key.Service]
+                );
+            }
         }
     }
 
@@ -136,6 +148,77 @@ internal static class EndpointSplitter
         }
 
         return different.Count;
+    }
+
+    /// <summary>
+    /// Renames the repeated calls of one caller that behave differently, such as a quick query and then a slow one.
+    /// </summary>
+    /// <returns>The number of added endpoints.</returns>
+    private static int SplitRepeats(List<Request> calls, int addedMax)
+    {
+        if (!calls.Skip(1).Where((call, index) => call.Parent == calls[index].Parent).Any())
+        {
+            return 0;
+        }
+
+        (EndpointKey key, EndpointKey caller) = (calls[0].Key, calls[0].Parent!.Key);
+        List<Behaviour> kinds = [];
+        int kind = 0;
+        foreach (List<Request> group in ByStatementAndPosition(calls))
+        {
+            // The last rounds of a loop are too rare to compare, and stay with the round before.
+            if (group.Count >= TimedRequestsMin)
+            {
+                Behaviour behaviour = new(group);
+                kind = kinds.FindIndex(known => !known.DiffersFrom(behaviour));
+                if (kind < 0 && kinds.Count <= addedMax)
+                {
+                    kind = kinds.Count;
+                    kinds.Add(behaviour);
+                }
+            }
+
+            EndpointKey renamed =
+                kind <= 0
+                    ? key
+                    : key.WithName($"{key.Name} (call {kind + 1} of {caller.Service} {caller.Name})");
+            group.ForEach(call => call.Key = renamed);
+        }
+
+        return Math.Max(0, kinds.Count - 1);
+    }
+
+    /// <summary>Groups calls by their statement if it is frequent, and by how many such calls succeeded before.</summary>
+    private static IEnumerable<List<Request>> ByStatementAndPosition(List<Request> calls)
+    {
+        static uint StatementOf(Request call) => call.Database is null ? 0 : call.Span.ArgumentHash;
+        Dictionary<uint, int> counts = new(calls.CountBy(StatementOf));
+        foreach (
+            var statement in calls.GroupBy(call =>
+                counts[StatementOf(call)] >= TimedRequestsMin ? StatementOf(call) : 0
+            )
+        )
+        {
+            List<(Request Call, int Position)> numbered = [];
+            foreach (Request call in statement)
+            {
+                (Request? before, int position) = numbered.LastOrDefault();
+                bool follows =
+                    before is { CallFailed: false }
+                    && before.CallEnd <= call.CallStart + Request.RoundingNanoseconds;
+                numbered.Add(
+                    (
+                        call,
+                        before?.Parent != call.Parent ? 0 : Math.Min(position + (follows ? 1 : 0), RepeatsMax)
+                    )
+                );
+            }
+
+            foreach (var group in numbered.GroupBy(one => one.Position, one => one.Call))
+            {
+                yield return [.. group];
+            }
+        }
     }
 
     /// <summary>The median duration of some successful requests, and how many of them reach each service.</summary>

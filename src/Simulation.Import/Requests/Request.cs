@@ -102,6 +102,21 @@ internal sealed class Request
     /// <summary>Whether all workers were busy when the request arrived.</summary>
     public bool Waited { get; set; }
 
+    /// <summary>The span in which the caller took a pooled connection for this call, or null.</summary>
+    public Span? Acquire { get; set; }
+
+    /// <summary>The time for which the call waited for a pooled connection before it started.</summary>
+    public long PoolWait { get; set; }
+
+    /// <summary>The span in which this request gave up waiting for a pooled connection, or null.</summary>
+    public Span? PoolTimeout { get; set; }
+
+    /// <summary>What the call does with a database or cache.</summary>
+    public Access Access => (Client ?? Span).Operation.Access;
+
+    /// <summary>The called database system, or null.</summary>
+    public string? Database => (Client ?? Span).Operation.Database;
+
     /// <summary>A Bloom filter of the services that the request reaches.</summary>
     public ulong ReachMask { get; set; }
 
@@ -137,6 +152,18 @@ internal sealed class Request
         }
     }
 
+    /// <summary>The usual order of calls whose rounded start times are equal.</summary>
+    private int TieRank =>
+        Access switch
+        {
+            Access.Read when DatabaseConventions.IsCache(Database) => 0,
+            Access.Write when DatabaseConventions.IsCache(Database) => -1,
+            Access.Begin => 1,
+            Access.Read or Access.Write => 2,
+            Access.Commit or Access.Rollback => 3,
+            _ => 4,
+        };
+
     public void AddCall(Request call)
     {
         call.Parent = this;
@@ -145,7 +172,10 @@ internal sealed class Request
 
     public void SortCalls() =>
         _calls?.Sort(
-            (left, right) => (left.CallStart, left.Span.Id).CompareTo((right.CallStart, right.Span.Id))
+            (left, right) =>
+                left.CallStart != right.CallStart
+                    ? left.CallStart.CompareTo(right.CallStart)
+                    : (left.TieRank, left.Span.Id).CompareTo((right.TieRank, right.Span.Id))
         );
 
     public void RemoveCalls(Predicate<Request> match) => _calls?.RemoveAll(match);

@@ -6,6 +6,9 @@ namespace Simulation.Import.Requests;
 /// <summary>Converts a tree of spans into a tree of requests, looking through the spans inside each service.</summary>
 internal sealed class RequestBuilder(ImportLog log)
 {
+    /// <summary>The waits for a pooled connection in the requests that are being built, innermost last.</summary>
+    private readonly List<Span> _acquires = [];
+
     /// <summary>Returns the request that a root span handles.</summary>
     public Request Build(Span root) => Build(root, null);
 
@@ -55,7 +58,10 @@ internal sealed class RequestBuilder(ImportLog log)
         new()
         {
             Key = new(
-                client.Operation.Peer ?? client.Operation.Host ?? (isMessage ? "broker" : ""),
+                client.Operation.Peer
+                    ?? client.Operation.Host
+                    ?? client.Operation.RpcService
+                    ?? (isMessage ? "broker" : ""),
                 client.Operation.CalleeName
             ),
             Span = client,
@@ -78,6 +84,8 @@ internal sealed class RequestBuilder(ImportLog log)
             IsMessage = span.Kind == SpanKind.Consumer,
         };
 
+        int firstAcquire = _acquires.Count;
+
         // Some applications report a database call as a client span under the database's own service name.
         bool isOwnCallee =
             span is { Parent: not null, FirstChild: null }
@@ -92,7 +100,59 @@ internal sealed class RequestBuilder(ImportLog log)
         }
 
         request.SortCalls();
+        if (_acquires.Count > firstAcquire)
+        {
+            AssignAcquires(request, _acquires[firstAcquire..]);
+            _acquires.RemoveRange(firstAcquire, _acquires.Count - firstAcquire);
+        }
+
         return request;
+    }
+
+    /// <summary>Gives each wait for a connection to the database call that follows it.</summary>
+    private static void AssignAcquires(Request request, List<Span> acquires)
+    {
+        Request[] calls = [.. request.Calls.Where(call => call.Database is not null)];
+        foreach (
+            var pool in acquires
+                .OrderBy(span => span.End)
+                .GroupBy(span => (span.Operation.Database, span.Operation.Host))
+        )
+        {
+            Queue<Request> open = new(
+                calls.Where(call =>
+                    (
+                        pool.Key.Database is { } system
+                            ? call.Database == system
+                            : !DatabaseConventions.IsCache(call.Database)
+                    ) && (pool.Key.Host is not { } host || (call.Span.Operation.Host ?? host) == host)
+                )
+            );
+            foreach (Span acquire in pool)
+            {
+                long earliest = Math.Max(acquire.Start, acquire.End - Request.RoundingNanoseconds);
+                while (open.TryPeek(out Request? before) && before.CallStart < earliest)
+                {
+                    open.Dequeue();
+                }
+
+                if (acquire.Outcome == Outcome.Timeout)
+                {
+                    request.PoolTimeout = acquire;
+                }
+                else if (acquire.Outcome == Outcome.Success && open.TryDequeue(out Request? call))
+                {
+                    call.Acquire = acquire;
+                }
+                else if (acquire.IsOutgoing)
+                {
+                    // The span is the only sign that the request needs the database.
+                    request.AddCall(Untraced(acquire, isMessage: false));
+                }
+            }
+        }
+
+        request.SortCalls();
     }
 
     private void AddChildren(Request request, Span span)
@@ -102,6 +162,10 @@ internal sealed class RequestBuilder(ImportLog log)
             if (IsEntry(child))
             {
                 request.AddCall(BuildWithoutClient(child, span));
+            }
+            else if (child.Operation.Access == Access.Acquire)
+            {
+                _acquires.Add(child);
             }
             else if (child.IsOutgoing)
             {

@@ -25,6 +25,9 @@ internal sealed partial class RootClassifier(ImportLog log)
     /// <summary>The calls from load generators to services.</summary>
     public SortedSet<Edge> ClientEdges { get; } = [];
 
+    /// <summary>The calls between services, including those of the requests that are left out.</summary>
+    public HashSet<(string From, string To)> AllEdges { get; private set; } = [];
+
     /// <summary>Returns whether a name suggests a load generator.</summary>
     public static bool IsLoadGeneratorName(string name) => LoadGenerator().IsMatch(name);
 
@@ -32,6 +35,7 @@ internal sealed partial class RootClassifier(ImportLog log)
     {
         RequestBuilder builder = new(log);
         List<Request> roots = forest.Roots.ConvertAll(builder.Build);
+        AllEdges = Omissions.EdgesOf(roots);
         RemoveStreamsAndProbes(roots, forest.Duration);
         List<Request> callees =
         [
@@ -118,9 +122,13 @@ internal sealed partial class RootClassifier(ImportLog log)
     private static bool IsPoll(Request root) =>
         root is { Span.Kind: SpanKind.Client, Calls: [{ Visibility: Visibility.Untraced, Calls: [] }] };
 
+    /// <summary>Returns the traced callees of a request, and the consumers of the messages that it publishes.</summary>
     private static List<Request> DetachTracedCalls(Request root)
     {
-        List<Request> calls = [.. root.Calls.Where(call => call.Visibility == Visibility.Traced)];
+        List<Request> calls =
+        [
+            .. root.Calls.SelectMany(call => call.Visibility == Visibility.Traced ? [call] : call.Calls),
+        ];
         calls.ForEach(call => call.Parent = null);
         return calls;
     }
@@ -130,10 +138,13 @@ internal sealed partial class RootClassifier(ImportLog log)
         List<Request> calls = DetachTracedCalls(root);
         List<Request> failed =
         [
-            .. root.Calls.Where(call => call is { Visibility: Visibility.Untraced, Failed: true }),
+            .. root.Calls.Where(call => call is { Visibility: Visibility.Untraced, Failed: true, Calls: [] }),
         ];
         FailedClientCalls.AddRange(failed);
-        log.Count(Irregularity.UnansweredClientRequests, root.Calls.Count - calls.Count - failed.Count);
+        log.Count(
+            Irregularity.UnansweredClientRequests,
+            root.Calls.Count(call => call is { Visibility: Visibility.Untraced, Failed: false, Calls: [] })
+        );
         ClientEdges.UnionWith(calls.Select(call => new Edge(root.Key.Service, call.Key.Service)));
         Entries.AddRange(calls);
     }

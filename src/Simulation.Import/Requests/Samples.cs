@@ -45,17 +45,16 @@ internal sealed class Samples
         return low;
     }
 
-    /// <summary>Returns the largest number of intervals that overlap. Intervals that only touch do not.</summary>
-    public static int PeakOverlap(IReadOnlyCollection<(long Start, long End)> intervals)
+    /// <summary>
+    /// Returns the largest number of intervals that overlap, and when they last do. Intervals that only touch do not.
+    /// </summary>
+    public static (int Count, long Time) PeakOverlap(IReadOnlyCollection<(long Start, long End)> intervals)
     {
         Samples starts = new(intervals.Select(interval => interval.Start));
         Samples ends = new(intervals.Select(interval => interval.End));
-        return Math.Max(
-            1,
-            starts
-                ._values.Select((start, index) => index + 1 - ends.CountBelow(start + 1))
-                .DefaultIfEmpty()
-                .Max()
-        );
+        return starts
+            ._values.Select((start, index) => (Math.Max(1, index + 1 - ends.CountBelow(start + 1)), start))
+            .DefaultIfEmpty((1, 0))
+            .Max();
     }
 }

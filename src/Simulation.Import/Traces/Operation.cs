@@ -1,3 +1,5 @@
+using Simulation.Import.Input;
+
 namespace Simulation.Import.Traces;
 
 /// <summary>The origin of an operation's name.</summary>
@@ -28,7 +30,34 @@ internal sealed record Operation(
     string? Host,
     bool IsPeerAProduct,
     bool IsHttp
-);
+)
+{
+    /// <summary>The peer's namespace, from its attributes or its Kubernetes DNS name, or null.</summary>
+    public string? Namespace { get; init; }
+
+    /// <summary>The called port, or null if it is unknown or part of <see cref="Host"/>.</summary>
+    public string? Port { get; init; }
+
+    /// <summary>The RPC interface, such as "shop.Cart", or null.</summary>
+    public string? RpcService { get; init; }
+
+    /// <summary>The called database system in lowercase, or null.</summary>
+    public string? Database { get; init; }
+
+    /// <summary>A hash of the database's name if the span has no address, or else null.</summary>
+    public ulong? DatabaseHash { get; init; }
+
+    /// <summary>The called messaging system in lowercase, or null.</summary>
+    public string? Broker { get; init; }
+
+    /// <summary>The topic or queue of a message, or null.</summary>
+    public string? Topic { get; init; }
+
+    public Access Access { get; init; }
+
+    /// <summary>Hashes only the parts that usually differ, because every call's operation is looked up.</summary>
+    public override int GetHashCode() => HashCode.Combine(Name, Peer, Host, Namespace, Port, DatabaseHash);
+}
 
 /// <summary>Derives operations from span names and attributes. Equal operations share one instance.</summary>
 internal sealed class OperationTable
@@ -49,7 +78,13 @@ internal sealed class OperationTable
             route,
             url is null ? null : SafeNames.OfPath(SafeNames.PathOf(url)),
             isOutgoing ? tags[Tag.Peer] : null,
-            isOutgoing ? tags[Tag.Database] ?? tags[Tag.Broker] : null,
+            isOutgoing ? tags[Tag.PeerNamespace] : null,
+            isOutgoing ? tags[Tag.Database] : null,
+            tags[Tag.Host] is null ? tags[Tag.DatabaseName] : null,
+            isOutgoing ? tags[Tag.Broker] : null,
+            tags[Tag.RpcService]
+                ?? (tags[Tag.RpcMethod]?.Split('/') is [.., { Length: > 0 } service, _] ? service : null),
+            DatabaseConventions.VerbOf(tags),
             isOutgoing ? tags[Tag.Host] ?? SafeNames.AuthorityOf(url) : null,
             isOutgoing ? tags[Tag.Port] : null,
             kind is SpanKind.Producer or SpanKind.Consumer ? tags[Tag.Topic] : null,
@@ -76,11 +111,45 @@ internal sealed class OperationTable
 
     private static Operation Create(Key key)
     {
-        string safeName = key.IsQuery ? SafeNames.VerbOf(key.SpanName) : SafeNames.OfSpan(key.SpanName);
+        string? verb = key.IsQuery ? key.Verb ?? DatabaseConventions.VerbOfSpan(key.SpanName) : null;
+        string safeName = verb ?? SafeNames.OfSpan(key.SpanName);
         string? method = key.Method is null
             ? SafeNames.MethodOf(safeName)
             : SafeNames.VerbOf(key.Method).ToUpperInvariant();
-        (string name, NameOrigin origin) = key switch
+        (string name, NameOrigin origin) = NameOf(key, safeName, method);
+
+        // The path of a call to a third party can be a credential, as in a webhook. A cache command names its key.
+        bool isRpc = method is null && !name.Contains(' ', StringComparison.Ordinal) && key.Path is null;
+        string calleeName = origin == NameOrigin.Route || isRpc ? name : method ?? SafeNames.VerbOf(name);
+        bool isEmbedded =
+            key is { Host: null, Database: "sqlite" or "h2" or "h2database" or "hsqldb" or "derby" };
+        string? peer = key.Peer ?? (isEmbedded ? null : key.Database ?? key.Broker);
+        (string? space, string? port) = key.Host is null ? default : SafeNames.RestOfHost(key.Host, key.Port);
+        static string? Safe(string? text) => text is null ? null : SafeNames.OfService(text);
+        return new(
+            name,
+            origin,
+            calleeName,
+            peer is null ? null : SafeNames.OfHost(peer, null) ?? SafeNames.OfService(peer),
+            key.Host is null ? null : SafeNames.OfHost(key.Host, key.Port),
+            key.Peer is null,
+            method is not null || name == "ingress"
+        )
+        {
+            Namespace =
+                Safe(key.PeerNamespace) ?? space ?? SafeNames.RestOfHost(key.Peer ?? "", null).Namespace,
+            Port = port,
+            RpcService = Safe(key.RpcService),
+            Database = Safe(key.Database)?.ToLowerInvariant(),
+            DatabaseHash = key.DatabaseName is null ? null : StableHash.Of(key.DatabaseName),
+            Broker = Safe(key.Broker)?.ToLowerInvariant(),
+            Topic = key.Topic is null ? null : SafeNames.OfSpan(key.Topic),
+            Access = DatabaseConventions.AccessOf(key.SpanName, verb, key.Database),
+        };
+    }
+
+    private static (string Name, NameOrigin Origin) NameOf(Key key, string safeName, string? method) =>
+        key switch
         {
             { Route: { } route } => ($"{method} {SafeNames.OfRoute(route)}".TrimStart(), NameOrigin.Route),
             { Topic: { } topic } => (
@@ -96,23 +165,6 @@ internal sealed class OperationTable
                 safeName.Contains(" /", StringComparison.Ordinal) ? NameOrigin.Path : NameOrigin.SpanName
             ),
         };
-
-        // The path of a call to a third party can be a credential, as in a webhook. A cache command names its key.
-        bool isRpc = method is null && !name.Contains(' ', StringComparison.Ordinal) && key.Path is null;
-        string calleeName = origin == NameOrigin.Route || isRpc ? name : method ?? SafeNames.VerbOf(name);
-        bool isEmbedded =
-            key is { Host: null, Product: "sqlite" or "h2" or "h2database" or "hsqldb" or "derby" };
-        string? peer = key.Peer ?? (isEmbedded ? null : key.Product);
-        return new(
-            name,
-            origin,
-            calleeName,
-            peer is null ? null : SafeNames.OfHost(peer, null) ?? SafeNames.OfService(peer),
-            key.Host is null ? null : SafeNames.OfHost(key.Host, key.Port),
-            key.Peer is null,
-            method is not null || name == "ingress"
-        );
-    }
 
     /// <summary>
     /// Returns whether a span name is only the HTTP method, a path, a wildcard or Istio's "host:80/prefix".
@@ -133,7 +185,12 @@ internal sealed class OperationTable
         string? Route,
         string? Path,
         string? Peer,
-        string? Product,
+        string? PeerNamespace,
+        string? Database,
+        string? DatabaseName,
+        string? Broker,
+        string? RpcService,
+        string? Verb,
         string? Host,
         string? Port,
         string? Topic,

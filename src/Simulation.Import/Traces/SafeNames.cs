@@ -114,8 +114,7 @@ internal static partial class SafeNames
     /// </summary>
     public static string? OfHost(string address, string? port)
     {
-        address = AuthorityOf(address) ?? address[(address.LastIndexOf('@') + 1)..];
-        if (Address().Match(address) is not { Success: true } match)
+        if (MatchAddress(address) is not { Success: true } match)
         {
             return null;
         }
@@ -134,6 +133,20 @@ internal static partial class SafeNames
         return host.Split('.') is [var name, _, "svc", ..] ? name : host;
     }
 
+    /// <summary>Returns the Kubernetes namespace and the port that <see cref="OfHost"/> leaves out, or nulls.</summary>
+    public static (string? Namespace, string? Port) RestOfHost(string address, string? port)
+    {
+        Match match = MatchAddress(address);
+        port = match.Groups["port"].Success ? match.Groups["port"].Value : port;
+        bool hasPort =
+            port?.All(char.IsAsciiDigit) == true
+            && OfHost(address, port)?.Contains(':', StringComparison.Ordinal) == false;
+        return (
+            match.Groups["host"].Value.Split('.') is [_, var space, "svc", ..] ? space : null,
+            hasPort ? port : null
+        );
+    }
+
     /// <summary>
     /// Returns a service name on one line, without text that looks like credentials, a URL's query or a setting.
     /// </summary>
@@ -143,6 +156,9 @@ internal static partial class SafeNames
         name = name.AsSpan().IndexOfAny("?=;") is >= 0 and var end ? name[..end] : name;
         return Shorten(name.Trim(), LengthMax) is { Length: > 0 } safe ? safe : Resource.Unknown.Service;
     }
+
+    private static Match MatchAddress(string address) =>
+        Address().Match(AuthorityOf(address) ?? address[(address.LastIndexOf('@') + 1)..]);
 
     /// <summary>Cuts at a question mark, except one that makes a route parameter optional.</summary>
     private static string WithoutQuery(string text) =>

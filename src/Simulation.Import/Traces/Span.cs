@@ -1,3 +1,5 @@
+using Simulation.Import.Model;
+
 namespace Simulation.Import.Traces;
 
 /// <summary>The role of a span, as in OpenTelemetry.</summary>
@@ -27,6 +29,15 @@ internal sealed record Resource(string Service, string Instance, string? Deploym
 {
     /// <summary>The resource of spans that name no service.</summary>
     public static readonly Resource Unknown = new("unknown", "", null, null);
+
+    /// <summary>The value of <c>service.namespace</c>, or null.</summary>
+    public string? ServiceNamespace { get; init; }
+
+    /// <summary>The deployment environment, such as staging, or null.</summary>
+    public string? Environment { get; init; }
+
+    /// <summary>The cloud, region and zone, or null if the resource has none of them.</summary>
+    public Location? Location { get; init; }
 }
 
 /// <summary>A reference to a span in any trace.</summary>

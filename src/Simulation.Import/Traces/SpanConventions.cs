@@ -28,7 +28,7 @@ internal static partial class SpanConventions
             _ => null,
         };
 
-    public static Outcome OutcomeOf(TagSet tags)
+    public static Outcome OutcomeOf(TagSet tags, bool hasTimeoutEvent)
     {
         int grpc = GrpcCodeOf(tags[Tag.GrpcStatus]);
         string? http = tags[Tag.HttpStatus] is [>= '1' and <= '5', _, _] code ? code : null;
@@ -57,9 +57,18 @@ internal static partial class SpanConventions
         bool isTimeout =
             grpc == 4
             || tags[Tag.ResponseFlags]?.Contains("UT", StringComparison.Ordinal) == true
-            || (http is null && TimeoutText().IsMatch($"{tags[Tag.Error]} {tags[Tag.ErrorMessage]}"));
+            || (http is null && (hasTimeoutEvent || NamesTimeout(tags)));
         return isTimeout ? Outcome.Timeout : Outcome.Failure;
     }
+
+    /// <summary>Returns whether the error attributes of a span or an event describe a timeout.</summary>
+    public static bool NamesTimeout(TagSet tags) =>
+        TimeoutText().IsMatch($"{tags[Tag.Error]};{tags[Tag.Exception]};{tags[Tag.ErrorMessage]}")
+        || (tags[Tag.EventName] == "error" && TimeoutText().IsMatch(tags[Tag.EventMessage] ?? ""));
+
+    /// <summary>Returns the exception type in a Zipkin annotation, which holds an event as JSON, or null.</summary>
+    public static string? ExceptionIn(string? annotation) =>
+        ExceptionType().Match(annotation ?? "") is { Success: true } type ? type.Value : null;
 
     /// <summary>Returns the value for <see cref="Span.SamplingProbability"/>.</summary>
     public static float SamplingOf(TagSet tags, string? traceState)
@@ -93,6 +102,9 @@ internal static partial class SpanConventions
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
     private static partial Regex TimeoutText();
+
+    [GeneratedRegex("""(?<="exception\.type": ?")[^"]+""")]
+    private static partial Regex ExceptionType();
 
     [GeneratedRegex(@"\bot=(?:[^,]*;)?th:(?<digits>[0-9a-f]{1,14})\b")]
     private static partial Regex Threshold();

@@ -13,6 +13,7 @@ internal sealed class SpanFields
     private const long NanosecondsMax = long.MaxValue / 2;
 
     private readonly TagSet _tags = new();
+    private readonly TagSet _eventTags = new();
     private Values _values;
 
     /// <summary>Whether the object has both ids of a span.</summary>
@@ -73,6 +74,9 @@ internal sealed class SpanFields
             case Field.Status or Field.RemoteEndpoint:
                 ReadAsTags(ref json);
                 break;
+            case Field.Events:
+                ReadEvents(ref json);
+                break;
             case Field.References:
                 ReadReferences(ref json);
                 break;
@@ -111,7 +115,7 @@ internal sealed class SpanFields
             Start = _values.Start,
             End = Math.Clamp(end, _values.Start, NanosecondsMax),
             Kind = kind,
-            Outcome = SpanConventions.OutcomeOf(_tags),
+            Outcome = SpanConventions.OutcomeOf(_tags, _values.HasTimeoutEvent),
             Operation = operations.Find(_values.Name ?? "", kind, _tags),
             ArgumentHash =
                 kind == SpanKind.Client
@@ -219,6 +223,37 @@ internal sealed class SpanFields
         }
     }
 
+    /// <summary>Looks for a timeout in OTLP's events, Jaeger's logs or Zipkin's annotations.</summary>
+    private void ReadEvents(ref JsonCursor json)
+    {
+        if (!json.Enter(JsonTokenType.StartArray))
+        {
+            return;
+        }
+
+        while (json.NextObject())
+        {
+            _eventTags.Clear();
+            while (json.NextProperty(Fields.ByName, out Field field))
+            {
+                if (field == Field.Attributes)
+                {
+                    _eventTags.Read(ref json);
+                }
+                else if (field == Field.Value)
+                {
+                    _eventTags.SetDefault(Tag.Exception, SpanConventions.ExceptionIn(json.ReadText()));
+                }
+                else
+                {
+                    json.Skip();
+                }
+            }
+
+            _values.HasTimeoutEvent |= SpanConventions.NamesTimeout(_eventTags);
+        }
+    }
+
     /// <summary>Reads OTLP's links or Jaeger's references.</summary>
     private void ReadReferences(ref JsonCursor json)
     {
@@ -261,6 +296,7 @@ internal sealed class SpanFields
         public long Start;
         public long? End;
         public long Duration;
+        public bool HasTimeoutEvent;
         public string? Name;
         public string? ProcessId;
         public string? TraceState;

@@ -6,16 +6,10 @@ namespace Simulation.Import.Traces;
 /// Holds the spans of a capture. Past the limit it keeps half of the traces, chosen by trace id, as often as
 /// needed. The result does not depend on the order in which spans are added.
 /// </summary>
-/// <param name="rename">Applies the user's aliases to a service name.</param>
 /// <param name="onlyNamespace">The Kubernetes namespace to keep, or null for all.</param>
 /// <param name="spansMax">The maximum number of spans to keep.</param>
 /// <param name="log">Receives the counts.</param>
-internal sealed class SpanStore(
-    Func<string, string> rename,
-    string? onlyNamespace,
-    int spansMax,
-    ImportLog log
-)
+internal sealed class SpanStore(string? onlyNamespace, int spansMax, ImportLog log)
 {
     private const int HalvingsMax = 40;
 
@@ -35,10 +29,7 @@ internal sealed class SpanStore(
     {
         if (!_resources.TryGetValue(resource, out Resource? shared))
         {
-            _resources[resource] = shared = resource with
-            {
-                Service = rename(SafeNames.OfService(resource.Service)),
-            };
+            _resources[resource] = shared = resource;
         }
 
         span.Resource = shared;

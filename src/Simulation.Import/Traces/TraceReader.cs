@@ -211,11 +211,19 @@ internal sealed class TraceReader(SpanStore store, ImportLog log)
             }
         }
 
+        string? NameOf(Tag tag) => tags[tag] is { } name ? SafeNames.OfService(name) : null;
         return new(
             tags[Tag.Service] ?? Resource.Unknown.Service,
             tags[Tag.Instance] ?? "",
-            tags[Tag.Deployment],
+            NameOf(Tag.Deployment),
             tags[Tag.Namespace]
-        );
+        )
+        {
+            ServiceNamespace = tags[Tag.ServiceNamespace],
+            Environment = tags[Tag.Environment],
+            Location = (tags[Tag.Cloud] ?? tags[Tag.Region] ?? tags[Tag.Zone]) is null
+                ? null
+                : new(NameOf(Tag.Cloud), NameOf(Tag.Region), NameOf(Tag.Zone)),
+        };
     }
 }

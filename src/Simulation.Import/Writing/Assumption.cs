@@ -59,6 +59,22 @@ internal sealed record Assumption(string Id, string Reason, string? Effect = nul
         "A14",
         "A failed optional call adds no load elsewhere. If it reads a cache, the real database gets more requests."
     );
+    public static readonly Assumption Connections = new(
+        "A15",
+        "Connection pools of unknown size are unlimited.",
+        "worse",
+        "lower-bound"
+    );
+    public static readonly Assumption NoPoolTimeout = new(
+        "A16",
+        "The wait for a pooled connection has no timeout.",
+        "better"
+    );
+    public static readonly Assumption Released = new(
+        "A17",
+        "A connection is not held during later calls, unless the traces show a transaction.",
+        "worse"
+    );
 
     /// <summary>The number in the id of the first assumption that the self-check adds.</summary>
     public const int FirstCheckNumber = 20;

@@ -45,6 +45,7 @@ internal static class FactsTemplate
                 "A request survives the failure of an optional call. For one "
                     + "endpoint, write 'web/get-product -> catalog'."
             )
+            .Comment(0, "Other keys: 'hold-during: payments' for a database, and 'on-miss: db' for a cache.")
             .Line(0, "calls:");
         WriteCalls(model, text);
         return text.Line()
@@ -58,6 +59,11 @@ internal static class FactsTemplate
             .Line(0, "aliases:")
             .ToString();
     }
+
+    private static string? PoolOf(Dependency call) =>
+        call.Caller.Service.Pools.Find(pool => pool.Target == call.Target.Service) is { } pool
+            ? $"pool: {{size: {(pool.Size.Value is { } size ? $"{size}" : "unlimited")}, timeout: {Numbers.Timeout(pool.Timeout.Value)}}}"
+            : null;
 
     private static void WriteCalls(SystemModel model, YamlText text)
     {
@@ -79,6 +85,7 @@ internal static class FactsTemplate
                     : null,
                 waited.Count > 0 && waited.TrueForAll(call => call.Retry.IsAssumed) ? "retry: none" : null,
                 edge.Any(call => call.IsAsync.IsAssumed) ? "async: true" : null,
+                PoolOf(edge.First()),
             ];
             if (entries.OfType<string>().ToList() is { Count: > 0 } assumed)
             {

@@ -110,6 +110,7 @@ internal sealed class ServiceWriter(ScenarioDraft draft, long callTimeout)
                 .Line(indent, $"call-timeout: {Numbers.Timeout(callTimeout)}", "in effect, no timeout");
         }
 
+        new PoolWriter(draft, callTimeout).Write(service, indent, path);
         if (service.Balance.Count > 0)
         {
             _text.Line(indent, "balance:");

@@ -9,11 +9,16 @@ internal sealed class StepWriter(ScenarioDraft draft)
     /// <summary>A delay whose values are all within this range is written as its mean.</summary>
     private const long DelaySpreadNanoseconds = 200_000;
 
+    /// <summary>The service to which each enclosing step holds a connection, or null if it holds none.</summary>
+    private readonly Stack<ServiceModel?> _held = [];
+
     /// <summary>Writes a list of steps, whose key has already been written.</summary>
     public void Write(IReadOnlyList<Step> steps, int indent, string path, bool isChoice = false)
     {
         string[] choices = isChoice ? Numbers.Percentages([.. steps.Select(step => step.Probability)]) : [];
-        foreach ((int index, Step step) in steps.Index())
+        foreach (
+            (int index, Step step) in steps.Select((step, index) => Resolve(step, $"{path}.{index}")).Index()
+        )
         {
             List<(string Text, string? Comment)> lines = [];
             if (step is CallStep call)
@@ -36,7 +41,7 @@ internal sealed class StepWriter(ScenarioDraft draft)
 
             bool draws =
                 (step.Probability < 1 && !isChoice)
-                || step is GroupStep { Kind: GroupKind.OneOf } or CallStep { Repeats.Count: > 1 };
+                || step is GroupStep { Kind: GroupKind.OneOf } or { Repeats.Count: > 1 };
             if (draws && Redraws(step))
             {
                 lines.Add(("redraw: true", "stated"));
@@ -46,69 +51,142 @@ internal sealed class StepWriter(ScenarioDraft draft)
         }
     }
 
-    private static bool Redraws(Step step) =>
-        step is CallStep { Dependency.Redraws: true }
-        || (step is GroupStep group && group.Steps.Any(Redraws));
+    private static bool Redraws(Step step) => Step.CallsIn([step]).Any(call => call.Dependency.Redraws);
 
     private static string Flag(bool value) => value ? "true" : "false";
 
-    private static IEnumerable<(string, string?)> RepeatsOf(CallStep call)
+    private static IEnumerable<(string, string?)> RepeatsOf(Step step)
     {
-        int requests = call.Repeats.Sum(bin => bin.Requests);
+        int requests = step.Repeats.Sum(bin => bin.Requests);
         string[] percentages = Numbers.Percentages([
-            .. call.Repeats.Select(bin => (double)bin.Requests / requests),
+            .. step.Repeats.Select(bin => (double)bin.Requests / requests),
         ]);
-        if (call.Repeats is not [(1, _)])
+        if (step.Repeats is not [(1, _)])
         {
             string histogram = string.Join(
                 ", ",
-                call.Repeats.Select((bin, index) => $"{bin.Calls}: {percentages[index]}")
+                step.Repeats.Select((bin, index) => $"{bin.Calls}: {percentages[index]}")
             );
             yield return (
-                call.Repeats is [var only]
+                step.Repeats is [var only]
                     ? $"repeat: {only.Calls}"
                     : $"repeat: {{histogram: {{{histogram}}}}}",
                 null
             );
         }
 
-        if (call.Concurrency > 1)
+        if (step.Concurrency > 1)
         {
-            yield return ($"concurrency: {call.Concurrency}", null);
+            yield return ($"concurrency: {step.Concurrency}", null);
         }
+    }
+
+    /// <summary>
+    /// Returns the step to write for a lookup. In a scenario, <c>on-miss</c> also runs if the cache fails, which is
+    /// right only if the cache is optional. If that is not known, both forms are written and a survey tries each.
+    /// </summary>
+    private Step Resolve(Step step, string path)
+    {
+        if (
+            step is not CallStep { OnMiss.Count: > 0, FallsBack: false, Dependency: var cache } lookup
+            || cache is { IsOptional.Value: true, IsAsync.Value: false }
+        )
+        {
+            return step;
+        }
+
+        if (!cache.IsOptional.IsAssumed || cache.IsAsync.Value)
+        {
+            return lookup.AsGroup();
+        }
+
+        Assume(Assumption.Required, cache, $"{path}.steps.0.probability", "100%", "0%");
+        Assume(Assumption.Required, cache, $"{path}.steps.1.probability", "0%", "100%");
+        CallStep once = new(cache) { OnMiss = lookup.OnMiss, HitRatio = lookup.HitRatio };
+        return lookup.AsGroup() with
+        {
+            Steps = [once.AsGroup(), once with { Probability = 0, FallsBack = true }],
+        };
     }
 
     private void WriteStep(Step step, List<(string Text, string? Comment)> lines, int indent, string path)
     {
-        string? groupKey = (step as GroupStep)?.Kind switch
+        Sourced<ServiceModel>? hold = HoldOf(step, path);
+        lines.AddRange(RepeatsOf(step));
+        if (hold is not null)
         {
-            GroupKind.Sequence => "steps",
-            GroupKind.Parallel => "parallel",
-            GroupKind.OneOf => "one-of",
-            _ => null,
-        };
+            lines.Add(($"hold: {ScenarioDraft.AddressOf(hold.Value)}", hold.Origin));
+        }
+
         if (step is CallStep call)
         {
             lines.AddRange([
-                .. RepeatsOf(call),
                 .. DelayOf(call.Dependency),
-                .. ModeOf(call.Dependency, path),
+                .. call.OnMiss.Count == 0
+                    ? ModeOf(call.Dependency, path)
+                    : [($"hit-ratio: {Numbers.Percent(call.HitRatio.Value)}", call.HitRatio.Origin)],
                 .. PolicyOf(call.Dependency, path),
             ]);
         }
         else
         {
-            lines.Add(($"{groupKey}:", null));
+            lines.AddRange(KeysOf((GroupStep)step));
         }
 
+        (string key, IReadOnlyList<Step> nested) = step switch
+        {
+            GroupStep { Kind: GroupKind.Parallel } group => ("parallel", group.Steps),
+            GroupStep { Kind: GroupKind.OneOf } group => ("one-of", group.Steps),
+            GroupStep group => ("steps", group.Steps),
+            _ => ("on-miss", ((CallStep)step).OnMiss),
+        };
+        lines.AddRange(nested.Count == 0 ? [] : [($"{key}:", null)]);
         foreach ((int index, (string text, string? comment)) in lines.Index())
         {
             draft.Text.Line(indent, (index == 0 ? "- " : "  ") + text, comment);
         }
 
-        if (step is GroupStep group)
+        _held.Push(hold?.Value);
+        Write(nested, indent + 4, $"{path}.{key}", step is GroupStep { Kind: GroupKind.OneOf });
+        _held.Pop();
+    }
+
+    /// <summary>Returns the connection that a step takes, and records one that it is assumed not to take.</summary>
+    private Sourced<ServiceModel>? HoldOf(Step step, string path)
+    {
+        if (step is not CallStep { Dependency: { IsAsync.Value: false } call })
         {
-            Write(group.Steps, indent + 4, $"{path}.{groupKey}", group.Kind == GroupKind.OneOf);
+            return (step as GroupStep)?.Hold;
+        }
+
+        // More of these calls at once than the pool has connections prove that they hold none.
+        if (
+            call is { Holds: null, MayHold: var (store, peak) }
+            && !_held.Contains(store)
+            && peak <= call.Caller.Service.PoolFor(store).Size.Value
+        )
+        {
+            Assume(Assumption.Released, call, $"{path}.hold", "none", ScenarioDraft.AddressOf(store));
+        }
+
+        return call.Holds is { } stated && !_held.Contains(stated.Value) ? stated : null;
+    }
+
+    private IEnumerable<(string, string?)> KeysOf(GroupStep group)
+    {
+        IEnumerable<Dependency> calls = Step.CallsIn(group.Steps).Select(step => step.Dependency);
+        if (group.OwnTime.Length > 0)
+        {
+            string table = $"{ScenarioDraft.TableOf(calls.First().Caller)}.held.{draft.Tables.Count}";
+            yield return (
+                $"delay: {draft.Distribution(group.OwnTime, table)}",
+                "observed: own time while the connection is held"
+            );
+        }
+
+        if (group.Hold is not null && calls.All(call => call.IsOptional.Value || call.IsAsync.Value))
+        {
+            yield return ("optional: true", "like all its calls");
         }
     }
 

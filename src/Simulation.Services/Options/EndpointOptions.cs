@@ -7,7 +7,7 @@ namespace Simulation.Components.Services;
 /// <summary>Options for an entry of a service's <c>endpoints:</c>.</summary>
 public sealed record EndpointOptions : IValidatedOptions
 {
-    private const int NestingMax = 8;
+    private const int NestingMax = 24;
 
     [Option(
         "The endpoint's label in the reports of 'simlab survey' and 'simlab capacity', such as GET /product.",

@@ -1,0 +1,104 @@
+using System.Text.RegularExpressions;
+
+namespace Simulation.Import.Traces;
+
+/// <summary>What a call does with a database or cache.</summary>
+internal enum Access : byte
+{
+    /// <summary>The span is not a database call, or its operation is not known.</summary>
+    Unknown,
+
+    /// <summary>The wait for a connection from the caller's pool.</summary>
+    Acquire,
+    Begin,
+    Read,
+    Write,
+    Commit,
+    Rollback,
+}
+
+/// <summary>Finds the operation of a database span, and what it does.</summary>
+internal static partial class DatabaseConventions
+{
+    private static readonly Dictionary<string, Access> Verbs = new (Access Access, string Verbs)[]
+    {
+        (Access.Begin, "BEGIN START"),
+        (Access.Commit, "COMMIT END COMMITTRANSACTION"),
+        (Access.Rollback, "ROLLBACK ABORT ABORTTRANSACTION"),
+        (Access.Read, "SELECT WITH SHOW FIND FINDONE AGGREGATE COUNT DISTINCT GETMORE SEARCH SCAN"),
+        (Access.Read, "GETITEM BATCHGETITEM GET GETS GETEX MGET HGET HMGET HGETALL EXISTS HEXISTS"),
+        (Access.Read, "LRANGE SMEMBERS SISMEMBER ZRANGE ZREVRANGE ZSCORE GET_MULTI"),
+        (Access.Write, "INSERT UPDATE DELETE MERGE UPSERT REPLACE CREATE ALTER DROP TRUNCATE"),
+        (Access.Write, "FINDANDMODIFY INSERTONE INSERTMANY UPDATEONE UPDATEMANY DELETEONE DELETEMANY"),
+        (Access.Write, "BULKWRITE PUTITEM UPDATEITEM DELETEITEM BATCHWRITEITEM TRANSACTWRITEITEMS"),
+        (Access.Write, "SET SETEX PSETEX SETNX MSET HSET HMSET HDEL DEL UNLINK EXPIRE PEXPIRE ADD CAS"),
+        (Access.Write, "INCR INCRBY DECR DECRBY HINCRBY LPUSH RPUSH LPOP RPOP SADD SREM ZADD ZREM XADD"),
+        (Access.Unknown, "CALL EXEC SAVEPOINT"),
+    }
+        .SelectMany(row => row.Verbs.Split(' ').Select(verb => (verb, row.Access)))
+        .ToDictionary(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Returns whether a database system or service name is that of an in-memory cache.</summary>
+    public static bool IsCache(string? name) => name is not null && CacheName().IsMatch(name);
+
+    /// <summary>Returns the operation that the attributes give, or null. It never contains data.</summary>
+    public static string? VerbOf(TagSet tags) =>
+        (tags[Tag.Statement] is { } statement ? VerbOfStatement(statement) : null)
+        ?? (tags[Tag.DatabaseOperation] is { } operation ? SafeNames.VerbOf(operation) : null);
+
+    /// <summary>Returns the operation in a span name such as "SELECT shop" or "pg.query:SELECT shop".</summary>
+    public static string VerbOfSpan(string name) =>
+        VerbOfStatement(name)
+        ?? VerbOfStatement(name[LibraryPrefix().Match(name).Length..])
+        ?? SafeNames.VerbOf(name);
+
+    /// <summary>Returns what a span does.</summary>
+    /// <param name="verb">The operation, or null if the span has no database attribute.</param>
+    /// <param name="system">The database system, or null.</param>
+    public static Access AccessOf(string spanName, string? verb, string? system) =>
+        PoolAcquire().IsMatch(spanName) || (spanName == "connect" && system is not null && !IsCache(system))
+            ? Access.Acquire
+        // In SQL, SET changes a setting of the session.
+        : verb is null || (verb is "SET" && !IsCache(system)) ? Access.Unknown
+        : Verbs.GetValueOrDefault(verb);
+
+    private static string? VerbOfStatement(string statement)
+    {
+        ReadOnlySpan<char> text = statement.AsSpan().TrimStart(" \t\r\n(");
+        while (text is ['/', '*', ..] or ['-', '-', ..])
+        {
+            string close = text[0] == '/' ? "*/" : "\n";
+            text = text.IndexOf(close) is >= 0 and var end ? text[(end + close.Length)..].TrimStart() : [];
+        }
+
+        ReadOnlySpan<char> word = text.IndexOfAny(" \t\r\n;(*") is >= 0 and var length
+            ? text[..length]
+            : text;
+        Verbs.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(word, out string? verb, out _);
+        return verb switch
+        {
+            "WITH" when NestedWrite().Match(statement) is { Success: true } write =>
+                write.Value.ToUpperInvariant(),
+            "ROLLBACK" when text.Contains(" TO ", StringComparison.OrdinalIgnoreCase) => "SAVEPOINT",
+            _ => verb,
+        };
+    }
+
+    [GeneratedRegex(
+        "redis|valkey|memcache|garnet|hazelcast",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
+    private static partial Regex CacheName();
+
+    [GeneratedRegex(@"^(?:[\w.-]{1,40}[.:]|query |SQL )", RegexOptions.CultureInvariant)]
+    private static partial Regex LibraryPrefix();
+
+    [GeneratedRegex(
+        @"(?:pool\.(?:connect|acquire)|(?:DataSource|Pool)\.getConnection)\z",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
+    private static partial Regex PoolAcquire();
+
+    [GeneratedRegex(@"\b(?:insert|update|delete)\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex NestedWrite();
+}
