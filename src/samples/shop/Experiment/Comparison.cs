@@ -1,20 +1,21 @@
 namespace Shop.Experiment;
 
-/// <summary>A prediction for one endpoint under one condition, and what the real shop did.</summary>
+/// <summary>A prediction for one endpoint under one condition, and what the real application did.</summary>
 /// <param name="Condition">The condition.</param>
 /// <param name="Entry">The endpoint.</param>
 /// <param name="Real">The measurement.</param>
 /// <param name="Predicted">The prediction.</param>
 /// <param name="WasBusy">Whether the machine was too busy to keep the timers.</param>
+/// <param name="ErrorTolerancePoints">The allowed difference between the error rates.</param>
 internal sealed record Comparison(
     Condition Condition,
     Entry Entry,
     Outcome Real,
     Outcome Predicted,
-    bool WasBusy
+    bool WasBusy,
+    int ErrorTolerancePoints
 )
 {
-    private const double ErrorTolerancePoints = 3;
     private const double P50Tolerance = 0.15;
     private const double P99Tolerance = 0.30;
     private const int SuccessesMin = 30;
@@ -29,7 +30,7 @@ internal sealed record Comparison(
 
     /// <summary>
     /// Whether the error rate with a killed service is wrong beyond sampling error. A busy machine can add errors to
-    /// the real shop, but it cannot remove any.
+    /// the real application, but it cannot remove any.
     /// </summary>
     public bool IsOff =>
         Condition.Killed is not null

@@ -1,38 +1,23 @@
 namespace Shop.Experiment;
 
-/// <summary>An entry endpoint of the shop and its normal load.</summary>
+/// <summary>An entry endpoint of a sample and its normal load.</summary>
 /// <param name="Method">The HTTP method.</param>
 /// <param name="Path">The path.</param>
 /// <param name="Rate">The requests per second.</param>
 internal sealed record Entry(HttpMethod Method, string Path, double Rate)
 {
-    public static IReadOnlyList<Entry> All { get; } =
-    [new(HttpMethod.Get, "/product", 7.5), new(HttpMethod.Post, "/checkout", 2.5)];
-
     public override string ToString() => $"{Method} {Path}";
 }
 
-/// <summary>A load or a fault under which the real shop and its model are compared.</summary>
+/// <summary>A load or a fault under which the real application and its model are compared.</summary>
 /// <param name="Name">The name in the table and on the command line.</param>
 internal sealed record Condition(string Name)
 {
-    public const int AddedMs = 200;
-
     /// <summary>The condition under which traces are recorded.</summary>
     public static Condition Normal { get; } = new("normal");
 
-    /// <summary>The condition for the negative control.</summary>
-    public static Condition OptionalKilled { get; } = new("recs-killed") { Killed = "recs" };
-
-    public static IReadOnlyList<Condition> All { get; } =
-    [
-        Normal,
-        new("load-3x") { LoadFactor = 3 },
-        OptionalKilled,
-        new("one-catalog-killed") { Killed = "catalog" },
-        new("store-killed") { Killed = "store" },
-        new("store-slow") { Slowed = "store" },
-    ];
+    /// <summary>Whether the condition kills the optional dependency, and so serves as the negative control.</summary>
+    public bool IsControl { get; init; }
 
     public int LoadFactor { get; init; } = 1;
 
@@ -42,9 +27,15 @@ internal sealed record Condition(string Name)
     /// <summary>The service whose requests take <see cref="AddedMs"/> longer, or null for none.</summary>
     public string? Slowed { get; init; }
 
+    public int AddedMs { get; init; }
+
+    /// <summary>The store that is stopped with SIGSTOP, or null for none.</summary>
+    public string? Paused { get; init; }
+
     /// <summary>The condition's entry in a scenario's <c>faults</c>, or an empty string.</summary>
     public string Fault =>
         Killed is not null ? $"{{id: fault, at: 0s, inject: crash, service: {Killed}, replicas: 1}}"
+        : Paused is not null ? $"{{id: fault, at: 0s, inject: pause, service: {Paused}}}"
         : Slowed is not null
             ? $"{{id: fault, at: 0s, inject: slow-service, service: {Slowed}, add: {AddedMs}ms}}"
         : "";
@@ -57,7 +48,7 @@ internal sealed record Condition(string Name)
 /// <param name="P99Ms">Their 99th percentile, or null if there are none.</param>
 internal sealed record Outcome(int Count, double ErrorPercent, double? P50Ms, double? P99Ms);
 
-/// <summary>What the real shop did under one condition.</summary>
+/// <summary>What the real application did under one condition.</summary>
 /// <param name="Outcomes">The outcome of each entry endpoint.</param>
 /// <param name="LatenessMs">The 99th percentile of the time by which requests were sent late.</param>
 internal sealed record Measurement(Outcome[] Outcomes, double LatenessMs)

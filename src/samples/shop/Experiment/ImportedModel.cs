@@ -5,7 +5,7 @@ using System.Text.RegularExpressions;
 
 namespace Shop.Experiment;
 
-/// <summary>A scenario that simlab imported from the shop's traces.</summary>
+/// <summary>A scenario that simlab imported from a sample's traces.</summary>
 /// <param name="simlab">The path of the simlab executable.</param>
 /// <param name="folder">The folder that contains the scenario.</param>
 internal sealed partial class ImportedModel(string simlab, string folder)
@@ -25,7 +25,7 @@ internal sealed partial class ImportedModel(string simlab, string folder)
     }
 
     /// <summary>Simulates a condition, and returns the outcome of each entry endpoint.</summary>
-    public async Task<Outcome[]> Predict(Condition condition)
+    public async Task<Outcome[]> Predict(Condition condition, IEnumerable<Entry> entries)
     {
         string scenario = RatePattern()
             .Replace(
@@ -41,7 +41,7 @@ internal sealed partial class ImportedModel(string simlab, string folder)
         JsonArray rows = JsonNode.Parse(output)!["comparison"]!.AsArray();
         return
         [
-            .. Entry.All.Select(entry =>
+            .. entries.Select(entry =>
                 OutcomeOf(
                     rows.Single(row =>
                         $"{row!["workload"]}".EndsWith(entry.Path[1..], StringComparison.Ordinal)

@@ -3,7 +3,7 @@ using System.Diagnostics;
 
 namespace Shop.Experiment;
 
-/// <summary>Sends open-loop load to a copy of the shop, and measures how busy the machine is.</summary>
+/// <summary>Sends open-loop load to a copy of a sample, and measures how busy the machine is.</summary>
 internal sealed class LoadGenerator : IDisposable
 {
     private const int WarmUpSeconds = 10;
@@ -14,16 +14,16 @@ internal sealed class LoadGenerator : IDisposable
     };
     private readonly ConcurrentQueue<double> _latenessMs = new();
 
-    /// <summary>Warms up a shop, injects its fault, and measures each entry endpoint.</summary>
-    public static async Task<Measurement> Measure(RunningShop shop, int seconds)
+    /// <summary>Warms up a copy, injects its fault, and measures each entry endpoint.</summary>
+    public static async Task<Measurement> Measure(RunningSample copy, int seconds)
     {
         using var load = new LoadGenerator();
         await Task.WhenAll(
-            Entry.All.Select(entry => load.Send(shop, entry, WarmUpSeconds, isMeasured: false))
+            copy.Sample.Entries.Select(entry => load.Send(copy, entry, WarmUpSeconds, isMeasured: false))
         );
-        await shop.InjectFault();
+        await copy.InjectFault();
         Outcome[] outcomes = await Task.WhenAll(
-            Entry.All.Select(entry => load.Send(shop, entry, seconds, isMeasured: true))
+            copy.Sample.Entries.Select(entry => load.Send(copy, entry, seconds, isMeasured: true))
         );
         return new Measurement(outcomes, Percentile([.. load._latenessMs.Order()], 0.99) ?? 0);
     }
@@ -34,9 +34,9 @@ internal sealed class LoadGenerator : IDisposable
         sorted.Length == 0 ? null : sorted[(int)Math.Ceiling(fraction * sorted.Length) - 1];
 
     /// <summary>Sends a fixed number of requests at uniformly random times, which gives Poisson arrivals.</summary>
-    private async Task<Outcome> Send(RunningShop shop, Entry entry, int seconds, bool isMeasured)
+    private async Task<Outcome> Send(RunningSample copy, Entry entry, int seconds, bool isMeasured)
     {
-        int count = (int)(entry.Rate * (isMeasured ? shop.Condition.LoadFactor : 1) * seconds);
+        int count = (int)(entry.Rate * (isMeasured ? copy.Condition.LoadFactor : 1) * seconds);
         IEnumerable<double> times = Enumerable
             .Range(0, count)
             .Select(_ => Random.Shared.NextDouble() * seconds);
@@ -50,7 +50,7 @@ internal sealed class LoadGenerator : IDisposable
                 _latenessMs.Enqueue((clock.Elapsed - due).TotalMilliseconds);
             }
 
-            requests.Add(Request(shop, entry, isMeasured));
+            requests.Add(Request(copy, entry, isMeasured));
         }
 
         double[] successes = [.. (await Task.WhenAll(requests)).OfType<double>().Order()];
@@ -59,9 +59,9 @@ internal sealed class LoadGenerator : IDisposable
     }
 
     /// <summary>Returns the response time in milliseconds, or null if the request failed.</summary>
-    private async Task<double?> Request(RunningShop shop, Entry entry, bool isTraced)
+    private async Task<double?> Request(RunningSample copy, Entry entry, bool isTraced)
     {
-        using var request = new HttpRequestMessage(entry.Method, shop.Url + entry.Path);
+        using var request = new HttpRequestMessage(entry.Method, copy.Url + entry.Path);
         if (!isTraced)
         {
             // The services follow the sampling decision of their caller.

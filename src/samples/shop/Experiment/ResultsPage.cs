@@ -3,51 +3,63 @@ namespace Shop.Experiment;
 /// <summary>Writes the comparisons as Markdown.</summary>
 internal static class ResultsPage
 {
-    public static string Write(
+    public const string Introduction = """
+        <!-- Written by .ci/run update-import-validation. -->
+        # Imported models compared with real applications
+
+        Each `model` column has the prediction for the real value on its left. The facts state the true pool sizes,
+        queue limits, timeouts, retries and optional calls. A model from traces alone uses the default of each
+        assumption; `simlab survey` also runs the alternatives, and shows a range.
+
+        With facts, the target for response times is p50 within 15% and p99 within 30% in 85% of the rows. They are
+        those of successful requests, and are compared if each side has 30. A short real run has sampling error: an
+        error rate of 40% in 300 requests has a standard error of 2.8 points, and their p99 rests on three requests.
+        `OFF` means that an error rate with a killed service misses its target by over four standard errors. With
+        facts, that fails the command.
+
+        """;
+
+    public static string Method(Sample sample, string traces, int seconds, IReadOnlyList<Measurement> runs)
+    {
+        double rate = sample.Entries.Sum(entry => entry.Rate);
+        double[] lateness = [.. runs.Select(run => run.LatenessMs).Order()];
+        int busy = runs.Count(run => run.WasBusy);
+        (int points, string rows) = sample.ErrorTarget;
+        return $"""
+
+            ## {sample.Title}
+
+            simlab imported {traces} of the [{sample.Name} sample](../../src/samples/{sample.Name}/README.md) at
+            {rate} requests/s, and predicted each condition. The application ran each condition once, for {seconds} s,
+            on {Environment.ProcessorCount} cores. The load generator's timers were
+            {lateness[0]:0} to {lateness[
+                ^1
+            ]:0} ms late at p99, and the machine was too busy in {busy} of {runs.Count}
+            runs. With facts, the target is an error rate within {points} points in {rows}.
+
+            """;
+    }
+
+    public static string Tables(
         IReadOnlyList<Comparison> withFacts,
         IReadOnlyList<Comparison> withoutFacts,
-        Comparison control,
-        string traces,
-        int seconds,
-        IReadOnlyList<Measurement> runs
+        Comparison control
     ) =>
         $"""
-            <!-- Written by .ci/run update-import-validation. -->
-            # An imported model compared with the real application
 
-            simlab imported {traces} of the [sample shop](../../src/samples/shop/README.md) at
-            10 requests/s, and predicted each condition. The real shop ran each condition once, for {seconds} s, on
-            {Environment.ProcessorCount} cores. The load generator's timers were {runs.Min(run =>
-                run.LatenessMs
-            ):0} to
-            {runs.Max(run => run.LatenessMs):0} ms late at p99. The machine was too busy in
-            {runs.Count(run => run.WasBusy)} of the {runs.Count} runs.
-
-            The targets for the model with facts are an error rate within 3 points in every row, and p50 within 15%
-            and p99 within 30% in 85% of the rows. Response times are those of successful requests, and are compared
-            if each side has 30. A short real run has sampling error: an error rate of 40% in 300 requests has a
-            standard error of 2.8 points, and their p99 rests on three requests. `OFF` means that an error rate with a
-            killed service misses its target by over four standard errors. With facts, that fails the command.
-            Each `model` column has the prediction for the real value on its left.
-
-            ## With facts
-
-            The facts state the true pool sizes, queue limits, timeouts, retries and optional calls.
+            ### With facts
 
             {Table(withFacts)}
 
-            ## From traces alone
-
-            This model uses the default of each assumption. `simlab survey` also runs the
-            alternatives, and shows a range.
+            ### From traces alone
 
             {Table(withoutFacts)}
 
-            ## Negative control
+            ### Negative control
 
-            With the false fact that `recs` is required, the model predicts {control.Predicted.ErrorPercent:0.#}%
-            errors for `{control.Entry}` in `{control.Condition.Name}`. The real rate is
-            {control.Real.ErrorPercent:0.#}%, so the verdict is `{control.Verdict}`.
+            With the false fact that `{control.Condition.Killed}` is required, the model predicts
+            {control.Predicted.ErrorPercent:0.#}% errors for `{control.Entry}` in `{control.Condition.Name}`.
+            The real rate is {control.Real.ErrorPercent:0.#}%, so the verdict is `{control.Verdict}`.
 
             """;
 

@@ -4,14 +4,12 @@ using System.Net.Sockets;
 
 namespace Shop.Experiment;
 
-/// <summary>One copy of the shop: five services in six processes on loopback.</summary>
+/// <summary>One copy of a sample, as processes on loopback.</summary>
 /// <param name="condition">The condition under which the copy runs.</param>
 /// <param name="traceFolder">The folder for one trace file per process, or null to record no traces.</param>
-internal sealed class RunningShop(Condition condition, string? traceFolder) : IAsyncDisposable
+internal sealed class RunningSample(Sample sample, Condition condition, string? traceFolder)
+    : IAsyncDisposable
 {
-    /// <summary>The replicas, each after those that it calls.</summary>
-    private static readonly string[] Services = ["store", "recs", "catalog", "catalog", "orders", "web"];
-
     private static readonly TimeSpan StartAndStopTimeout = TimeSpan.FromMinutes(2);
 
     private readonly List<Process> _processes = [];
@@ -22,6 +20,8 @@ internal sealed class RunningShop(Condition condition, string? traceFolder) : IA
         ProtocolType.Tcp
     );
 
+    public Sample Sample => sample;
+
     public Condition Condition => condition;
 
     /// <summary>The URL of the web service.</summary>
@@ -29,9 +29,9 @@ internal sealed class RunningShop(Condition condition, string? traceFolder) : IA
 
     public async Task Start()
     {
-        foreach (string service in Services)
+        foreach (string service in sample.Stores.Concat(sample.Services))
         {
-            var start = new ProcessStartInfo("dotnet", ArgumentsOf(service))
+            var start = new ProcessStartInfo(sample.Command.Program, ArgumentsOf(service))
             {
                 RedirectStandardInput = true,
                 RedirectStandardOutput = true,
@@ -42,13 +42,25 @@ internal sealed class RunningShop(Condition condition, string? traceFolder) : IA
         }
     }
 
-    /// <summary>Kills the replica that the condition names, if any.</summary>
+    /// <summary>Kills or pauses the replica that the condition names, if any.</summary>
     public async Task InjectFault()
     {
-        int index = _replicas.FindIndex(replica => replica.Service == condition.Killed);
-        if (index >= 0)
+        int index = _replicas.FindIndex(replica => replica.Service == (condition.Killed ?? condition.Paused));
+        if (condition.Paused is not null)
         {
-            _processes[index].Kill();
+            await _processes[index].StandardInput.WriteLineAsync("pause");
+        }
+        else if (condition.Killed is not null)
+        {
+            if (sample.Stores.Contains(condition.Killed))
+            {
+                _processes[index].StandardInput.Close();
+            }
+            else
+            {
+                _processes[index].Kill();
+            }
+
             await _processes[index].WaitForExitAsync();
 
             // A bound socket that does not listen refuses connections, and keeps other programs off the port.
@@ -74,10 +86,10 @@ internal sealed class RunningShop(Condition condition, string? traceFolder) : IA
         string instance = $"{service}-{_replicas.Count(replica => replica.Service == service) + 1}";
         return
         [
-            Path.Combine(AppContext.BaseDirectory, "ShopService.dll"),
+            sample.Command.File,
             $"--service={service}",
             $"--instance={instance}",
-            $"--add-ms={(service == condition.Slowed ? Condition.AddedMs : 0)}",
+            $"--add-ms={(service == condition.Slowed ? condition.AddedMs : 0)}",
             .. traceFolder is null ? [] : new[] { $"--traces={Path.Combine(traceFolder, instance)}.jsonl" },
             .. _replicas
                 .GroupBy(replica => replica.Service, replica => replica.Url)
