@@ -28,16 +28,16 @@ internal sealed class Datum(DatumKind kind, int line, int column)
     public long Number { get; init; }
 
     /// <summary>A list's items, or a map's alternating keys and values.</summary>
-    public IReadOnlyList<Datum> Items { get; init; } = [];
+    public Datum[] Items { get; init; } = [];
 
     /// <summary>Looks up a keyword or string key in a map. Returns null if the key is absent.</summary>
     public Datum? this[string name]
     {
         get
         {
-            for (int i = 0; i + 1 < Items.Count; i += 2)
+            for (int i = 0; i + 1 < Items.Length; i += 2)
             {
-                if (string.Equals(Items[i].Text, name, StringComparison.Ordinal))
+                if (Items[i].Text == name)
                 {
                     return Items[i + 1];
                 }
@@ -56,9 +56,9 @@ internal sealed class Datum(DatumKind kind, int line, int column)
             case DatumKind.Number:
                 return Value.Of(Number);
             case DatumKind.List:
-                return Value.Of([.. Items.Select(item => item.ToValue())]);
+                return Value.Of(Array.ConvertAll(Items, item => item.ToValue()));
             case DatumKind.Map:
-                Value[] pairs = new Value[Items.Count / 2];
+                Value[] pairs = new Value[Items.Length / 2];
                 for (int i = 0; i < pairs.Length; i++)
                 {
                     pairs[i] = Value.Of(Items[2 * i].ToValue(), Items[2 * i + 1].ToValue());

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text;
 
 namespace Simulation.Histories.Reading;
@@ -34,6 +35,9 @@ internal sealed class DatumReader(
     /// </summary>
     private const int RefillThreshold = 1 << 12;
 
+    /// <summary>The items read so far of all open lists and maps, with the innermost last.</summary>
+    private readonly List<Datum> _items = new(16);
+    private char[] _chunk = [];
     private string _text = text;
     private int _position = start;
     private int _end = end;
@@ -51,7 +55,10 @@ internal sealed class DatumReader(
     private char Current => HasMore ? _text[_position] : '\0';
 
     /// <summary>Skips whitespace and comments. Returns false at the end of the input.</summary>
-    public bool MoveToNext()
+    public bool MoveToNext() =>
+        (_position < _end && _text[_position] is '"' or ':' or (> ';' and <= '~')) || SkipBlanks();
+
+    private bool SkipBlanks()
     {
         while (HasMore)
         {
@@ -169,15 +176,21 @@ internal sealed class DatumReader(
     /// </summary>
     private bool TryFillBuffer()
     {
-        char[] chunk = following is null ? [] : new char[Math.Max(ChunkLength, _depth == 0 ? 0 : _end)];
-        int count = following?.ReadBlock(chunk) ?? 0;
+        if (following is null)
+        {
+            return false;
+        }
+
+        int length = Math.Max(ChunkLength, _depth == 0 ? 0 : _end);
+        _chunk = _chunk.Length == length ? _chunk : new char[length];
+        int count = following.ReadBlock(_chunk);
         if (count == 0)
         {
             return false;
         }
 
         int past = _depth == 0 ? _position : 0;
-        _text = string.Concat(_text.AsSpan(past, _end - past), chunk.AsSpan(0, count));
+        _text = string.Concat(_text.AsSpan(past, _end - past), _chunk.AsSpan(0, count));
         _end = _text.Length;
         _position -= past;
         _lineStart -= past;
@@ -222,21 +235,22 @@ internal sealed class DatumReader(
         int line = _line;
         int column = Column;
         char open = Current;
-        List<Datum> items = [];
+        int first = _items.Count;
         _position++;
         while (MoveToNext() && Current != close)
         {
-            if (isJson && items.Count > 0 && !TrySkip(','))
+            if (isJson && _items.Count > first && !TrySkip(','))
             {
                 return Fail($"expected ',' or '{close}'");
             }
 
-            if (Read() is not { } item)
+            bool isKey = kind == DatumKind.Map && (_items.Count - first) % 2 == 0;
+            if ((isKey ? ReadKey() : Read()) is not { } item)
             {
                 return Fail("expected a value");
             }
 
-            items.Add(item);
+            _items.Add(item);
         }
 
         if (Current != close)
@@ -246,7 +260,7 @@ internal sealed class DatumReader(
         }
 
         _position++;
-        return new Datum(kind, line, column) { Items = items };
+        return new Datum(kind, line, column) { Items = TakeItems(first) };
     }
 
     private Datum? ReadMap()
@@ -254,7 +268,7 @@ internal sealed class DatumReader(
         if (!isJson)
         {
             Datum? map = ReadItems('}', DatumKind.Map);
-            if (map is not null && map.Items.Count % 2 != 0)
+            if (map is not null && map.Items.Length % 2 != 0)
             {
                 Problem ??= new HistoryProblem(map.Line, map.Column, "a map has a key without a value");
                 return null;
@@ -265,16 +279,16 @@ internal sealed class DatumReader(
 
         int line = _line;
         int column = Column;
-        List<Datum> items = [];
+        int first = _items.Count;
         _position++;
         while (MoveToNext() && Current != '}')
         {
-            if (items.Count > 0 && !TrySkip(','))
+            if (_items.Count > first && !TrySkip(','))
             {
                 return Fail("expected ',' or '}'");
             }
 
-            if (!MoveToNext() || Current != '"' || ReadString() is not { } key)
+            if (!MoveToNext() || Current != '"' || ReadKey() is not { } key)
             {
                 return Fail("expected a key in double quotes");
             }
@@ -289,8 +303,8 @@ internal sealed class DatumReader(
                 return Fail("expected a value");
             }
 
-            items.Add(key);
-            items.Add(value);
+            _items.Add(key);
+            _items.Add(value);
         }
 
         if (Current != '}')
@@ -300,7 +314,38 @@ internal sealed class DatumReader(
         }
 
         _position++;
-        return new Datum(DatumKind.Map, line, column) { Items = items };
+        return new Datum(DatumKind.Map, line, column) { Items = TakeItems(first) };
+    }
+
+    private Datum? ReadKey()
+    {
+        if (_depth > 1)
+        {
+            return isJson ? ReadString() : Read();
+        }
+
+        int index = _items.Count / 2;
+        int from = _position;
+        if (words.FieldNames.Match(index, _text.AsSpan(from, _end - from), out int length) is { } known)
+        {
+            _position += length;
+            return known;
+        }
+
+        Datum? key = Read();
+        if (key is not null)
+        {
+            words.FieldNames.Remember(index, _text.AsSpan(from, _position - from), key);
+        }
+
+        return key;
+    }
+
+    private Datum[] TakeItems(int first)
+    {
+        Datum[] items = [.. CollectionsMarshal.AsSpan(_items)[first..]];
+        CollectionsMarshal.SetCount(_items, first);
+        return items;
     }
 
     private Datum? ReadString()
@@ -380,5 +425,6 @@ internal sealed class DatumReader(
     }
 
     private static bool IsDelimiter(char c) =>
-        char.IsWhiteSpace(c) || c is ',' or '[' or ']' or '(' or ')' or '{' or '}' or '"' or ';';
+        !char.IsAsciiLetterOrDigit(c)
+        && (char.IsWhiteSpace(c) || c is ',' or '[' or ']' or '(' or ')' or '{' or '}' or '"' or ';');
 }

@@ -50,7 +50,7 @@ internal static class DbcopHistory
         }
 
         Datum? sessions = all?.Kind == DatumKind.Map ? all["data"] : all;
-        for (int session = 0; session < (sessions?.Items.Count ?? 0); session++)
+        for (int session = 0; session < (sessions?.Items.Length ?? 0); session++)
         {
             foreach (Datum transaction in sessions!.Items[session].Items)
             {

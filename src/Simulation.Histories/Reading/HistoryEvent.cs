@@ -98,7 +98,7 @@ internal readonly record struct HistoryEvent(
             return Value.Of(key.ToValue(), ReadCasArgument(pair));
         }
 
-        if (value is not { Kind: DatumKind.Map, Items.Count: 4 })
+        if (value is not { Kind: DatumKind.Map, Items.Length: 4 })
         {
             return value?.ToValue() ?? Value.Nil;
         }

@@ -23,13 +23,13 @@ internal static class LogSteps
     /// </summary>
     public static Value? Read(Datum map, Datum? value)
     {
-        if (value is not { Kind: DatumKind.List, Items.Count: > 0 } || !value.Items.All(IsStep))
+        if (value is not { Kind: DatumKind.List, Items.Length: > 0 } || !value.Items.All(IsStep))
         {
             return null;
         }
 
         Value steps = value.ToValue();
-        if (map["rebalance-log"] is not { Items.Count: > 0 } rebalances)
+        if (map["rebalance-log"] is not { Items.Length: > 0 } rebalances)
         {
             return steps;
         }
@@ -53,7 +53,7 @@ internal static class LogSteps
     public static Datum? FindMalformedSend(Datum? value) =>
         value is { Kind: DatumKind.List }
             ? value.Items.FirstOrDefault(step =>
-                step is { Kind: DatumKind.List, Items: [{ Text: Functions.Send }, ..], Items.Count: not 3 }
+                step is { Kind: DatumKind.List, Items: [{ Text: Functions.Send }, ..], Items.Length: not 3 }
             )
             : null;
 
@@ -185,5 +185,5 @@ internal static class LogSteps
 
     private static bool IsStep(Datum step) =>
         step is { Kind: DatumKind.List, Items: [{ Kind: DatumKind.Keyword or DatumKind.Text } word, ..] }
-        && (word.Text, step.Items.Count) is (Functions.Send, 3) or (Functions.Poll, 1 or 2);
+        && (word.Text, step.Items.Length) is (Functions.Send, 3) or (Functions.Poll, 1 or 2);
 }

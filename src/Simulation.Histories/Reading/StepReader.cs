@@ -17,12 +17,12 @@ internal static class StepReader
     /// </summary>
     public static Value? Read(Datum? value)
     {
-        if (value is not { Kind: DatumKind.List, Items.Count: > 0 } || FunctionOf(value.Items[0]) is null)
+        if (value is not { Kind: DatumKind.List, Items.Length: > 0 } || FunctionOf(value.Items[0]) is null)
         {
             return null;
         }
 
-        var steps = new Value[value.Items.Count];
+        var steps = new Value[value.Items.Length];
         for (int i = 0; i < steps.Length; i++)
         {
             Datum step = value.Items[i];
@@ -35,7 +35,7 @@ internal static class StepReader
             Datum? key = isMap ? step["key"] ?? step["k"] : step.Items[1];
             Datum? stepValue =
                 isMap ? step["value"] ?? step["v"]
-                : step.Items.Count == 3 ? step.Items[2]
+                : step.Items.Length == 3 ? step.Items[2]
                 : null;
             if (key is null || (stepValue is null && word != ReadWord))
             {
@@ -52,7 +52,7 @@ internal static class StepReader
     {
         Datum? word = step.Kind switch
         {
-            DatumKind.List when step.Items.Count is 2 or 3 => step.Items[0],
+            DatumKind.List when step.Items.Length is 2 or 3 => step.Items[0],
             DatumKind.Map => step["f"],
             _ => null,
         };

@@ -10,6 +10,9 @@ internal sealed class StringPool
 
     private readonly string?[] _words = new string?[1 << 12];
 
+    /// <summary>The field names of the file, which all of its readers share.</summary>
+    public FieldNames FieldNames { get; } = new();
+
     /// <summary>Returns the pooled string for the characters.</summary>
     public string this[ReadOnlySpan<char> word]
     {

@@ -18,7 +18,17 @@ internal static class UnquotedToken
     /// <param name="column">The token's first column.</param>
     public static Datum? Read(ReadOnlySpan<char> word, bool isJson, StringPool words, int line, int column)
     {
-        ReadOnlySpan<char> digits = word.EndsWith("N") && !isJson ? word[..^1] : word;
+        if (!isJson && word.Length > 1 && word[0] == ':')
+        {
+            return new Datum(DatumKind.Keyword, line, column) { Text = words[word[1..]] };
+        }
+
+        if (word is [>= 'a' and <= 'z', ..])
+        {
+            return ReadName(words[word], isJson, line, column);
+        }
+
+        ReadOnlySpan<char> digits = word.EndsWith('N') && !isJson ? word[..^1] : word;
         if (
             long.TryParse(
                 digits,
@@ -29,11 +39,6 @@ internal static class UnquotedToken
         )
         {
             return new Datum(DatumKind.Number, line, column) { Number = number };
-        }
-
-        if (!isJson && word.Length > 1 && word[0] == ':')
-        {
-            return new Datum(DatumKind.Keyword, line, column) { Text = words[word[1..]] };
         }
 
         string text = words[word];
