@@ -24,6 +24,8 @@ internal sealed class InitialStateOverride(Specification inner, Value initial) :
     /// <inheritdoc/>
     public override Value Initial => initial;
 
+    internal override bool AppendsText => inner.AppendsText;
+
     /// <summary>
     /// Returns one specification for each initial state that the effects can distinguish. Returns none if
     /// there are too many, or if the object is not single-valued.

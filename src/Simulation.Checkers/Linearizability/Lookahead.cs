@@ -12,6 +12,7 @@ internal sealed class Lookahead
     private readonly int[] _lastObservation;
     private readonly List<int> _lastUseByState = [];
     private readonly int[] _observedValues = [];
+    private readonly PrefixIndex? _prefixes;
     private readonly int[] _nextRead = [];
     private readonly int[] _writesBefore = [];
 
@@ -43,6 +44,15 @@ internal sealed class Lookahead
         {
             _nextRead = new int[history.Events.Length + 1];
             _writesBefore = new int[history.Events.Length + 1];
+            Scan();
+        }
+
+        if (HasComputations && history.Specification.AppendsText)
+        {
+            _prefixes = new PrefixIndex(history.Values, _lastObservation);
+        }
+        else if (HasComputations)
+        {
             _observedValues =
             [
                 .. Enumerable
@@ -50,7 +60,6 @@ internal sealed class Lookahead
                     .Where(value => _lastObservation[value] >= 0)
                     .OrderByDescending(value => _lastObservation[value]),
             ];
-            Scan();
         }
     }
 
@@ -106,6 +115,11 @@ internal sealed class Lookahead
 
     private int ComputeLastUse(int state)
     {
+        if (_prefixes is not null)
+        {
+            return _prefixes.LastObservationOf(_history.Values[state]);
+        }
+
         for (int i = 0; i < _observedValues.Length; i++)
         {
             if (CanBecome(state, _observedValues[i]))

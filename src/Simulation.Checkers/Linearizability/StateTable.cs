@@ -15,12 +15,13 @@ internal sealed class StateTable(ObjectHistory history)
     public const int UnobservableState = int.MaxValue;
 
     /// <summary>
-    /// The limit on memoized transitions and list items, about 512 MiB. A search over large containers
+    /// The limit on memoized transitions, list items and text, about 512 MiB. A search over large containers
     /// returns unknown at this limit instead of running out of memory.
     /// </summary>
     private const long MaxSize = 1 << 24;
+    private const int CharactersPerItem = 16;
 
-    private readonly Dictionary<long, int> _transitionCache = [];
+    private readonly Dictionary<(int State, int Operand), int> _transitionCache = [];
     private long _size;
 
     /// <summary>The state before the first operation.</summary>
@@ -63,15 +64,17 @@ internal sealed class StateTable(ObjectHistory history)
         int operand = history.WrittenValueIds[operation];
         ref int next = ref CollectionsMarshal.GetValueRefOrAddDefault(
             _transitionCache,
-            (long)state << 32 | (uint)operand,
+            (state, operand),
             out bool isKnown
         );
         if (!isKnown)
         {
             Effect effect = new(history.Kinds[operation], Value.Nil, history.Values[operand]);
             (bool isLegal, Value result) = history.Specification.Step(history.Values[state], effect);
+            int newState = history.Values.Count;
             next = isLegal ? history.Values.Intern(result) : IllegalState;
             _size += 2 + result.Items.Length;
+            _size += next == newState ? result.AsText.AsSpan().Length / CharactersPerItem : 0;
         }
 
         return next;

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Simulation.Histories;
 
 namespace Simulation.Checkers.Linearizability;
@@ -24,11 +25,11 @@ internal sealed class ValueTable
             return InternSmall(value);
         }
 
-        if (!_idByValue.TryGetValue(value, out int number))
+        ref int number = ref CollectionsMarshal.GetValueRefOrAddDefault(_idByValue, value, out bool isKnown);
+        if (!isKnown)
         {
             number = _values.Count;
             _values.Add(value);
-            _idByValue.Add(value, number);
         }
 
         return number;

@@ -89,6 +89,9 @@ public abstract class Specification
     /// </summary>
     public virtual bool CanBecome(Value state, Value later) => true;
 
+    /// <summary>Whether <see cref="CanBecome"/> tests for a string prefix, which a search can index.</summary>
+    internal virtual bool AppendsText => false;
+
     /// <summary>Returns whether the specification supports every operation in a history.</summary>
     public virtual bool Understands(History history)
     {

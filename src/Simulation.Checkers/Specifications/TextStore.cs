@@ -26,6 +26,8 @@ public sealed class TextStore : Specification
     /// <inheritdoc/>
     public override Value Initial { get; } = Value.Of("");
 
+    internal override bool AppendsText => true;
+
     /// <inheritdoc/>
     public override Effect EffectOf(Operation operation, FailedCas failedCas)
     {
