@@ -36,35 +36,18 @@ internal sealed class RepeatedAppends
             (matchings, repetition) =>
                 Math.Min(ReadMatchings.MaxCount + 1L, matchings * repetition.MatchingCount)
         );
-        if (matchings <= ReadMatchings.MaxCount)
-        {
-            return appends.CheckAllMatchings(inquiry);
-        }
-
         Verdict.Undecided undecided = new(
             $"T{repeated.First} and T{repeated.Second} both append {log.ValueAt(repeated.Value)} to "
                 + $"{log.KeyAt(repeated.Key)}; repeated values allow too many ways to match reads to appends"
         );
-        return appends.CheckCertainAnomalies(inquiry, undecided);
-    }
-
-    private IReadOnlyList<Verdict> CheckAllMatchings(Inquiry inquiry)
-    {
-        var verdicts = new Verdict?[inquiry.Models.Count];
-        bool isMore = true;
-        while (isMore)
-        {
-            ReadMatchings.CheckAndMerge(
-                verdicts,
+        return matchings > ReadMatchings.MaxCount
+            ? appends.CheckCertainAnomalies(inquiry, undecided)
+            : ReadMatchings.CheckAll(
                 inquiry,
-                open => [.. CheckCurrentMatching(open).Select(MapToOriginal)]
+                open => [.. appends.CheckCurrentMatching(open).Select(appends.MapToOriginal)],
+                () => appends._repeatedValues.Exists(repetition => repetition.NextMatching()),
+                () => new RepeatedAppends(log).CheckCertainAnomalies(inquiry, undecided)
             );
-            isMore =
-                !ReadMatchings.AllHold(verdicts)
-                && _repeatedValues.Exists(repetition => repetition.NextMatching());
-        }
-
-        return [.. verdicts.Select(verdict => verdict!)];
     }
 
     /// <summary>Reports only the anomalies that do not depend on the matching.</summary>

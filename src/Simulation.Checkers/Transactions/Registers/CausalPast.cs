@@ -18,8 +18,7 @@ internal sealed class CausalPast
     private const long MaxClockEntries = 150_000_000;
 
     private readonly RegisterFacts _facts;
-    private readonly DependencyGraph _knownGraph;
-    private readonly int[] _topologicalOrder;
+    private readonly DependencyGraph _reversedGraph;
     private readonly int[] _chainByTransaction;
     private readonly int[] _positionInChain;
     private readonly int _chainCount;
@@ -27,19 +26,12 @@ internal sealed class CausalPast
     /// <summary>Assigns the transactions to chains.</summary>
     /// <param name="facts">The resolved reads and writes.</param>
     /// <param name="known">The acyclic graph of write-read edges and any session edges.</param>
-    /// <param name="components">The graph's components, which give a topological order.</param>
     /// <param name="keepsSessions">Whether the session order is part of the causal order.</param>
-    public CausalPast(
-        RegisterFacts facts,
-        DependencyGraph known,
-        StrongComponents components,
-        bool keepsSessions
-    )
+    public CausalPast(RegisterFacts facts, DependencyGraph known, bool keepsSessions)
     {
         _facts = facts;
-        _knownGraph = known;
+        _reversedGraph = known.Reversed((EdgeKinds)byte.MaxValue);
         int count = known.NodeCount;
-        _topologicalOrder = new int[count];
         _chainByTransaction = new int[count];
         _positionInChain = new int[count];
         int[] chainOfSession = new int[facts.Log.SessionCount];
@@ -47,7 +39,6 @@ internal sealed class CausalPast
         int[] lengths = new int[count + facts.Log.SessionCount];
         for (int transaction = 0; transaction < count; transaction++)
         {
-            _topologicalOrder[count - 1 - components.ComponentByNode[transaction]] = transaction;
             _chainByTransaction[transaction] = -1;
             if (!facts.IsPresent[transaction])
             {
@@ -84,20 +75,20 @@ internal sealed class CausalPast
     /// </summary>
     public bool ForEachVisibleWriter(VisibleWriterCallback callback, long stepsMax)
     {
-        if ((long)_knownGraph.NodeCount * Math.Max(_chainCount, 1) > MaxClockEntries)
+        if ((long)_reversedGraph.NodeCount * Math.Max(_chainCount, 1) > MaxClockEntries)
         {
             return false;
         }
 
-        int[] clocks = ComputeVectorClocks();
+        int[]?[] clocks = new int[]?[_reversedGraph.NodeCount];
         WriterIndex groups = new(_facts, _chainByTransaction, _positionInChain);
         long steps = stepsMax;
-        for (int reader = 0; reader < _knownGraph.NodeCount && steps > 0; reader++)
+        for (int reader = 0; reader < _reversedGraph.NodeCount && steps > 0; reader++)
         {
             RunCancellation.ThrowIfRequested();
             ReadOnlySpan<int> keys = _facts.ReadKeysOf(reader);
             ReadOnlySpan<int> writers = _facts.ReadWritersOf(reader);
-            ReadOnlySpan<int> clock = clocks.AsSpan(reader * _chainCount, _chainCount);
+            ReadOnlySpan<int> clock = ClockOf(reader, clocks);
             for (int i = 0; i < keys.Length; i++)
             {
                 steps -= groups.ForEach(keys[i], clock, reader, writers[i], callback);
@@ -108,34 +99,47 @@ internal sealed class CausalPast
     }
 
     /// <summary>
-    /// Computes each transaction's vector clock, which holds the position of its last strict predecessor in
-    /// each chain.
+    /// Returns a transaction's vector clock, which holds the position of its last strict predecessor in each chain.
+    /// Clocks are computed on demand, so that a check with a small budget allocates only those that it reaches.
     /// </summary>
-    private int[] ComputeVectorClocks()
+    private int[] ClockOf(int reader, int[]?[] clocks)
     {
-        int width = _chainCount;
-        int[] clocks = new int[_knownGraph.NodeCount * width];
-        ReadOnlySpan<int> targets = _knownGraph.Targets;
-        foreach (int transaction in _topologicalOrder)
+        Stack<int> pending = new([reader]);
+        while (pending.TryPeek(out int transaction))
         {
-            Span<int> own = clocks.AsSpan(transaction * width, width);
-            int chain = _chainByTransaction[transaction];
-            for (
-                int edge = _knownGraph.EdgeStartOf(transaction);
-                edge < _knownGraph.EdgeEndOf(transaction);
-                edge++
-            )
+            ReadOnlySpan<int> predecessors = _reversedGraph.Targets[
+                _reversedGraph.EdgeStartOf(transaction).._reversedGraph.EdgeEndOf(transaction)
+            ];
+            foreach (int before in predecessors)
             {
-                Span<int> other = clocks.AsSpan(targets[edge] * width, width);
-                MergeClock(other, own);
-                if (chain >= 0)
+                if (clocks[before] is null)
                 {
-                    other[chain] = Math.Max(other[chain], _positionInChain[transaction]);
+                    pending.Push(before);
                 }
+            }
+
+            if (pending.Peek() == transaction)
+            {
+                clocks[pending.Pop()] ??= ClockAfter(predecessors, clocks);
             }
         }
 
-        return clocks;
+        return clocks[reader]!;
+    }
+
+    private int[] ClockAfter(ReadOnlySpan<int> predecessors, int[]?[] clocks)
+    {
+        int[] clock = new int[_chainCount];
+        foreach (int before in predecessors)
+        {
+            MergeClock(clock, clocks[before]);
+            if (_chainByTransaction[before] is >= 0 and int chain)
+            {
+                clock[chain] = Math.Max(clock[chain], _positionInChain[before]);
+            }
+        }
+
+        return clock;
     }
 
     /// <summary>Merges another vector clock into a clock by taking the element-wise maximum.</summary>

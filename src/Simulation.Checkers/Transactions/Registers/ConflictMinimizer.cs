@@ -32,7 +32,11 @@ internal static class ConflictMinimizer
         while (true)
         {
             bool isSmaller = false;
-            for (int end = kept.Count; end > 0 && deletions < MaxDeletions; end -= size, deletions++)
+            for (
+                int end = kept.Count;
+                end > 0 && steps > 0 && deletions < MaxDeletions;
+                end -= size, deletions++
+            )
             {
                 int start = Math.Max(end - size, 0);
                 List<int> rest = [.. kept.Take(start), .. kept.Skip(end)];

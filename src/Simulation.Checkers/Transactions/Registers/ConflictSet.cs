@@ -8,7 +8,7 @@ internal sealed class ConflictSet(Polygraph polygraph, Pruning pruning)
 {
     private readonly SortedSet<int> _transactionIndexes = [];
     private readonly SortedSet<int> _explainedPairs = [];
-    private readonly Dictionary<long, int> _edgeIndexByPair = IndexEdges(polygraph);
+    private readonly Dictionary<(int Source, int Target), int> _edgeIndexByPair = IndexEdges(polygraph);
     private readonly LabelledGraph _graph = BuildGraphByRound(polygraph);
 
     /// <summary>The collected transactions, in ascending order.</summary>
@@ -51,18 +51,16 @@ internal sealed class ConflictSet(Polygraph polygraph, Pruning pruning)
 
     public void AddCycle(IReadOnlyList<int> nodes, IReadOnlyList<int> labels) => AddPath(nodes);
 
-    private static Dictionary<long, int> IndexEdges(Polygraph polygraph)
+    private static Dictionary<(int Source, int Target), int> IndexEdges(Polygraph polygraph)
     {
-        Dictionary<long, int> edges = new(polygraph.KnownEdges.Count);
+        Dictionary<(int Source, int Target), int> edges = new(polygraph.KnownEdges.Count);
         for (int i = 0; i < polygraph.KnownEdges.Count; i++)
         {
-            edges.TryAdd(PackPair(polygraph.KnownEdges[i].Source, polygraph.KnownEdges[i].Target), i);
+            edges.TryAdd((polygraph.KnownEdges[i].Source, polygraph.KnownEdges[i].Target), i);
         }
 
         return edges;
     }
-
-    private static long PackPair(int source, int target) => ((long)source << 32) | (uint)target;
 
     private void AddKnownCycle()
     {
@@ -100,7 +98,7 @@ internal sealed class ConflictSet(Polygraph polygraph, Pruning pruning)
     /// <summary>Adds the transactions that justify a known edge.</summary>
     private void AddReasonOf(int source, int target)
     {
-        if (!_edgeIndexByPair.TryGetValue(PackPair(source, target), out int index))
+        if (!_edgeIndexByPair.TryGetValue((source, target), out int index))
         {
             return;
         }

@@ -53,12 +53,16 @@ internal static class OrderCheck
             PruningResult.Open => IsSatisfiableInSessionOrder(facts, model, transactions, ref steps)
                 ? new OrderResult.Satisfiable()
                 : Search(polygraph, pruning, ref steps),
-            _ => new OrderResult.Unknown(
-                $"ordering {transactions.Count} transactions exceeds the search limits; "
-                    + $"{pruning.ForcedPairs.Count} pairs of writers were ordered"
-            ),
+            _ => TooLarge(transactions.Count, pruning.ForcedPairs.Count),
         };
     }
+
+    /// <summary>Returns the result for a history that exceeds the limits of pruning.</summary>
+    public static OrderResult.Unknown TooLarge(int transactions, int orderedPairs) =>
+        new(
+            $"ordering {transactions} transactions exceeds the search limits; "
+                + $"{orderedPairs} pairs of writers were ordered"
+        );
 
     /// <summary>
     /// A heuristic that looks for an order that also respects sessions. Most databases provide one, and the

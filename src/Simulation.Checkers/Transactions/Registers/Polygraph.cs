@@ -33,7 +33,7 @@ internal readonly record struct WriterPair(int Key, int First, int Second);
 internal sealed class Polygraph
 {
     private readonly List<KnownEdge> _knownEdges = [];
-    private readonly Dictionary<long, List<int>> _readersByWrite = [];
+    private readonly Dictionary<(int Key, int Writer), List<int>> _readersByWrite = [];
     private readonly List<(int Key, int Reader)> _initialReaders = [];
     private readonly List<int> _keys = [];
     private readonly Dictionary<int, List<int>> _writersByKey = [];
@@ -94,7 +94,7 @@ internal sealed class Polygraph
     /// Returns the indexes of the transactions that read a key from a writer, in ascending order.
     /// </summary>
     public IReadOnlyList<int> ReadersOf(int key, int writer) =>
-        _readersByWrite.TryGetValue(((long)key << 32) | (uint)writer, out List<int>? list) ? list : [];
+        _readersByWrite.TryGetValue((key, writer), out List<int>? list) ? list : [];
 
     /// <summary>Returns whether the transaction at an index writes a key.</summary>
     public bool Writes(int index, int key) => Facts.Writes(Transactions[index], key);
@@ -227,7 +227,7 @@ internal sealed class Polygraph
     private void AddRead(int key, int writer, int reader)
     {
         AddKnownEdge(writer, reader, EdgeKinds.WriteRead, key);
-        long at = ((long)key << 32) | (uint)writer;
+        (int, int) at = (key, writer);
         if (!_readersByWrite.TryGetValue(at, out List<int>? readers))
         {
             _readersByWrite.Add(at, readers = []);

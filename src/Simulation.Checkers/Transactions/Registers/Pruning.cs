@@ -29,7 +29,7 @@ internal enum PruningResult
 /// </remarks>
 internal sealed class Pruning(Polygraph polygraph)
 {
-    /// <summary>A table of 45,000 x 45,000 bits takes 250 MB.</summary>
+    /// <summary>The reachability table of 45,000 nodes takes 127 MB.</summary>
     public const int MaxNodes = 45_000;
 
     private const int MaxPairs = 20_000_000;

@@ -42,9 +42,15 @@ internal static class RegisterChecker
     /// </summary>
     private static IReadOnlyList<Verdict> CheckAllMatchings(RegisterFacts facts, Inquiry inquiry)
     {
-        var verdicts = new Verdict?[inquiry.Models.Count];
         int[] choice = new int[facts.AmbiguousReads.Count];
-        do
+        return ReadMatchings.CheckAll(
+            inquiry,
+            CheckChoice,
+            () => TryAdvance(choice, facts),
+            () => CheckCertainAnomalies(new RegisterFacts(facts.Log), inquiry)
+        );
+
+        IReadOnlyList<Verdict> CheckChoice(Inquiry open)
         {
             for (int i = 0; i < choice.Length; i++)
             {
@@ -52,10 +58,8 @@ internal static class RegisterChecker
             }
 
             facts.Reindex();
-            ReadMatchings.CheckAndMerge(verdicts, inquiry, open => CheckMatching(facts, open));
-        } while (!ReadMatchings.AllHold(verdicts) && TryAdvance(choice, facts));
-
-        return [.. verdicts.Select(verdict => verdict!)];
+            return CheckMatching(facts, open);
+        }
     }
 
     private static bool TryAdvance(int[] choice, RegisterFacts facts)

@@ -199,7 +199,7 @@ internal sealed class VisibilityOrder
             return;
         }
 
-        CausalPast past = new(_facts, known, components, _model.Order == EdgeKinds.Session);
+        CausalPast past = new(_facts, known, _model.Order == EdgeKinds.Session);
         IsIncomplete = !past.ForEachVisibleWriter(AddVisibleWriter, stepsMax);
         Graph = _builder.Build();
     }
