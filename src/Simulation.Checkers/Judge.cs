@@ -31,6 +31,7 @@ public static class Judge
         JudgeOptions options
     )
     {
+        options = options with { Notes = options.Notes ?? new JudgeNotes() };
         var verdicts = new Verdict?[models.Count];
         SingleKeyHistory? single = Staleness.QueryStaleness.HasQueries(history)
             ? new SingleKeyHistory(history)

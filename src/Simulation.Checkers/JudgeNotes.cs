@@ -1,3 +1,5 @@
+using Simulation.Checkers.Sessions;
+using Simulation.Checkers.Specifications;
 using Simulation.Checkers.Transactions;
 using Simulation.Checkers.Transactions.Lists;
 using Simulation.Histories;
@@ -13,6 +15,24 @@ public sealed class JudgeNotes
     private History? _history;
     private TransactionLog? _log;
     private ListFacts? _listFacts;
+    private (IReadOnlyList<Operation>, Specification, FailedCas)? _sessionInput;
+    private SessionLogCandidates? _sessionLogs;
+
+    /// <inheritdoc cref="SessionLogCandidates.Of"/>
+    internal SessionLogCandidates? SessionLogsOf(
+        History history,
+        Specification specification,
+        FailedCas failedCas
+    )
+    {
+        if (_sessionInput != (history.Operations, specification, failedCas))
+        {
+            _sessionLogs = SessionLogCandidates.Of(history.Operations, specification, failedCas);
+            _sessionInput = (history.Operations, specification, failedCas);
+        }
+
+        return _sessionLogs;
+    }
 
     /// <inheritdoc cref="TransactionLog.Of"/>
     internal TransactionLog? LogOf(History history)

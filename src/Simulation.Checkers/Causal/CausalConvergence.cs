@@ -1,4 +1,3 @@
-using System.Numerics;
 using Simulation.Checkers.Sessions;
 
 namespace Simulation.Checkers.Causal;
@@ -10,209 +9,212 @@ namespace Simulation.Checkers.Causal;
 /// are acyclic.
 /// </summary>
 /// <remarks>
+/// Listing all edges would cost steps times sessions. The check instead adds only the edges that a
+/// <see cref="CandidateOrder"/> contradicts, and sorts again until it contradicts none.
 /// Source: Bouajjani et al., "On verifying causal consistency", POPL 2017, section 3 (CCv) and the bad
-/// patterns of section 5; Biswas and Enea, OOPSLA 2019, for the single-pass form.
+/// patterns of section 5.
 /// </remarks>
 internal sealed class CausalConvergence
 {
+    /// <summary>The number of passes after which all edges are listed instead, which takes only one more.</summary>
+    private const int MaxLazyPasses = 12;
+
+    /// <summary>The cost of sorting, in visits per step.</summary>
+    private const int SortCost = 8;
+
     private readonly SessionLog _log;
-    private readonly int[] _positionInSession;
-    private readonly int[] _vectorClocks;
+    private readonly WorkBudget _budget;
+    private readonly List<int>?[] _earlierWrites;
 
-    /// <summary>For each key, its writes grouped by session, in order of session number.</summary>
-    private readonly List<(int Session, List<int> Steps)>?[] _writesByKey;
-    private readonly List<int>?[] _indeterminateByKey;
-    private readonly List<int>?[] _readersByWrite;
+    /// <summary>The read that requires each edge.</summary>
+    private readonly Dictionary<(int Before, int Step), int> _reasons = [];
 
-    private CausalConvergence(SessionLog log)
+    /// <summary>The last walk that visited each step. A walk covers the causal past of one chain of reads.</summary>
+    private readonly int[] _walkByStep;
+
+    /// <summary>For each key, a linked list of the writes that a walk has visited since the key's last read.</summary>
+    private readonly (int Walk, int First)[] _visibleByKey;
+    private readonly int[] _nextVisible;
+    private readonly Stack<int> _pending = new();
+    private CandidateOrder _order;
+    private int _walk;
+    private bool _isContradicted;
+
+    private CausalConvergence(SessionLog log, CandidateOrder order, WorkBudget budget)
     {
         _log = log;
-        _positionInSession = new int[log.Count];
-        _vectorClocks = new int[(long)log.Count * log.SessionCount];
-        _writesByKey = new List<(int, List<int>)>?[log.KeyCount];
-        _indeterminateByKey = new List<int>?[log.KeyCount];
-        _readersByWrite = new List<int>?[log.Count];
-        for (int session = 0; session < log.SessionCount; session++)
-        {
-            for (int position = 0; position < log.StepsBySession[session].Count; position++)
-            {
-                _positionInSession[log.StepsBySession[session][position]] = position;
-            }
-        }
+        _order = order;
+        _budget = budget;
+        _earlierWrites = new List<int>?[log.Count];
+        _walkByStep = new int[log.Count];
+        _visibleByKey = new (int, int)[log.KeyCount];
+        _nextVisible = new int[log.Count];
     }
 
-    /// <summary>
-    /// Returns, for each step, the writes that must directly precede it. If the model is violated, returns
-    /// null and sets <paramref name="conflict"/> to the steps involved.
-    /// </summary>
-    public static List<int>?[]? FindWritePredecessors(SessionLog log, out List<int>? conflict) =>
-        new CausalConvergence(log).Run(out conflict);
-
-    private List<int>?[]? Run(out List<int>? conflict)
+    /// <summary>Checks a log. If the model holds, <paramref name="order"/> orders the writes as it requires.</summary>
+    public static SessionDecision Decide(
+        SessionLog log,
+        WorkBudget budget,
+        out CandidateOrder? order,
+        int lazyPasses = MaxLazyPasses
+    )
     {
-        if (CausalOrder.Sort(_log, Guarantee.CausalConvergence, null, out conflict) is not { } order)
+        if (log.CandidateOrder is null)
+        {
+            order = CandidateOrder.Of(log, null, out List<int>? cycle);
+            return new SessionDecision(cycle, -1);
+        }
+
+        CausalConvergence check = new(log, log.CandidateOrder, budget);
+        SessionDecision decision = check.Run(lazyPasses);
+        order = check._order;
+        return decision;
+    }
+
+    private SessionDecision Run(int lazyPasses)
+    {
+        // No later read follows the read of an indeterminate compare-and-set, so it forms its own chain.
+        int[][] chains =
+        [
+            .. Enumerable.Range(0, _log.SessionCount).Select(_log.CompletedReadsOf),
+            .. Enumerable
+                .Range(0, _log.Count)
+                .Where(step => !_log.IsWrite(step) && _log.IsIndeterminate(step))
+                .Select(read => (int[])[read]),
+        ];
+        for (int pass = 0; pass < lazyPasses; pass++)
+        {
+            CandidateOrder before = _order;
+            SessionDecision decision = RunPass(chains, isLazy: true);
+            if (!decision.Holds || _order == before)
+            {
+                return decision;
+            }
+        }
+
+        return RunPass(chains, isLazy: false);
+    }
+
+    /// <summary>Walks each chain once. Sorts whenever the walks have cost as much, to find a cycle early.</summary>
+    private SessionDecision RunPass(int[][] chains, bool isLazy)
+    {
+        long sortedAt = _budget.Visits;
+        foreach (int[] reads in chains)
+        {
+            List<int>? conflict = Walk(isLazy ? Array.FindAll(reads, _order.IsStale) : reads, isLazy);
+            if (_budget.Visits - sortedAt > (long)SortCost * _log.Count || _budget.IsExhausted)
+            {
+                conflict ??= SortAgain();
+                sortedAt = _budget.Visits;
+            }
+
+            if (conflict is not null)
+            {
+                return new SessionDecision(conflict, -1);
+            }
+
+            if (_budget.IsExhausted)
+            {
+                return SessionDecision.Unknown(_budget.Reason);
+            }
+        }
+
+        return new SessionDecision(SortAgain(), -1);
+    }
+
+    /// <summary>Makes the order respect all edges. Returns a conflict if they form a cycle.</summary>
+    private List<int>? SortAgain()
+    {
+        if (!_isContradicted)
         {
             return null;
         }
 
-        FillClocks(order);
-        IndexWrites();
-        List<int>?[] extra = new List<int>?[_log.Count];
-        Dictionary<(int Before, int Step), int> reasons = [];
-        for (int read = 0; read < _log.Count; read++)
-        {
-            if (_log.IsWrite(read))
-            {
-                continue;
-            }
-
-            int source = _log.SourceWrites[read];
-            foreach (int write in WritesBefore(read))
-            {
-                if (source < 0)
-                {
-                    conflict = [.. FindCausalPath(write, read).Order()];
-                    return null;
-                }
-
-                if (write != source && reasons.TryAdd((write, source), read))
-                {
-                    (extra[source] ??= []).Add(write);
-                }
-            }
-        }
-
-        CausalOrder.Sort(_log, Guarantee.CausalConvergence, extra, out List<int>? cycle);
-        conflict = cycle is null ? null : BuildWitness(cycle, reasons);
-        return conflict is null ? extra : null;
-    }
-
-    private Span<int> ClockOf(int step) => _vectorClocks.AsSpan(step * _log.SessionCount, _log.SessionCount);
-
-    private void FillClocks(int[] order)
-    {
-        foreach (int step in order)
-        {
-            (int first, int second) = Guarantee.CausalConvergence.PredecessorsOf(_log, step, session: -1);
-            MergeClock(step, first);
-            MergeClock(step, second);
-            MergeClock(step, _log.SourceWrites[step]);
-        }
-    }
-
-    private void MergeClock(int step, int before)
-    {
-        if (before < 0)
-        {
-            return;
-        }
-
-        Span<int> clock = ClockOf(step);
-        Span<int> earlier = ClockOf(before);
-        int whole = clock.Length - clock.Length % Vector<int>.Count;
-        for (int i = 0; i < whole; i += Vector<int>.Count)
-        {
-            Vector.Max(new Vector<int>(clock[i..]), new Vector<int>(earlier[i..])).CopyTo(clock[i..]);
-        }
-
-        for (int i = whole; i < clock.Length; i++)
-        {
-            clock[i] = Math.Max(clock[i], earlier[i]);
-        }
-
-        if (!_log.IsIndeterminate(before))
-        {
-            ref int own = ref clock[_log.Sessions[before]];
-            own = Math.Max(own, _positionInSession[before] + 1);
-        }
-    }
-
-    private void IndexWrites()
-    {
-        for (int step = 0; step < _log.Count; step++)
-        {
-            if (_log.SourceWrites[step] >= 0 && _log.IsIndeterminate(_log.SourceWrites[step]))
-            {
-                (_readersByWrite[_log.SourceWrites[step]] ??= []).Add(step);
-            }
-
-            if (_log.IsWrite(step) && _log.IsIndeterminate(step))
-            {
-                (_indeterminateByKey[_log.Keys[step]] ??= []).Add(step);
-            }
-        }
-
-        IEnumerable<IGrouping<(int Key, int Session), int>> groups = Enumerable
-            .Range(0, _log.Count)
-            .Where(step => _log.IsWrite(step) && !_log.IsIndeterminate(step))
-            .GroupBy(step => (Key: _log.Keys[step], Session: _log.Sessions[step]))
-            .OrderBy(group => group.Key.Session);
-        foreach (IGrouping<(int Key, int Session), int> group in groups)
-        {
-            (_writesByKey[group.Key.Key] ??= []).Add((group.Key.Session, [.. group]));
-        }
+        _isContradicted = false;
+        _budget.Spend(((long)SortCost * _log.Count) + _reasons.Count);
+        _order = CandidateOrder.Of(_log, _earlierWrites, out List<int>? cycle) ?? _order;
+        return cycle is null ? null : BuildWitness(cycle);
     }
 
     /// <summary>
-    /// Returns each session's last write to the read's key that is in the read's causal past.
+    /// Adds the edges that a chain of reads requires. Returns a conflict if a write precedes a read of the initial
+    /// value.
     /// </summary>
-    private List<int> WritesBefore(int read)
+    private List<int>? Walk(int[] reads, bool isLazy)
     {
-        List<int> found = [];
-        int key = _log.Keys[read];
-        Span<int> clock = ClockOf(read);
-        foreach ((int session, List<int> writes) in _writesByKey[key] ?? [])
+        _walk++;
+        int[] horizons = isLazy ? _order.HorizonsOf(reads) : new int[reads.Length];
+        for (int i = 0; i < reads.Length; i++)
         {
-            if (LastWriteBefore(writes, clock[session]) is >= 0 and int last)
+            int read = reads[i];
+            int source = _log.SourceWrites[read];
+            VisitPast(read, horizons[i]);
+            for (int write = FirstVisible(_log.Keys[read]); write >= 0; write = _nextVisible[write])
             {
-                found.Add(writes[last]);
+                if (source < 0)
+                {
+                    return [.. FindCausalPath(write, read).Order()];
+                }
+
+                bool isBackward = _order.PositionOf(write) > _order.PositionOf(source);
+                if ((isLazy ? isBackward : write != source) && _reasons.TryAdd((write, source), read))
+                {
+                    (_earlierWrites[source] ??= []).Add(write);
+                    _isContradicted |= isBackward;
+                    _budget.Spend(visits: 0, edges: 1);
+                }
+            }
+
+            // The source follows all these writes, so it represents them for the key's next read.
+            if (source >= 0)
+            {
+                _visibleByKey[_log.Keys[read]] = (_walk, source);
+                _nextVisible[source] = SessionLog.NoStep;
             }
         }
 
-        foreach (int indeterminate in _indeterminateByKey[key] ?? [])
-        {
-            if (
-                (_readersByWrite[indeterminate] ?? []).Exists(reader =>
-                    reader == read || DependsOn(read, reader)
-                )
-            )
-            {
-                found.Add(indeterminate);
-            }
-        }
-
-        return found;
+        return null;
     }
 
-    private bool DependsOn(int step, int before) =>
-        !_log.IsIndeterminate(before) && ClockOf(step)[_log.Sessions[before]] > _positionInSession[before];
+    private int FirstVisible(int key) =>
+        _visibleByKey[key].Walk == _walk ? _visibleByKey[key].First : SessionLog.NoStep;
 
-    private int LastWriteBefore(List<int> writes, int known)
+    /// <summary>Collects the writes in a read's causal past, back to a position in the order.</summary>
+    private void VisitPast(int read, int horizon)
     {
-        int low = 0;
-        int high = writes.Count;
-        while (low < high)
+        int visits = 0;
+        Push(read, horizon);
+        while (_pending.TryPop(out int step))
         {
-            int middle = (low + high) / 2;
-            if (_positionInSession[writes[middle]] < known)
+            visits++;
+            if (_log.IsWrite(step))
             {
-                low = middle + 1;
+                _nextVisible[step] = FirstVisible(_log.Keys[step]);
+                _visibleByKey[_log.Keys[step]] = (_walk, step);
             }
-            else
-            {
-                high = middle;
-            }
+
+            Push(_log.PreviousStep[step], horizon);
+            Push(_log.IsCasWrite(step) ? step - 1 : _log.SourceWrites[step], horizon);
         }
 
-        return low - 1;
+        _budget.Spend(visits);
     }
 
-    private List<int> BuildWitness(List<int> cycle, Dictionary<(int Before, int Step), int> reasons)
+    private void Push(int step, int horizon)
+    {
+        if (step >= 0 && _walkByStep[step] != _walk && _order.PositionOf(step) >= horizon)
+        {
+            _walkByStep[step] = _walk;
+            _pending.Push(step);
+        }
+    }
+
+    private List<int> BuildWitness(List<int> cycle)
     {
         SortedSet<int> all = [.. cycle];
         for (int i = 0; i < cycle.Count; i++)
         {
-            if (reasons.TryGetValue((cycle[i], cycle[(i + 1) % cycle.Count]), out int read))
+            if (_reasons.TryGetValue((cycle[i], cycle[(i + 1) % cycle.Count]), out int read))
             {
                 all.UnionWith(FindCausalPath(cycle[i], read));
             }
@@ -231,7 +233,11 @@ internal sealed class CausalConvergence
             (int first, int second) = Guarantee.CausalConvergence.PredecessorsOf(_log, step, session: -1);
             foreach (int before in (int[])[first, second, _log.SourceWrites[step]])
             {
-                if (before >= 0 && successors.TryAdd(before, step))
+                if (
+                    before >= 0
+                    && _order.PositionOf(before) >= _order.PositionOf(from)
+                    && successors.TryAdd(before, step)
+                )
                 {
                     queue.Enqueue(before);
                 }

@@ -1,4 +1,6 @@
+using System.Runtime.InteropServices;
 using Simulation.Checkers.Sessions;
+using Simulation.Histories;
 
 namespace Simulation.Checkers.Causal;
 
@@ -9,7 +11,7 @@ internal static class CausalOrder
 {
     /// <summary>
     /// Returns the steps in an order that respects the guarantee, the reads-from edges and any extra edges.
-    /// Returns null if these form a cycle.
+    /// Ties are broken by completion order. Returns null if the edges form a cycle.
     /// </summary>
     /// <param name="log">The steps.</param>
     /// <param name="guarantee">Determines which session-order edges apply.</param>
@@ -40,47 +42,50 @@ internal static class CausalOrder
         );
         int[] order = new int[log.Count];
         int count = 0;
+        PriorityQueue<int, long> ready = new();
         for (int step = 0; step < log.Count; step++)
         {
             if (inDegrees[step] == 0)
             {
-                order[count++] = step;
+                ready.Enqueue(step, CompletionRank(log, step));
             }
         }
 
-        for (int done = 0; done < count; done++)
+        while (ready.TryDequeue(out int done, out _))
         {
-            for (int i = starts[order[done]]; i < starts[order[done] + 1]; i++)
+            order[count++] = done;
+            for (int i = starts[done]; i < starts[done + 1]; i++)
             {
                 if (--inDegrees[next[i]] == 0)
                 {
-                    order[count++] = next[i];
+                    ready.Enqueue(next[i], CompletionRank(log, next[i]));
                 }
             }
         }
 
-        cycle = count == log.Count ? null : FindCycle(log, guarantee, extra, inDegrees);
+        cycle =
+            count == log.Count
+                ? null
+                : FindCycle(inDegrees, visit => ForEachEdge(log, guarantee, extra, visit));
         return cycle is null ? order : null;
     }
 
-    /// <summary>Walks backwards through the steps that could not be sorted until one repeats.</summary>
-    private static List<int> FindCycle(
-        SessionLog log,
-        Guarantee guarantee,
-        List<int>?[]? extra,
-        int[] inDegrees
-    )
+    private static long CompletionRank(SessionLog log, int step)
     {
-        int[] from = new int[log.Count];
-        Array.Fill(from, -1);
-        ForEachEdge(
-            log,
-            guarantee,
-            extra,
-            (before, step) => from[step] = inDegrees[before] > 0 ? before : from[step]
-        );
+        Operation operation = log.Operations[step];
+        long order = log.IsIndeterminate(step) ? operation.InvokedOrder : operation.CompletedOrder;
+        return (order << 32) + step;
+    }
+
+    /// <summary>Walks backwards through the steps that could not be sorted until one repeats.</summary>
+    /// <param name="inDegrees">The number of each step's predecessors that could not be sorted.</param>
+    /// <param name="forEachEdge">Passes the source and target of each edge to its argument.</param>
+    public static List<int> FindCycle(int[] inDegrees, Action<Action<int, int>> forEachEdge)
+    {
+        int[] from = new int[inDegrees.Length];
+        forEachEdge((before, step) => from[step] = inDegrees[before] > 0 ? before : from[step]);
         int at = Array.FindIndex(inDegrees, count => count > 0);
-        bool[] isSeen = new bool[log.Count];
+        bool[] isSeen = new bool[inDegrees.Length];
         while (!isSeen[at])
         {
             isSeen[at] = true;
@@ -122,7 +127,7 @@ internal static class CausalOrder
                 visit(log.SourceWrites[step], step);
             }
 
-            foreach (int before in extra?[step] ?? [])
+            foreach (int before in CollectionsMarshal.AsSpan(extra?[step]))
             {
                 visit(before, step);
             }

@@ -15,8 +15,6 @@ namespace Simulation.Checkers.Sequential;
 /// </remarks>
 internal static class SequentialChecker
 {
-    private const long MaxStepsPerTrial = 20_000;
-
     /// <summary>Returns one verdict per requested model.</summary>
     public static IReadOnlyList<Verdict> Check(Inquiry inquiry) =>
         SessionChecker.RetryIgnoringFailedCas(inquiry, CheckModels);
@@ -44,13 +42,14 @@ internal static class SequentialChecker
         long budget = inquiry.Options.ConfigurationsMax;
         SessionDecision decision = default;
         SessionLog? violating = null;
-        int tried = 0;
-        foreach (SessionLog log in logs.EnumerateLogs().Take(logs.MaxMatchings))
+        int matchings = logs.AffordableMatchings(budget);
+        foreach (SessionLog log in logs.EnumerateLogs().Take(matchings))
         {
-            tried++;
-            if (Search(View(log), ref budget, out string? reason) is not { } found)
+            WorkBudget work = new(log, inquiry.Options.ConfigurationsMax / matchings);
+            SessionDecision found = Search(View(log), work, ref budget);
+            if (found.UnknownBecause is { } reason)
             {
-                return new Verdict.Undecided(reason!);
+                return new Verdict.Undecided(reason);
             }
 
             if (found.Holds)
@@ -59,9 +58,13 @@ internal static class SequentialChecker
             }
 
             (decision, violating) = (found, log);
+            if (logs.IsFutile(matchings, log, decision.Conflict!))
+            {
+                break;
+            }
         }
 
-        if (tried < logs.MatchingCount)
+        if (matchings < logs.MatchingCount)
         {
             // Searching the orders directly does not require knowing which write each read observed.
             return !isPrefix && SequentialObjectSearch.Check(inquiry) is { } found and not Verdict.Undecided
@@ -69,7 +72,7 @@ internal static class SequentialChecker
                 : new Verdict.Undecided(
                     $"written values are not unique, so reads can be matched to writes in at least "
                         + $"{logs.MatchingCount} "
-                        + $"ways; the {tried} most likely matches violate the model"
+                        + $"ways; the {matchings} most likely matches violate the model"
                 );
         }
 
@@ -87,7 +90,7 @@ internal static class SequentialChecker
             violation,
             violating!,
             decision,
-            isUnambiguous: tried == 1
+            isUnambiguous: matchings == 1
         );
 
         SessionLog View(SessionLog log) => isPrefix ? log.SplitReadsFromWrites() : log;
@@ -95,22 +98,21 @@ internal static class SequentialChecker
 
     private static SessionDecision DecideTrial(SessionLog log)
     {
-        long budget = MaxStepsPerTrial;
-        return Search(log, ref budget, out _) ?? new SessionDecision(null, -1);
+        long budget = WorkBudget.StepsPerTrial;
+        return Search(log, new WorkBudget(log, budget), ref budget);
     }
 
-    /// <summary>Runs the cheap checks and then the search. Returns null if the budget runs out.</summary>
-    private static SessionDecision? Search(SessionLog log, ref long budget, out string? reason)
+    /// <summary>Runs the cheap checks, which <paramref name="work"/> limits, and then the search.</summary>
+    private static SessionDecision Search(SessionLog log, WorkBudget work, ref long budget)
     {
-        reason = null;
-        if (CompletionOrderCheck.IsSequential(log, null))
+        if (CompletionOrderCheck.IsSequential(log, log.CandidateOrder))
         {
             return new SessionDecision(null, -1);
         }
 
-        List<int>?[]? extra = CausalConvergence.FindWritePredecessors(log, out List<int>? conflict);
-        return extra is null ? new SessionDecision(conflict, -1)
-            : CompletionOrderCheck.IsSequential(log, extra) ? new SessionDecision(null, -1)
-            : SequentialOrder.Find(log, ref budget, out reason);
+        SessionDecision convergence = CausalConvergence.Decide(log, work, out CandidateOrder? order);
+        return !convergence.Holds || CompletionOrderCheck.IsSequential(log, order)
+            ? convergence
+            : SequentialOrder.Find(log, ref budget);
     }
 }

@@ -133,8 +133,12 @@ internal sealed class SequentialObjectSearch
             _objectCount
         );
         HashSet<int[]> seen = new(new IntArrayComparer());
-        Stack<int[]> open = new([start]);
-        while (open.TryPop(out int[]? configuration))
+        Stack<Successor> open = new();
+        for (
+            int[]? configuration = start;
+            configuration is not null;
+            configuration = open.TryPop(out Successor top) ? top.ToConfiguration() : null
+        )
         {
             RunCancellation.ThrowIfRequested();
             ApplyLegalReads(configuration);
@@ -155,7 +159,7 @@ internal sealed class SequentialObjectSearch
                 return null;
             }
 
-            foreach (int[] next in FindSuccessors(configuration, ref budget))
+            foreach (Successor next in FindSuccessors(configuration, ref budget))
             {
                 open.Push(next);
             }
@@ -185,9 +189,9 @@ internal sealed class SequentialObjectSearch
     /// <summary>
     /// Returns the successor configurations. The most likely one, whose operation completed first, is last.
     /// </summary>
-    private List<int[]> FindSuccessors(int[] configuration, ref long budget)
+    private List<Successor> FindSuccessors(int[] configuration, ref long budget)
     {
-        List<(int Returned, int[] Place)> next = [];
+        List<(int Returned, Successor Place)> next = [];
         for (int i = 0; i < _operationsByClient.Count + _indeterminateOps.Count; i++)
         {
             bool isIndeterminate = i >= _operationsByClient.Count;
@@ -206,9 +210,8 @@ internal sealed class SequentialObjectSearch
                 : _operationsByClient[i][configuration[i]];
             if (Step(configuration, part) is { } state)
             {
-                int[] after = [.. configuration];
-                after[i]++;
-                after[_operationsByClient.Count + _indeterminateOps.Count + part.Object] = NumberOf(state);
+                int slot = _operationsByClient.Count + _indeterminateOps.Count + part.Object;
+                Successor after = new(configuration, i, slot, NumberOf(state));
                 budget -= state.Items.Length / 8;
                 next.Add((part.Operation.CompletedOrder, after));
             }
@@ -318,6 +321,21 @@ internal sealed class SequentialObjectSearch
             }
 
             return hash;
+        }
+    }
+
+    /// <summary>
+    /// A configuration as a change to its parent. Most are never visited, and copying them all would take memory
+    /// quadratic in the number of clients.
+    /// </summary>
+    private readonly record struct Successor(int[] Parent, int ClientSlot, int ObjectSlot, int State)
+    {
+        public int[] ToConfiguration()
+        {
+            int[] configuration = [.. Parent];
+            configuration[ClientSlot]++;
+            configuration[ObjectSlot] = State;
+            return configuration;
         }
     }
 }

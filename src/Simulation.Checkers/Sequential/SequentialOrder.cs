@@ -26,31 +26,34 @@ internal static class SequentialOrder
     );
 
     /// <summary>
-    /// Checks a log and returns a minimized conflict, if any. Returns null if the budget runs out.
+    /// Checks a log and returns a minimized conflict, if any. The result is unknown if the budget runs out.
     /// </summary>
     /// <param name="log">The steps, with the write that each read observed.</param>
     /// <param name="budget">The remaining search steps. The method subtracts those that it uses.</param>
-    /// <param name="reason">Why the search stopped, if the result is null.</param>
-    public static SessionDecision? Find(SessionLog log, ref long budget, out string? reason)
+    public static SessionDecision Find(SessionLog log, ref long budget)
     {
         if (CountWritePairs(log) is var pairs && pairs > budget)
         {
-            reason =
-                $"{pairs} pairs of writes to the same key would have to be ordered, which exceeds the budget";
-            return null;
+            return SessionDecision.Unknown(
+                $"{pairs} pairs of writes to the same key would have to be ordered, which exceeds the budget"
+            );
         }
 
         int[] first = FirstSteps(log);
+        if (first.Length > Pruning.MaxNodes)
+        {
+            return SessionDecision.Unknown(OrderCheck.TooLarge(first.Length, orderedPairs: 0).Reason);
+        }
+
         History history = new("", [.. first.Select((step, index) => ToTransaction(log, step, index))]);
         RegisterFacts facts = new(TransactionLog.Of(history)!);
         int[] all = [.. Enumerable.Range(0, first.Length)];
         OrderResult finding = OrderCheck.Run(facts, Model, all, ref budget);
-        reason = (finding as OrderResult.Unknown)?.Reason;
         return finding switch
         {
             OrderResult.Satisfiable => new SessionDecision(null, -1),
             OrderResult.Unsatisfiable found => new SessionDecision(Steps(found.Conflict), -1),
-            _ => null,
+            _ => SessionDecision.Unknown(((OrderResult.Unknown)finding).Reason),
         };
 
         List<int> Steps(IReadOnlyList<int> suspects) =>

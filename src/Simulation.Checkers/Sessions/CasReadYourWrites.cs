@@ -10,7 +10,8 @@ internal static class CasReadYourWrites
     /// <summary>Returns the client's steps on the key if they conflict, and null otherwise.</summary>
     /// <param name="log">All steps.</param>
     /// <param name="own">The client's steps on the key, in order.</param>
-    public static List<int>? FindConflict(SessionLog log, List<int> own)
+    /// <param name="budget">If it runs out, the remaining steps are ignored.</param>
+    public static List<int>? FindConflict(SessionLog log, List<int> own, WorkBudget budget)
     {
         // Auxiliary nodes represent prefixes of the client's writes, so a read needs one edge instead of one
         // per write.
@@ -18,7 +19,7 @@ internal static class CasReadYourWrites
         Dictionary<int, int> positionOf = [];
         List<int> written = [];
         List<(int Before, int After)> edges = [];
-        foreach (int step in own)
+        foreach (int step in own.TakeWhile(_ => !budget.IsExhausted))
         {
             if (log.IsWrite(step))
             {
@@ -43,6 +44,7 @@ internal static class CasReadYourWrites
                 int before = positionOf.GetValueOrDefault(source, written.Count);
                 edges.AddRange(before == 0 ? [] : [(nodes + before - 1, source)]);
                 edges.AddRange(written.Skip(before + 1).Select(later => (later, source)));
+                budget.Spend(visits: 1, edges: written.Count - before);
             }
         }
 

@@ -13,9 +13,9 @@ namespace Simulation.Checkers.Sessions;
 internal static class ReadYourWrites
 {
     /// <summary>
-    /// Returns steps that rule out every view for the session, or null if it has a valid view.
+    /// Returns steps that rule out every view for the session, or null if it has a valid view or the budget runs out.
     /// </summary>
-    public static List<int>? FindConflict(SessionLog log, int session)
+    public static List<int>? FindConflict(SessionLog log, int session, WorkBudget budget)
     {
         Dictionary<int, int> lastRead = [];
         Dictionary<int, List<int>> ownByKey = [];
@@ -49,22 +49,18 @@ internal static class ReadYourWrites
 
         foreach (int write in log.StepsBySession[session].Where(log.IsWrite))
         {
-            if (FindConflictingWrite(log, ownByKey[log.Keys[write]], write, lastRead) is { } conflict)
+            if (FindConflictingWrite(log, ownByKey[log.Keys[write]], write, lastRead, budget) is { } conflict)
             {
                 return conflict;
             }
         }
 
-        return ownByKey
-            .Where(own => own.Value.Exists(log.IsCasWrite))
-            .Select(own => own.Key)
-            .Order()
-            .Select(key =>
-                CasReadYourWrites.FindConflict(
-                    log,
-                    [.. log.StepsBySession[session].Where(step => log.Keys[step] == key)]
-                )
-            )
+        return log.StepsBySession[session]
+            .Where(step => ownByKey.ContainsKey(log.Keys[step]))
+            .GroupBy(step => log.Keys[step])
+            .Where(own => own.Any(log.IsCasWrite))
+            .OrderBy(own => own.Key)
+            .Select(own => CasReadYourWrites.FindConflict(log, [.. own], budget))
             .FirstOrDefault(conflict => conflict is not null);
     }
 
@@ -88,7 +84,8 @@ internal static class ReadYourWrites
         SessionLog log,
         List<int> own,
         int write,
-        Dictionary<int, int> lastRead
+        Dictionary<int, int> lastRead,
+        WorkBudget budget
     )
     {
         if (log.IsIndeterminate(write) || !lastRead.TryGetValue(write, out int read))
@@ -96,8 +93,9 @@ internal static class ReadYourWrites
             return null;
         }
 
-        for (int i = own.BinarySearch(write) + 1; i < own.Count && own[i] < read; i++)
+        for (int i = own.BinarySearch(write) + 1; i < own.Count && own[i] < read && !budget.IsExhausted; i++)
         {
+            budget.Spend(1);
             bool isConflict =
                 !log.IsIndeterminate(own[i]) && lastRead.TryGetValue(own[i], out int other) && other > write;
             if (isConflict)

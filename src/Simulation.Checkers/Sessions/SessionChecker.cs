@@ -107,7 +107,8 @@ internal static class SessionChecker
     /// session guarantee.
     /// </summary>
     private static bool IsKnownSequential(SessionLogCandidates logs) =>
-        logs.MatchingCount == 1 && CompletionOrderCheck.IsSequential(logs.EnumerateLogs().First(), null);
+        logs.MatchingCount == 1
+        && CompletionOrderCheck.IsSequential(logs.LikeliestLog, logs.LikeliestLog.CandidateOrder);
 
     /// <summary>
     /// Extracts the reads and writes. Returns null and a reason if the history is not a register history.
@@ -118,7 +119,11 @@ internal static class SessionChecker
             inquiry.Options.Specification ?? SpecificationCatalog.For(inquiry.History);
         SessionLogCandidates? logs = specification is null
             ? null
-            : SessionLogCandidates.Of(inquiry.History.Operations, specification, FailedCasOf(inquiry));
+            : (inquiry.Options.Notes ?? new JudgeNotes()).SessionLogsOf(
+                inquiry.History,
+                specification,
+                FailedCasOf(inquiry)
+            );
         reason = logs is null ? "the history contains operations other than register reads and writes" : null;
         return logs;
     }
@@ -163,25 +168,34 @@ internal static class SessionChecker
     {
         SessionDecision decision = default;
         SessionLog? violating = null;
-        int tried = 0;
-        foreach (SessionLog log in logs.EnumerateLogs().Take(logs.MaxMatchings))
+        long budget = inquiry.Options.ConfigurationsMax;
+        int matchings = logs.AffordableMatchings(budget);
+        foreach (SessionLog log in logs.EnumerateLogs().Take(matchings))
         {
-            tried++;
-            decision = SessionDecision.Of(log, guarantee);
+            decision = SessionDecision.Of(log, guarantee, new WorkBudget(log, budget / matchings));
+            if (decision.UnknownBecause is { } reason)
+            {
+                return new Verdict.Undecided(reason);
+            }
+
             if (decision.Holds)
             {
                 return new Verdict.Holds();
             }
 
             violating = log;
+            if (logs.IsFutile(matchings, log, decision.Conflict!))
+            {
+                break;
+            }
         }
 
-        if (tried < logs.MatchingCount)
+        if (matchings < logs.MatchingCount)
         {
             return new Verdict.Undecided(
                 $"written values are not unique, so reads can be matched to writes in at least "
                     + $"{logs.MatchingCount} "
-                    + $"ways; the {tried} most likely matches violate the model"
+                    + $"ways; the {matchings} most likely matches violate the model"
             );
         }
 
@@ -191,7 +205,7 @@ internal static class SessionChecker
             violation,
             violating!,
             decision,
-            isUnambiguous: tried == 1
+            isUnambiguous: matchings == 1
         );
     }
 }

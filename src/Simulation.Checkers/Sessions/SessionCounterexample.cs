@@ -8,20 +8,23 @@ namespace Simulation.Checkers.Sessions;
 internal sealed class SessionCounterexample
 {
     private const int MaxTrials = 2_000;
-
-    /// <summary>The maximum total number of operations examined across all shrinking trials.</summary>
+    private const long MinWork = 1_000_000;
     private const long MaxWork = 20_000_000;
     private const int MaxOperationsForCycle = 40;
 
     private readonly SessionViolationKind _kind;
     private readonly Specification _specification;
     private readonly FailedCas _failedCas;
+
+    /// <summary>The maximum total number of operations examined across all shrinking trials.</summary>
+    private readonly long _workLimit;
     private int _trialCount;
     private long _operationsChecked;
 
     private SessionCounterexample(SessionViolationKind kind, Inquiry inquiry)
     {
         _kind = kind;
+        _workLimit = Math.Clamp(inquiry.Options.ConfigurationsMax, MinWork, MaxWork);
         _specification = inquiry.Options.Specification ?? SpecificationCatalog.For(inquiry.History)!;
         _failedCas = SessionChecker.FailedCasOf(inquiry);
     }
@@ -123,7 +126,7 @@ internal sealed class SessionCounterexample
         return conflict.Count < violating.Count && IsViolation(conflict, out _) ? conflict : violating;
     }
 
-    private bool HasBudget => _trialCount < MaxTrials && _operationsChecked < MaxWork;
+    private bool HasBudget => _trialCount < MaxTrials && _operationsChecked < _workLimit;
 
     private bool IsViolation(List<Operation> core, out (SessionLog Log, SessionDecision Decision) last)
     {

@@ -1,3 +1,4 @@
+using Simulation.Checkers.Causal;
 using Simulation.Histories;
 
 namespace Simulation.Checkers.Sessions;
@@ -55,6 +56,16 @@ internal sealed class SessionLog
     public int Count => Operations.Length;
 
     public int SessionCount => StepsBySession.Count;
+
+    /// <summary>The order that all checks of this log start from, or null if the causal order has a cycle.</summary>
+    public CandidateOrder? CandidateOrder => field ??= CandidateOrder.Of(this, null, out _);
+
+    /// <summary>
+    /// Returns the reads whose result a session received. The read of an indeterminate compare-and-set is not ordered
+    /// with the session's later steps.
+    /// </summary>
+    public int[] CompletedReadsOf(int session) =>
+        [.. StepsBySession[session].Where(step => !IsWrite(step) && !IsIndeterminate(step))];
 
     public bool IsWrite(int step) => SourceWrites[step] == NoStep;
 

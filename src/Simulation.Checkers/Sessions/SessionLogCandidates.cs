@@ -13,14 +13,11 @@ internal sealed class SessionLogCandidates
     private const int LikelyMatchings = 256;
     private const int MaxSteps = 2_000_000;
 
-    /// <summary>The shared candidate list for reads of the initial value. Never modified.</summary>
-    private static readonly List<int> InitialOnly = [SessionLog.InitialWrite];
-
-    private readonly List<Operation> _operations = [];
-    private readonly List<int> _sessions = [];
-    private readonly List<int> _keys = [];
-    private readonly List<Value> _values = [];
-    private readonly List<bool> _isWrite = [];
+    private readonly List<Operation> _operations;
+    private readonly List<int> _sessions;
+    private readonly List<int> _keys;
+    private readonly List<Value> _values;
+    private readonly List<bool> _isWrite;
     private readonly Dictionary<int, int> _sessionNumbers = [];
     private readonly Dictionary<string, int> _keyNumbers = new(StringComparer.Ordinal);
     private readonly Dictionary<(int Key, Value Value), List<int>> _writersByValue = [];
@@ -30,27 +27,30 @@ internal sealed class SessionLogCandidates
     private readonly Dictionary<int, List<int>> _writersOfKey = [];
     private readonly HashSet<int> _failedCasReads = [];
 
-    private SessionLogCandidates(Specification specification) => _specification = specification;
+    /// <summary>The reads that have several possible writers, in ascending order.</summary>
+    private readonly List<int> _ambiguousReads = [];
+    private int[] _likeliestSources = [];
+
+    private SessionLogCandidates(Specification specification, int capacity)
+    {
+        _specification = specification;
+        _operations = new(capacity);
+        _sessions = new(capacity);
+        _keys = new(capacity);
+        _values = new(capacity);
+        _isWrite = new(capacity);
+    }
 
     /// <summary>
     /// A read of a value that was never written, which violates every model. Null if there is none.
     /// </summary>
     public Operation? ThinAirRead { get; private set; }
 
-    /// <summary>The writes that each read may have observed. The entry for a write is null.</summary>
-    private List<int>?[] Candidates { get; set; } = [];
+    /// <summary>The log in which each read observes the last candidate invoked before the read completed.</summary>
+    public SessionLog LikeliestLog => field ??= Build(_likeliestSources);
 
     /// <summary>The number of possible matchings, capped at <see cref="int.MaxValue"/>.</summary>
     public int MatchingCount { get; private set; } = 1;
-
-    /// <summary>
-    /// The number of matchings to try: all of them if that is affordable, and otherwise only the most likely.
-    /// With deletes, so many reads are ambiguous that changing the last few is futile.
-    /// </summary>
-    public int MaxMatchings =>
-        MatchingCount <= MaxSteps / Math.Max(1, _operations.Count) ? Math.Max(MatchingCount, 1)
-        : _operations.Exists(operation => operation.Function == Functions.Delete) ? 1
-        : LikelyMatchings;
 
     /// <summary>Whether a failed compare-and-set observed a value other than the expected one.</summary>
     public bool HasFailedCasReads { get; private init; }
@@ -70,7 +70,7 @@ internal sealed class SessionLogCandidates
             return null;
         }
 
-        SessionLogCandidates logs = new(specification)
+        SessionLogCandidates logs = new(specification, registerOperations.Count)
         {
             HasFailedCasReads = registerOperations.Exists(one => one.Effect.Kind == EffectKind.Differs),
         };
@@ -84,35 +84,57 @@ internal sealed class SessionLogCandidates
     }
 
     /// <summary>
-    /// Enumerates the logs, starting with the most likely. In that log, each read observes the last candidate
-    /// invoked before the read completed.
+    /// Returns the number of matchings to try: all of them if that is cheap, and otherwise the most likely ones that
+    /// the budget covers. With deletes, so many reads are ambiguous that changing the last few is futile.
     /// </summary>
-    public IEnumerable<SessionLog> EnumerateLogs()
-    {
-        int[] sources = new int[_operations.Count];
-        int[] choices = new int[_operations.Count];
-        do
-        {
-            for (int step = 0; step < sources.Length; step++)
-            {
-                sources[step] = Candidates[step] is { } found ? found[choices[step]] : SessionLog.NoStep;
-            }
+    public int AffordableMatchings(long searchSteps) =>
+        MatchingCount <= MaxSteps / Math.Max(1, _operations.Count) ? MatchingCount
+        : _operations.Exists(operation => operation.Function == Functions.Delete) ? 1
+        : (int)
+            Math.Clamp(
+                Math.Max(searchSteps, MaxSteps) / _operations.Count,
+                1,
+                Math.Min(MatchingCount, LikelyMatchings)
+            );
 
-            yield return Build([.. sources]);
-        } while (NextMatching(choices));
+    /// <summary>
+    /// Returns whether a conflict ends before the first read in which the likeliest matchings differ. If so, and they
+    /// are not all matchings, trying them can lead to no verdict.
+    /// </summary>
+    public bool IsFutile(int matchings, SessionLog log, IReadOnlyList<int> conflict)
+    {
+        if (matchings == MatchingCount)
+        {
+            return false;
+        }
+
+        int varying = Math.Min(_ambiguousReads.Count, int.Log2(matchings) + 1);
+        int first = _operations[_ambiguousReads[^varying]].InvokedOrder;
+        return conflict.All(step => log.Operations[step].InvokedOrder < first);
     }
 
-    private bool NextMatching(int[] choices)
+    /// <summary>Enumerates the logs, starting with the most likely.</summary>
+    public IEnumerable<SessionLog> EnumerateLogs()
     {
-        for (int step = choices.Length - 1; step >= 0; step--)
+        yield return LikeliestLog;
+        int[] sources = [.. _likeliestSources];
+        int[] choices = new int[_ambiguousReads.Count];
+        while (NextMatching(choices, sources))
         {
-            if (Candidates[step] is { Count: > 1 } found)
+            yield return Build(sources);
+        }
+    }
+
+    private bool NextMatching(int[] choices, int[] sources)
+    {
+        for (int i = choices.Length - 1; i >= 0; i--)
+        {
+            int[] writers = [.. PossibleWriters(_ambiguousReads[i])];
+            choices[i] = (choices[i] + 1) % writers.Length;
+            sources[_ambiguousReads[i]] = writers[choices[i]];
+            if (choices[i] > 0)
             {
-                choices[step] = (choices[step] + 1) % found.Count;
-                if (choices[step] > 0)
-                {
-                    return true;
-                }
+                return true;
             }
         }
 
@@ -169,64 +191,73 @@ internal sealed class SessionLogCandidates
 
     private void FindCandidates()
     {
-        Candidates = new List<int>?[_operations.Count];
-        long matchings = 1;
-        for (int step = 0; step < Candidates.Length; step++)
+        _likeliestSources = CreateUnsetArray(_operations.Count);
+        for (int step = 0; step < _operations.Count; step++)
         {
             if (_isWrite[step])
             {
                 continue;
             }
 
-            List<int> found = FindPossibleWriters(step);
-            if (found.Count == 0)
+            using IEnumerator<int> writers = PossibleWriters(step).GetEnumerator();
+            bool hasWriter = writers.MoveNext();
+            _likeliestSources[step] = hasWriter ? writers.Current : SessionLog.InitialWrite;
+            ThinAirRead ??= hasWriter ? null : _operations[step];
+            if (writers.MoveNext())
             {
-                ThinAirRead ??= _operations[step];
-                found = [SessionLog.InitialWrite];
+                _ambiguousReads.Add(step);
             }
-
-            Candidates[step] = found;
-            matchings = Math.Min(int.MaxValue, matchings * found.Count);
         }
 
-        MatchingCount = (int)matchings;
+        foreach (int read in _ambiguousReads.TakeWhile(_ => MatchingCount < int.MaxValue))
+        {
+            MatchingCount = (int)Math.Min(int.MaxValue, MatchingCount * PossibleWriters(read).LongCount());
+        }
     }
 
-    private List<int> FindPossibleWriters(int read)
+    /// <summary>
+    /// Enumerates the writes that a read may have observed by likelihood: those invoked before the read completed,
+    /// latest first, and then the rest. Storing them for every read would take quadratic memory.
+    /// </summary>
+    private IEnumerable<int> PossibleWriters(int read)
     {
         bool isOther = _failedCasReads.Contains(read);
         List<int>? writers = isOther
-            ? _writersOfKey
-                .GetValueOrDefault(_keys[read])
-                ?.FindAll(writer => !_values[writer].Equals(_values[read]))
+            ? _writersOfKey.GetValueOrDefault(_keys[read])
             : _writersByValue.GetValueOrDefault((_keys[read], _values[read]));
-        bool isInitial = _values[read].Equals(_specification.Initial) != isOther;
-        bool isOwn = writers is { Count: 1 } && ReferenceEquals(_operations[writers[0]], _operations[read]);
-        if (writers is { Count: 1 } && !isInitial && !isOwn)
+        if (writers is not null)
         {
-            return writers;
+            int earlier = CountInvokedBy(writers, _operations[read].CompletedOrder);
+            for (int i = writers.Count - 1; i >= 0; i--)
+            {
+                int writer = writers[(earlier + i) % writers.Count];
+                if (
+                    !ReferenceEquals(_operations[writer], _operations[read])
+                    && _values[writer].Equals(_values[read]) != isOther
+                )
+                {
+                    yield return writer;
+                }
+            }
         }
 
-        if (writers is null)
+        if (_values[read].Equals(_specification.Initial) != isOther)
         {
-            return isInitial ? InitialOnly : [];
+            yield return SessionLog.InitialWrite;
+        }
+    }
+
+    private int CountInvokedBy(List<int> writers, int order)
+    {
+        (int low, int high) = (0, writers.Count);
+        while (low < high)
+        {
+            int middle = (low + high) / 2;
+            (low, high) =
+                _operations[writers[middle]].InvokedOrder <= order ? (middle + 1, high) : (low, middle);
         }
 
-        // Order by likelihood: writes invoked before the read completed, latest first, then the rest.
-        int returned = _operations[read].CompletedOrder;
-        List<int> found =
-        [
-            .. writers
-                .Where(writer => !ReferenceEquals(_operations[writer], _operations[read]))
-                .OrderBy(writer => _operations[writer].InvokedOrder > returned)
-                .ThenByDescending(writer => _operations[writer].InvokedOrder),
-        ];
-        if (isInitial)
-        {
-            found.Add(SessionLog.InitialWrite);
-        }
-
-        return found;
+        return low;
     }
 
     private SessionLog Build(int[] sources)

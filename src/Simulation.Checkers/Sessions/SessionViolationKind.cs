@@ -43,7 +43,7 @@ internal sealed record SessionViolationKind(
             anomaly,
             headline,
             guarantee,
-            log => SessionDecision.Of(log, guarantee),
+            log => SessionDecision.Of(log, guarantee, new WorkBudget(log, WorkBudget.StepsPerTrial)),
             log => log
         );
     }

@@ -9,6 +9,7 @@ internal static class CheckersCommand
     private static readonly IReadOnlyList<CheckerRow> Rows =
     [
         .. LinearizabilityRow.All,
+        .. SessionRow.All,
         ListAppendRow.Long,
         ListAppendRow.AllModels,
         ListAppendRow.Broken,
