@@ -50,6 +50,9 @@ internal readonly record struct RequestWaits
     public OpenWait BeginAttempt(ProcessRef at, ProcessRef target) =>
         Add(WaitKind.Attempt, at, target, detail: null);
 
+    /// <summary>Omits this value from traces, because a message's text must not change when its request ends.</summary>
+    public override string ToString() => "";
+
     private OpenWait Add(
         WaitKind kind,
         ProcessRef at,
