@@ -130,11 +130,12 @@ public sealed record History(string Name, IReadOnlyList<Operation> Operations)
         }
     }
 
-    /// <summary>Returns the number of operations invoked before a time.</summary>
-    private int CountBefore(SimTime time)
+    /// <summary>Returns the number of operations invoked before a time. Requires <see cref="HasTimes"/>.</summary>
+    public int CountBefore(SimTime time)
     {
-        int low = 0;
-        int high = Operations.Count;
+        (int low, int high) = Operations is PackedOperations packed
+            ? packed.PageAround(time)
+            : (0, Operations.Count);
         while (low < high)
         {
             int middle = low + (high - low) / 2;

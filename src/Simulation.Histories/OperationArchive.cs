@@ -16,7 +16,8 @@ internal sealed class OperationArchive
     private readonly PackedWriter _operationWriter = new();
     private readonly PackedWriter _pageWriter = new();
     private readonly PackedValues _values = new();
-    private readonly List<ArchivedBytes?> _pages = [];
+    private readonly List<(ArchivedBytes Bytes, SimTime Start)?> _pages = [];
+    private readonly HashSet<string> _functions = new(StringComparer.Ordinal);
 
     /// <summary>Returns whether a page has been archived.</summary>
     public bool HasPage(int page) => page < _pages.Count && _pages[page] is not null;
@@ -36,6 +37,8 @@ internal sealed class OperationArchive
         _pageWriter.Number(order);
         foreach (ref readonly OperationFields operation in operations)
         {
+            _functions.Add(operation.Function);
+
             // Process and length come first, so that a reader can skip the operations of other processes.
             _operationWriter.Clear();
             Write(in operation, time, order);
@@ -43,11 +46,14 @@ internal sealed class OperationArchive
             _pageWriter.Bytes(_operationWriter.Written);
         }
 
-        _pages[page] = _archive.Add(_pageWriter.Written);
+        _pages[page] = (_archive.Add(_pageWriter.Written), operations[0].Invoked);
     }
 
-    /// <summary>Returns false only if no archived operation has the function.</summary>
-    public bool MayHaveFunction(string function) => _values.MayHaveName(function);
+    /// <summary>Returns whether any archived operation has the function.</summary>
+    public bool HasFunction(string function) => _functions.Contains(function);
+
+    /// <summary>Returns the time of the first invocation in an archived page.</summary>
+    public SimTime StartOf(int page) => _pages[page]!.Value.Start;
 
     /// <summary>
     /// Counts a page's operations that belong to the given processes. Null means all processes.
@@ -80,7 +86,7 @@ internal sealed class OperationArchive
 
     private int Read(int page, bool[]? processes, Operation[]? into, ListSlab? lists)
     {
-        var reader = new PackedReader(_pages[page]!.Value.Read());
+        var reader = new PackedReader(_pages[page]!.Value.Bytes.Read());
         long time = reader.Number();
         int order = (int)reader.Number();
         int count = 0;

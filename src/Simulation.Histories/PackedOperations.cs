@@ -1,4 +1,5 @@
 using System.Collections;
+using Simulation.Kernel.Time;
 
 namespace Simulation.Histories;
 
@@ -57,8 +58,25 @@ internal sealed class PackedOperations : IReadOnlyList<Operation>
 
     /// <summary>Returns false only if no operation has the function. Deserializes nothing.</summary>
     public bool MayHaveFunction(string function) =>
-        _archive.MayHaveFunction(function)
+        _archive.HasFunction(function)
         || _unpackedPages.Any(page => page?.Any(operation => operation.Function == function) == true);
+
+    /// <summary>
+    /// Returns the index range of the last page that starts before a time. Earlier operations were invoked before
+    /// that time, and later ones were not.
+    /// </summary>
+    public (int Start, int End) PageAround(SimTime time)
+    {
+        (int low, int high) = (0, _unpackedPages.Length);
+        while (low < high)
+        {
+            int middle = low + (high - low) / 2;
+            SimTime start = _unpackedPages[middle]?[0].Invoked ?? _archive.StartOf(middle);
+            (low, high) = start < time ? (middle + 1, high) : (low, middle);
+        }
+
+        return (PageStarts[Math.Max(low - 1, 0)], PageStarts[low]);
+    }
 
     /// <summary>Returns a view restricted to the given processes.</summary>
     public PackedOperations FilterByProcess(bool[] processes) =>

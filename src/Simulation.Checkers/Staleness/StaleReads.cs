@@ -39,7 +39,7 @@ public static class StaleReads
         Dictionary<string, Writes> byKey = new(StringComparer.Ordinal);
         int reads = 0;
         int initialReads = 0;
-        foreach (Operation operation in history.Operations)
+        foreach (Operation operation in history.Lend())
         {
             reads += IsRead(operation) ? 1 : 0;
             initialReads += IsRead(operation) && IsUnset(operation.Result) ? 1 : 0;
@@ -51,7 +51,7 @@ public static class StaleReads
                     out _
                 );
                 writes ??= new Writes();
-                writes.Add(operation, value);
+                writes.Add(operation, value.Copy());
             }
         }
 
@@ -73,7 +73,7 @@ public static class StaleReads
         List<StaleRead> stale = [];
         int reads = 0;
         int unknown = 0;
-        foreach (Operation read in history.Operations.Where(IsRead))
+        foreach (Operation read in history.Lend().Where(IsRead))
         {
             reads++;
             Writes? writes = byKey.GetValueOrDefault(read.Key ?? "");
@@ -91,7 +91,7 @@ public static class StaleReads
                 && overwrite.CompletedOrder < read.InvokedOrder
             )
             {
-                stale.Add(new StaleRead(read, overwrite.Index, read.Invoked - overwrite.Completed));
+                stale.Add(new StaleRead(read.Keep(), overwrite.Index, read.Invoked - overwrite.Completed));
             }
         }
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using System.Text.Json;
 
 namespace Simulation.Histories.Writing;
 
@@ -64,11 +63,7 @@ public static class HistoryJsonl
     /// </summary>
     private sealed class EventWriter(History history, TextWriter writer)
     {
-        /// <summary>The maximum number of cached JSON strings.</summary>
-        private const int MaxCachedStrings = 10_000;
-
         private readonly PriorityQueue<Operation, (long Time, int Index)> _indeterminateOps = new();
-        private readonly Dictionary<string, string> _quotedCache = new(StringComparer.Ordinal);
         private char[] _lineBuffer = new char[256];
         private int _eventIndex;
 
@@ -124,49 +119,33 @@ public static class HistoryJsonl
 
             _eventIndex++;
             writer.Write(_lineBuffer, 0, length);
-            writer.Write(error is null ? "}\n" : $",\"error\":{Quote(error)}}}\n");
+            writer.Write(error is null ? "}\n" : $",\"error\":{Value.Of(error)}}}\n");
         }
 
         private bool TryWrite(Operation operation, string type, Value value, long time, out int length)
         {
-            (string keyName, string key) = operation.Key is null
-                ? ("", "")
-                : (",\"key\":", Quote(operation.Key));
-            int rest = 0;
+            Span<char> line = _lineBuffer;
+            CultureInfo culture = CultureInfo.InvariantCulture;
+            (int key, int rest) = (0, 0);
             bool fits =
-                _lineBuffer
-                    .AsSpan()
-                    .TryWrite(
-                        CultureInfo.InvariantCulture,
-                        $"{{\"index\":{_eventIndex},\"type\":\"{type}\",\"process\":{operation.Process},"
-                            + $"\"f\":{Quote(operation.Function)}{keyName}{key},\"value\":{value}",
-                        out length
-                    )
+                line.TryWrite(
+                    culture,
+                    $"{{\"index\":{_eventIndex},\"type\":\"{type}\",\"process\":{operation.Process},"
+                        + $"\"f\":{Value.Of(operation.Function)}",
+                    out int head
+                )
                 && (
-                    !history.HasTimes
-                    || _lineBuffer
-                        .AsSpan(length)
-                        .TryWrite(CultureInfo.InvariantCulture, $",\"time\":{time}", out rest)
+                    operation.Key is null
+                    || line[head..].TryWrite(culture, $",\"key\":{Value.Of(operation.Key)}", out key)
+                )
+                && (
+                    history.HasTimes
+                        ? line[(head + key)..]
+                            .TryWrite(culture, $",\"value\":{value},\"time\":{time}", out rest)
+                        : line[(head + key)..].TryWrite(culture, $",\"value\":{value}", out rest)
                 );
-            length += rest;
+            length = head + key + rest;
             return fits;
-        }
-
-        /// <summary>
-        /// Returns a JSON string literal. Results are cached, because the same functions and keys recur.
-        /// </summary>
-        private string Quote(string text)
-        {
-            if (!_quotedCache.TryGetValue(text, out string? quoted))
-            {
-                quoted = JsonSerializer.Serialize(text);
-                if (_quotedCache.Count < MaxCachedStrings)
-                {
-                    _quotedCache.Add(text, quoted);
-                }
-            }
-
-            return quoted;
         }
     }
 }

@@ -101,7 +101,7 @@ public static partial class MetricsCsv
                 workload.AreAllLossesKnown ? ClientView.LostWritesOf(run, workload.Name).Count() : null
             ),
             "count",
-            workload.History.InvokedIn(SimTime.Zero + run.Warmup, SimTime.MaxValue).Count()
+            workload.History.Operations.Count - workload.History.CountBefore(SimTime.Zero + run.Warmup)
         );
         AppendRow(
             text,

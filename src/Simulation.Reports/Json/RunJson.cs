@@ -229,7 +229,10 @@ public static class RunJson
             .With("lost_writes", ToJsonList(ClientView.LostWritesOf(run, workload.Name), OperationJson))
             .With("name", workload.Name)
             .With("observed", workload.Observed)
-            .With("operations", workload.History.InvokedIn(WarmupEnd(run), SimTime.MaxValue).Count())
+            .With(
+                "operations",
+                workload.History.Operations.Count - workload.History.CountBefore(WarmupEnd(run))
+            )
             .With("oldest_stale_read_ns", StaleReadAges(run, workload).Max(age => age?.Nanoseconds))
             .With("stale_reads", workload.AreReadsJudged ? StaleReadAges(run, workload).Count() : null)
             .With("white_box", ToJsonList(workload.WhiteBox, WhiteBoxJson))

@@ -57,9 +57,9 @@ internal static class WorkloadMeasurer
             IsKept = run.IsKept,
             AreReadsJudged =
                 run.IsKept
-                && !run.History.Operations.Any(operation =>
-                    operation.Function == Functions.Transaction || operation.IsOfLog
-                ),
+                && !run
+                    .History.Lend()
+                    .Any(operation => operation.Function == Functions.Transaction || operation.IsOfLog),
             StaleReads = [.. stale.Select(read => (read.Read, read.Age))],
             StaleQueries = StaleQueries(run),
             ConvergedAfter = converged,

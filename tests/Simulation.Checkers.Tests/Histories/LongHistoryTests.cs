@@ -57,6 +57,29 @@ public sealed class LongHistoryTests
     }
 
     [Fact]
+    public void Operations_before_a_time_are_counted_at_page_boundaries_and_with_a_filter()
+    {
+        (HistoryRecorder recorder, Operation[] expected) = Record();
+        bool[] odd = [.. Enumerable.Range(0, expected.Max(one => one.Process) + 1).Select(int.IsOddInteger)];
+        History whole = recorder.ToHistory();
+        History part = whole.Of(odd);
+
+        Assert.All(
+            from index in new[] { 0, 511, 512, 513, 70_000, 131_072, Length - 1 }
+            from offset in new[] { 0, 1 }
+            select expected[index].Invoked + new SimDuration(offset),
+            time =>
+            {
+                Assert.Equal(expected.Count(one => one.Invoked < time), whole.CountBefore(time));
+                Assert.Equal(
+                    expected.Count(one => one.Invoked < time && odd[one.Process]),
+                    part.CountBefore(time)
+                );
+            }
+        );
+    }
+
+    [Fact]
     public void Unpacked_history_returns_the_recorded_operations()
     {
         (HistoryRecorder recorder, Operation[] expected) = Record(isPacked: false);
