@@ -29,7 +29,7 @@ internal sealed class StorageOptions
         {
             Description =
                 "The trace events to write: all, only those in the diagrams (scenes), or none. Default: all "
-                + "for full results, and scenes for lean ones.",
+                + "for full results, and scenes for lean ones unless a long run would have to be repeated.",
             HelpName = "all|scenes|none",
         };
 

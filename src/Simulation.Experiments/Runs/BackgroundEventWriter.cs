@@ -20,10 +20,10 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
     private readonly EventsJsonl _file;
     private readonly Func<bool> _hasIdleCore;
     private readonly object _monitor = new();
-    private readonly Queue<Entry[]> _queuedBatches = new();
-    private readonly Stack<Entry[]> _freeBatches = new();
+    private readonly Queue<TraceEntry[]> _queuedBatches = new();
+    private readonly Stack<TraceEntry[]> _freeBatches = new();
     private Thread? _thread;
-    private Entry[]? _batch;
+    private TraceEntry[]? _batch;
     private int _entryCount;
     private ExceptionDispatchInfo? _formatError;
     private bool _isBusy;
@@ -43,7 +43,7 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
 
     /// <inheritdoc/>
     public void Write(SimTime time, TraceKind kind, string? source, string? target, string detail) =>
-        Add(new Entry(time, kind, source, target, detail, null));
+        Add(new TraceEntry(time, kind, source, target, detail, null));
 
     /// <inheritdoc/>
     public void WriteMessage(
@@ -53,7 +53,7 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
         string target,
         object message,
         string? reason
-    ) => Add(new Entry(time, kind, source, target, message, reason));
+    ) => Add(new TraceEntry(time, kind, source, target, message, reason));
 
     /// <summary>Flushes and closes the file. Rethrows any exception from formatting a record.</summary>
     public void Dispose()
@@ -78,7 +78,7 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
         _formatError?.Throw();
     }
 
-    private void Add(in Entry one)
+    private void Add(in TraceEntry one)
     {
         if (_batch is { } batch)
         {
@@ -112,7 +112,7 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
 
             lock (_monitor)
             {
-                _batch = _freeBatches.TryPop(out Entry[]? free) ? free : new Entry[BatchLength];
+                _batch = _freeBatches.TryPop(out TraceEntry[]? free) ? free : new TraceEntry[BatchLength];
             }
         }
         else if (_thread is not null)
@@ -171,7 +171,7 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
         }
     }
 
-    private Entry[]? TakeNextBatch()
+    private TraceEntry[]? TakeNextBatch()
     {
         lock (_monitor)
         {
@@ -180,15 +180,15 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
                 Monitor.Wait(_monitor);
             }
 
-            _isBusy = _queuedBatches.TryDequeue(out Entry[]? batch);
+            _isBusy = _queuedBatches.TryDequeue(out TraceEntry[]? batch);
             Monitor.PulseAll(_monitor);
             return batch;
         }
     }
 
-    private void WriteToFile(Entry[] batch)
+    private void WriteToFile(TraceEntry[] batch)
     {
-        foreach (ref readonly Entry one in batch.AsSpan())
+        foreach (ref readonly TraceEntry one in batch.AsSpan())
         {
             if (one.Content is null || _formatError is not null)
             {
@@ -200,7 +200,7 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
     }
 
     /// <summary>Writes a record, unless an earlier write failed.</summary>
-    private void WriteToFile(in Entry one)
+    private void WriteToFile(in TraceEntry one)
     {
         if (Failure is not null)
         {
@@ -215,7 +215,7 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
             }
             else
             {
-                _file.WriteMessage(one.Time, one.Kind, one.Source!, one.Target!, one.Content!, one.Reason);
+                _file.WriteMessage(one.Time, one.Kind, one.Source!, one.Target!, one.Content, one.Reason);
             }
         }
         catch (IOException failure)
@@ -224,14 +224,4 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
             Failure = failure;
         }
     }
-
-    /// <summary>A trace record that has not been formatted yet.</summary>
-    private readonly record struct Entry(
-        SimTime Time,
-        TraceKind Kind,
-        string? Source,
-        string? Target,
-        object? Content,
-        string? Reason
-    );
 }

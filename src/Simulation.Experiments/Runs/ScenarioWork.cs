@@ -111,6 +111,7 @@ internal sealed class ScenarioWork
             return new ResultsFolder(root, _scenario.Name, name)
             {
                 IsLean = index => _settings.Storage.IsLean(Runs[index]),
+                DiagramsOf = index => _outcomes[index]?.EventLog?.Diagrams,
             };
         }
         catch (IOException full) when (DiskSpace.IsUsedUp(full))
@@ -130,9 +131,15 @@ internal sealed class ScenarioWork
             return run.Run(options);
         }
 
-        EventLogRun logged = new(run, () => _folder.EventsPath(index, events), context.HasIdleCore);
+        EventLogRun logged = outcome.EventLog = new(
+            run,
+            () => _folder.EventsPath(index, events),
+            context.HasIdleCore
+        );
         RunResult? result =
-            events == EventsKept.All ? logged.WriteAll(options) : logged.WriteScenes(options, _stop);
+            events == EventsKept.All
+                ? logged.WriteAll(options)
+                : logged.WriteScenes(options, _stop, isRequested: _settings.Storage.Events is not null);
         if (logged.WriteFailure is { } failure)
         {
             outcome.Failure = new CommandFailure(
@@ -230,9 +237,18 @@ internal sealed class ScenarioWork
         )
         {
             Failure = failure,
-            Notes = _folder?.Notes ?? [],
+            Notes = [.. _folder?.Notes ?? [], .. DiagramNotes(outcome)],
         };
     }
+
+    private string[] DiagramNotes(List<RunOutcome> outcomes) =>
+        outcomes.Exists(run => run.EventLog?.HasSkippedDiagrams == true)
+            ?
+            [
+                $"the report of {_scenario.Name} omits space-time diagrams that need a long run to be repeated. "
+                    + "To draw them, run it again with --events scenes.",
+            ]
+            : [];
 
     private string? CompleteFolder(Report report, List<KeptRun> kept, JsonMap meta) =>
         _folder is null ? null
@@ -258,6 +274,9 @@ internal sealed class ScenarioWork
 
         /// <summary>The run's stored files, or null if none were written.</summary>
         public KeptRun? Kept { get; set; }
+
+        /// <summary>The writer of the run's event log, or null if the run stores no events.</summary>
+        public EventLogRun? EventLog { get; set; }
 
         public Exception? Failure { get; set; }
     }

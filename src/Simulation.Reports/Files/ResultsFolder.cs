@@ -57,6 +57,9 @@ public sealed class ResultsFolder
     /// </summary>
     internal Func<int, bool> IsLean { get; init; } = _ => false;
 
+    /// <summary>Returns the diagrams of the run with an index, or null to build them from its event log.</summary>
+    internal Func<int, IReadOnlyList<SpaceTimeDiagram>?> DiagramsOf { get; init; } = _ => null;
+
     /// <summary>The limit on the compressed histories of each lean run.</summary>
     internal long LeanBytesMax { get; init; } = HistoryFiles.LeanBytesMax;
 
@@ -199,10 +202,8 @@ public sealed class ResultsFolder
     private KeptRun WriteRunData(RunResult run, int index)
     {
         string scenes = EventsPath(index, EventsKept.Scenes);
-        IReadOnlyList<SpaceTimeDiagram> diagrams = DiagramComposer.Of(
-            run,
-            File.Exists(scenes) ? scenes : EventsPath(index)
-        );
+        IReadOnlyList<SpaceTimeDiagram> diagrams =
+            DiagramsOf(index) ?? DiagramComposer.Of(run, File.Exists(scenes) ? scenes : EventsPath(index));
         string folder = CreateRunDirectory(index);
         var manifest = StorageManifest.Of(
             run,

@@ -1,6 +1,5 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Reports.Traces;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.SpaceTime;
@@ -51,19 +50,14 @@ public sealed class DiagramComposer
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static IReadOnlyList<SpaceTimeDiagram> Of(RunResult run, string eventsPath)
     {
-        List<SceneLog> logs = [.. Scene.Of(run).Select(scene => new SceneLog(scene))];
-        if (logs.Count == 0 || !File.Exists(eventsPath))
+        if (!File.Exists(eventsPath))
         {
             return [];
         }
 
-        EventsReader.Read(
-            eventsPath,
-            logs.Min(log => log.Start),
-            () => logs.Max(log => log.End),
-            line => logs.ForEach(log => log.Take(line))
-        );
-        return [.. logs.Select(log => Compose(run, log)).Where(diagram => diagram.Arrows.Any())];
+        var recorder = SceneRecorder.For(run);
+        recorder.Read(eventsPath);
+        return recorder.Diagrams(run);
     }
 
     /// <summary>Builds the diagram of one scene.</summary>
@@ -82,11 +76,6 @@ public sealed class DiagramComposer
             .. PinsIn(start, end),
             .. BandsIn(start, end),
         ];
-        int all = _flights.Count(flight => flight.Sent >= start && flight.Sent <= end);
-        int processes = _flights
-            .SelectMany(flight => (string[])[flight.Source, flight.Target])
-            .Distinct()
-            .Count(process => !_columnIndexes.ContainsKey(process));
         return new SpaceTimeDiagram(
             _run,
             _sceneLog.Scene,
@@ -94,8 +83,8 @@ public sealed class DiagramComposer
             [.. marks.OrderBy(mark => mark.Start)],
             start,
             end,
-            all - chosen.Count,
-            processes
+            _sceneLog.CountMessages(start, end) - chosen.Count,
+            _sceneLog.Processes.Count(process => !_columnIndexes.ContainsKey(process))
         );
     }
 

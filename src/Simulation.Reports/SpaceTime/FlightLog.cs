@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
 using Simulation.Reports.Traces;
 
@@ -12,16 +11,45 @@ namespace Simulation.Reports.SpaceTime;
 /// </remarks>
 public sealed class FlightLog
 {
-    private readonly List<Flight> _flights = [];
-    private readonly Dictionary<(string Source, string Target, string Words), Queue<int>> _inFlight = [];
+    private readonly Func<Flight, Relevance?> _admit;
+    private readonly Shortlist<Entry> _kept;
+
+    /// <summary>
+    /// The messages in flight, including those that are not kept, because their deliveries would otherwise be
+    /// attributed to identical messages. A kept message stays after it ends, so that its duplicates are recognized.
+    /// </summary>
+    private readonly Dictionary<(string Source, string Target, string Words), Queue<Entry>> _inFlight = [];
+    private long _position;
+    private int _keptInFlight;
+
+    /// <summary>Creates a log that keeps every message.</summary>
+    public FlightLog()
+        : this(_ => new Relevance(0, 0), int.MaxValue) { }
+
+    /// <summary>Creates a log that keeps only the most relevant messages.</summary>
+    /// <param name="admit">Called once for each message. Returns its relevance, or null to omit it.</param>
+    /// <param name="capacity">The maximum number of messages of one rank.</param>
+    internal FlightLog(Func<Flight, Relevance?> admit, int capacity) =>
+        (_admit, _kept) = (admit, new Shortlist<Entry>(capacity));
 
     /// <summary>The messages, in send order.</summary>
-    public IReadOnlyList<Flight> Flights => _flights;
+    public IReadOnlyList<Flight> Flights =>
+        [.. _kept.Items.OrderBy(entry => entry.First.Position).Select(entry => entry.Flight)];
+
+    /// <summary>The records of the kept messages, in no particular order.</summary>
+    internal IEnumerable<NumberedLine> Records =>
+        _kept.Items.SelectMany(entry => (NumberedLine[])[entry.First, entry.Last ?? entry.First]);
+
+    /// <summary>Whether the log has overflowed, and every kept message was delivered or dropped.</summary>
+    internal bool IsFullAndSettled => _kept.HasOverflowed && _keptInFlight == 0;
 
     /// <summary>Processes a trace record. Records that are not about messages are ignored.</summary>
-    public void Take(TraceLine line)
+    public void Take(TraceLine line) => Take(new NumberedLine(_position++, line));
+
+    /// <inheritdoc cref="Take(TraceLine)"/>
+    internal void Take(NumberedLine record)
     {
-        if (line is not { Source: { } source, Target: { } target })
+        if (record.Line is not { Source: { } source, Target: { } target } line)
         {
             return;
         }
@@ -29,54 +57,81 @@ public sealed class FlightLog
         switch (line.Kind)
         {
             case TraceKind.Sent:
-                InFlightQueue(source, target, line.Detail).Enqueue(_flights.Count);
-                _flights.Add(new Flight(source, target, line.Detail, line.Time));
+                Entry sent = new(new Flight(source, target, line.Detail, line.Time), record);
+                (CollectionsMarshal.GetValueRefOrAddDefault(_inFlight, sent.Key, out _) ??= new(1)).Enqueue(
+                    sent
+                );
+                Offer(sent);
                 break;
             case TraceKind.Delivered:
-                EndFlight(source, target, line.Detail, line.Time, FlightEnd.Delivered, "");
+                EndFlight((source, target, line.Detail), record, FlightEnd.Delivered, "");
                 break;
             case TraceKind.Dropped:
                 (string words, string reason) = SplitDropReason(line.Detail);
-                EndFlight(source, target, words, line.Time, FlightEnd.Dropped, reason);
+                EndFlight((source, target, words), record, FlightEnd.Dropped, reason);
                 break;
             default:
                 break;
         }
     }
 
-    private Queue<int> InFlightQueue(string source, string target, string words) =>
-        CollectionsMarshal.GetValueRefOrAddDefault(_inFlight, (source, target, words), out _) ??=
-            new Queue<int>();
-
-    private void EndFlight(
-        string source,
-        string target,
-        string words,
-        SimTime time,
-        FlightEnd end,
-        string reason
-    )
+    private void Offer(Entry entry)
     {
-        Queue<int> queue = InFlightQueue(source, target, words);
-        while (queue.Count > 1 && _flights[queue.Peek()].Ended is not null)
-        {
-            queue.Dequeue();
-        }
-
-        if (queue.Count == 0)
+        if (_admit(entry.Flight) is not { } relevance)
         {
             return;
         }
 
-        Flight ended = _flights[queue.Peek()] with { Ended = time, End = end, Reason = reason };
-        if (_flights[queue.Peek()].Ended is null)
+        entry.IsKept = true;
+        _keptInFlight += entry.Last is null ? 1 : 0;
+        if (_kept.Add(entry, relevance) is not { } displaced)
         {
-            _flights[queue.Peek()] = ended;
+            return;
+        }
+
+        displaced.IsKept = false;
+        if (displaced.Last is null)
+        {
+            _keptInFlight--;
+        }
+        else if (_inFlight.TryGetValue(displaced.Key, out Queue<Entry>? queue))
+        {
+            RemoveIfUnneeded(queue);
+        }
+    }
+
+    private void EndFlight((string, string, string) key, NumberedLine record, FlightEnd end, string reason)
+    {
+        if (!_inFlight.TryGetValue(key, out Queue<Entry>? queue))
+        {
+            return;
+        }
+
+        while (queue.Count > 1 && queue.Peek().Last is not null)
+        {
+            queue.Dequeue();
+        }
+
+        Entry oldest = queue.Peek();
+        Flight ended = oldest.Flight with { Ended = record.Line.Time, End = end, Reason = reason };
+        if (oldest.Last is null)
+        {
+            (oldest.Flight, oldest.Last) = (ended, record);
+            _keptInFlight -= oldest.IsKept ? 1 : 0;
+            RemoveIfUnneeded(queue);
         }
         else
         {
             // The last matching message has already ended, so this is a duplicate made by the network.
-            _flights.Add(ended);
+            Offer(new Entry(ended, record) { Last = record });
+        }
+    }
+
+    private void RemoveIfUnneeded(Queue<Entry> queue)
+    {
+        if (queue.Count == 1 && queue.Peek() is { IsKept: false, Last: not null } ended)
+        {
+            _inFlight.Remove(ended.Key);
         }
     }
 
@@ -85,5 +140,20 @@ public sealed class FlightLog
     {
         int place = detail.EndsWith(')') ? detail.LastIndexOf(" (", StringComparison.Ordinal) : -1;
         return place < 0 ? (detail, "") : (detail[..place], detail[(place + 2)..^1]);
+    }
+
+    private sealed class Entry(Flight flight, NumberedLine first)
+    {
+        public Flight Flight { get; set; } = flight;
+
+        /// <summary>The send record, or the arrival of a duplicate.</summary>
+        public NumberedLine First { get; } = first;
+
+        /// <summary>The delivery or drop record, or null while the message is in flight.</summary>
+        public NumberedLine? Last { get; set; }
+
+        public bool IsKept { get; set; }
+
+        public (string, string, string) Key => (Flight.Source, Flight.Target, Flight.Words);
     }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Running;
 
@@ -15,7 +16,6 @@ public sealed class Focus
     /// <summary>The factor by which time before a fault counts as more distant than time after it.</summary>
     private const int PreFaultDistanceFactor = 6;
 
-    private readonly Scene _scene;
     private readonly HashSet<int> _focalOperations;
     private readonly HashSet<int> _relatedOperations;
     private readonly List<string> _keys;
@@ -23,15 +23,21 @@ public sealed class Focus
 
     /// <summary>Collects the scene's operations, and the concurrent operations on the same keys.</summary>
     public Focus(RunResult run, Scene scene)
+        : this(
+            scene,
+            run.Workloads.Where(workload => workload.Name == scene.Workload)
+                .SelectMany(workload => workload.Whole.Lend())
+        ) { }
+
+    /// <summary>Collects the scene's operations, and the concurrent operations of a history on the same keys.</summary>
+    internal Focus(Scene scene, IEnumerable<Operation> history)
     {
-        _scene = scene;
+        Scene = scene;
         _focalOperations = [.. scene.Operations.Select(operation => operation.Index)];
         _keys = [.. scene.Operations.Select(operation => operation.Key).OfType<string>().Distinct()];
         _relatedOperations =
         [
-            .. run
-                .Workloads.Where(workload => workload.Name == scene.Workload)
-                .SelectMany(workload => workload.Whole.Operations)
+            .. history
                 .Where(operation =>
                     operation.Key is { } key
                     && _keys.Contains(key)
@@ -49,6 +55,8 @@ public sealed class Focus
                 .Order(),
         ];
     }
+
+    internal Scene Scene { get; }
 
     /// <summary>
     /// Returns 0 for a message of one of the scene's operations, 1 for a message about their keys, and 2
@@ -72,7 +80,7 @@ public sealed class Focus
     /// </summary>
     public long Distance(SimTime time)
     {
-        long past = (time - _scene.Centre).Nanoseconds;
+        long past = (time - Scene.Centre).Nanoseconds;
         long least =
             _instants.Count > 0 ? long.MaxValue
             : past < 0 ? -past * PreFaultDistanceFactor
@@ -86,15 +94,21 @@ public sealed class Focus
     }
 
     /// <summary>Returns the index of the operation that a message refers to, or null.</summary>
-    public static int? OperationOf(string words)
+    public static int? OperationOf(string words) => NumberAfter(OperationPrefix, words);
+
+    /// <summary>Returns the rank of the trace record of an invocation or completion.</summary>
+    internal int RankOperationRecord(string detail) =>
+        NumberAfter("operation ", detail) is { } operation ? Rank(operation) : Aside;
+
+    private static int? NumberAfter(string prefix, string words)
     {
-        int place = words.IndexOf(OperationPrefix, StringComparison.Ordinal);
+        int place = words.IndexOf(prefix, StringComparison.Ordinal);
         if (place < 0)
         {
             return null;
         }
 
-        ReadOnlySpan<char> rest = words.AsSpan(place + OperationPrefix.Length);
+        ReadOnlySpan<char> rest = words.AsSpan(place + prefix.Length);
         int end = rest.IndexOfAnyExceptInRange('0', '9');
         return int.TryParse(
             end < 0 ? rest : rest[..end],

@@ -26,23 +26,36 @@ public sealed class SceneLog
     /// </summary>
     private const int MessagesMax = 400;
 
+    private readonly Focus _focus;
+    private readonly FlightLog _flights;
+    private readonly Shortlist<NumberedLine> _componentEvents;
+    private readonly Shortlist<NumberedLine> _operations;
+    private readonly List<NumberedLine> _stateChanges = [];
+    private readonly List<SimTime> _sendTimes = [];
+    private readonly HashSet<string> _processes = new(StringComparer.Ordinal);
     private SimTime _lastSent;
     private int _sentCount;
-    private readonly FlightLog _flights = new();
-    private readonly List<Moment> _nodeChanges = [];
-    private readonly List<Moment> _componentEvents = [];
-    private readonly List<Moment> _operations = [];
+    private long _position;
 
     /// <summary>Creates an empty log for a scene.</summary>
     public SceneLog(Scene scene)
+        : this(new Focus(scene, []), int.MaxValue) { }
+
+    /// <summary>Creates a log that keeps only the most relevant records.</summary>
+    /// <param name="focus">The scene, with its operations and keys.</param>
+    /// <param name="capacity">The maximum number of messages, operations or component events of one rank.</param>
+    internal SceneLog(Focus focus, int capacity)
     {
-        Scene = scene;
-        Start = new SimTime(Math.Max(scene.Start.Nanoseconds - MarginBefore.Nanoseconds, 0));
-        _lastSent = scene.End;
+        _focus = focus;
+        _flights = new FlightLog(Admit, capacity);
+        _componentEvents = new(capacity);
+        _operations = new(capacity);
+        Start = new SimTime(Math.Max(Scene.Start.Nanoseconds - MarginBefore.Nanoseconds, 0));
+        EndSceneAt(Scene.End);
     }
 
     /// <summary>The scene that this log covers.</summary>
-    public Scene Scene { get; }
+    public Scene Scene => _focus.Scene;
 
     /// <summary>The time of the first record needed.</summary>
     public SimTime Start { get; }
@@ -50,48 +63,68 @@ public sealed class SceneLog
     /// <summary>
     /// The time of the last record needed. It moves earlier once enough messages are collected.
     /// </summary>
-    public SimTime End => _lastSent + MarginAfter;
+    public SimTime End { get; private set; }
 
     /// <summary>The messages sent during the scene, in send order.</summary>
-    public IReadOnlyList<Flight> Flights => [.. _flights.Flights.Where(flight => IsInside(flight.Sent))];
+    public IReadOnlyList<Flight> Flights => _flights.Flights;
 
     /// <summary>The node state changes, including those before the scene.</summary>
-    public IReadOnlyList<Moment> Changes => _nodeChanges;
+    public IReadOnlyList<Moment> Changes =>
+        ToMoments(_stateChanges.Where(change => change.Line.Kind == TraceKind.NodeChanged));
 
     /// <summary>The component events during the scene.</summary>
-    public IReadOnlyList<Moment> Happenings => _componentEvents;
+    public IReadOnlyList<Moment> Happenings => ToMoments(_componentEvents.Items);
 
     /// <summary>The invocations and completions of client operations.</summary>
-    public IReadOnlyList<Moment> Operations => _operations;
+    public IReadOnlyList<Moment> Operations => ToMoments(_operations.Items);
+
+    /// <summary>The senders and recipients of the scene's messages, including the messages that are not kept.</summary>
+    internal IReadOnlyCollection<string> Processes => _processes;
+
+    /// <summary>The kept records, in no particular order.</summary>
+    internal IEnumerable<NumberedLine> Records =>
+        [.. _stateChanges, .. _componentEvents.Items, .. _operations.Items, .. _flights.Records];
 
     /// <summary>Processes the next trace record, in time order.</summary>
     public void Take(TraceLine line)
     {
-        if (line.Kind == TraceKind.NodeChanged && line.Time <= _lastSent)
-        {
-            _nodeChanges.Add(new Moment(line.Source!, line.Time, line.Detail));
-        }
-        else if (line.Time < Start || line.Time > End)
+        _position++;
+        if (!Accepts(line.Time, line.Kind))
         {
             return;
         }
-        else if (line.Kind == TraceKind.Operation)
+
+        NumberedLine record = new(_position, line);
+        switch (line.Kind)
         {
-            _operations.Add(new Moment(line.Source!, line.Time, line.Detail));
-        }
-        else if (line.Kind == TraceKind.Happened && IsInside(line.Time))
-        {
-            _componentEvents.Add(new Moment(line.Source!, line.Time, line.Detail));
-        }
-        else if (line.Kind != TraceKind.Sent || line.Time <= _lastSent)
-        {
-            _flights.Take(line);
-            if (line.Kind == TraceKind.Sent)
-            {
-                CountSentMessage(line.Time);
-            }
+            case TraceKind.NodeChanged or TraceKind.FaultChanged:
+                _stateChanges.Add(record);
+                break;
+            case TraceKind.Operation:
+                _operations.Add(record, RelevanceOf(_focus.RankOperationRecord(line.Detail), line.Time));
+                break;
+            case TraceKind.Happened:
+                _componentEvents.Add(record, RelevanceOf(Focus.Aside, line.Time));
+                break;
+            default:
+                TakeMessage(record);
+                break;
         }
     }
+
+    /// <summary>Returns false if <see cref="Take"/> would ignore a record.</summary>
+    internal bool Accepts(SimTime time, TraceKind kind) =>
+        kind switch
+        {
+            TraceKind.TimerFired or TraceKind.Synced => false,
+            TraceKind.NodeChanged or TraceKind.FaultChanged => time <= _lastSent,
+            TraceKind.Happened => IsInside(time),
+            _ => time >= Start && time <= End,
+        };
+
+    /// <summary>Counts the scene's messages in an inclusive time range, including those that are not kept.</summary>
+    internal int CountMessages(SimTime start, SimTime end) =>
+        _sendTimes.Count(time => time >= start && time <= end);
 
     /// <summary>Counts a message, and ends a fault's scene once it has enough of them.</summary>
     internal void CountSentMessage(SimTime time)
@@ -101,10 +134,53 @@ public sealed class SceneLog
             _sentCount++;
             if (_sentCount == MessagesMax)
             {
-                _lastSent = time;
+                EndSceneAt(time);
             }
         }
     }
+
+    private static List<Moment> ToMoments(IEnumerable<NumberedLine> records) =>
+        [
+            .. records
+                .OrderBy(record => record.Position)
+                .Select(record => new Moment(record.Line.Source!, record.Line.Time, record.Line.Detail)),
+        ];
+
+    private void TakeMessage(NumberedLine record)
+    {
+        SimTime time = record.Line.Time;
+        _flights.Take(record);
+        if (record.Line.Kind == TraceKind.Sent)
+        {
+            CountSentMessage(time);
+        }
+
+        // Only duplicates can still arrive, and a busy system sends too many messages to search for them.
+        if (time > _lastSent && _flights.IsFullAndSettled)
+        {
+            End = time;
+        }
+    }
+
+    /// <summary>Counts a message and returns its relevance. Returns null if it was sent outside the scene.</summary>
+    private Relevance? Admit(Flight flight)
+    {
+        if (!IsInside(flight.Sent))
+        {
+            return null;
+        }
+
+        _sendTimes.Add(flight.Sent);
+        _processes.Add(flight.Source);
+        _processes.Add(flight.Target);
+        return RelevanceOf(_focus.Rank(flight), flight.Sent);
+    }
+
+    /// <summary>Ranks the records after a fault first, so that denser traffic before it cannot displace them.</summary>
+    private Relevance RelevanceOf(int rank, SimTime time) =>
+        new(Scene.Operations.Count == 0 && time >= Scene.Centre ? 0 : rank, _focus.Distance(time));
+
+    private void EndSceneAt(SimTime lastSent) => (_lastSent, End) = (lastSent, lastSent + MarginAfter);
 
     private bool IsInside(SimTime time) => time >= Scene.Start && time <= _lastSent;
 }

@@ -1,0 +1,45 @@
+using Simulation.Cli.Lab;
+using Simulation.Cli.Runs;
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Running;
+using Simulation.Tests.Reports;
+
+namespace Simulation.Tests.Cli;
+
+public sealed class EventLogRunTests : IDisposable
+{
+    private readonly string _path = Path.GetTempFileName();
+
+    public void Dispose() => File.Delete(_path);
+
+    [Theory]
+    [InlineData(5_000_000, 60, false, true)]
+    [InlineData(10_000_000_000, 60, false, false)]
+    [InlineData(10_000_000_000, 60, true, true)]
+    [InlineData(10_000_000_000, 3_600, false, true)]
+    public void A_long_run_is_repeated_for_its_diagrams_only_on_request_or_for_an_early_anomaly(
+        long events,
+        int seconds,
+        bool isRequested,
+        bool isRepeated
+    )
+    {
+        RunResult result = SampleRuns.Run("session", 42) with
+        {
+            EventCount = events,
+            Duration = seconds.Seconds,
+        };
+        int runCount = 0;
+        RunResult Run(RunWishes options)
+        {
+            runCount++;
+            return result;
+        }
+
+        EventLogRun logged = new(new PlannedRun("", 42, "", Run), () => _path, () => false);
+
+        logged.WriteScenes(new RunWishes(), new StopRule(CancellationToken.None), isRequested);
+
+        Assert.Equal((isRepeated ? 2 : 1, !isRepeated), (runCount, logged.HasSkippedDiagrams));
+    }
+}
