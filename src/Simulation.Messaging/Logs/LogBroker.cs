@@ -350,10 +350,14 @@ internal sealed class LogBroker(int number, LogLayout layout, IReadOnlyList<Repl
                 channel.Respond(_image ?? layout.InitialMetadata);
                 break;
             default:
-                Invariant.That(_services.Any(service => service.TryServe(channel, request)));
+                Invariant.That(TryServe(channel, request));
                 break;
         }
     }
+
+    /// <summary>Separate from <see cref="Serve"/>, which would otherwise allocate a closure for every request.</summary>
+    private bool TryServe(ClientChannel channel, object request) =>
+        _services.Any(service => service.TryServe(channel, request));
 
     private bool TryHandle(Connection connection, object message) =>
         _services.Any(service => service.TryHandle(connection, message));

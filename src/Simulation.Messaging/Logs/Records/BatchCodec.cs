@@ -1,6 +1,8 @@
+using System.Runtime.InteropServices;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Archives;
+using Simulation.Kernel.Events;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Logs.Records;
@@ -9,6 +11,36 @@ namespace Simulation.Components.Logs.Records;
 internal sealed class BatchCodec : IRecordCodec<RecordBatch>
 {
     private readonly PackedValues _values = new();
+
+    /// <summary>
+    /// Prefetches batches into the CPU cache, one level of references per pass, so that each pass finds its
+    /// inputs loaded. A batch is archived long after its last use.
+    /// </summary>
+    public void Expect(ReadOnlySpan<RecordBatch> records)
+    {
+        if (!Prefetch.IsSupported)
+        {
+            return;
+        }
+
+        foreach (RecordBatch batch in records)
+        {
+            Prefetch.Fields(batch, 0, 64);
+        }
+
+        foreach (RecordBatch batch in records)
+        {
+            Prefetch.Fields(batch.Records, 0, 64);
+        }
+
+        foreach (RecordBatch batch in records)
+        {
+            foreach (ref readonly LogRecord record in batch.Records.AsSpan())
+            {
+                Prefetch.Element(ref MemoryMarshal.GetReference(record.Value.Items));
+            }
+        }
+    }
 
     /// <inheritdoc/>
     public void Write(PackedWriter writer, RecordBatch record)
