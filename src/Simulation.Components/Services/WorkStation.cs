@@ -51,6 +51,11 @@ public sealed class WorkStation<TJob>(
     {
         get
         {
+            if (BusyCount == 0)
+            {
+                return Worked;
+            }
+
             SimDuration all = Worked;
             foreach (Worker worker in _workersByTimer.Values)
             {

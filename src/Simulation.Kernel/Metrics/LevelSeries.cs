@@ -68,8 +68,17 @@ public sealed class LevelSeries : MetricSeries
         RunsIn(start, end).Select(run => run.Highest).DefaultIfEmpty(0).Max();
 
     /// <summary>Returns the peak value of each bucket in a time window.</summary>
-    public IReadOnlyList<long> HighestIn(SimTime start, SimTime end) =>
-        [.. RunsIn(start, end).SelectMany(run => Enumerable.Repeat(run.Highest, run.Count))];
+    public IReadOnlyList<long> HighestIn(SimTime start, SimTime end)
+    {
+        (int Count, long Highest, Int128 Area)[] runs = [.. RunsIn(start, end)];
+        List<long> peaks = new(runs.Sum(run => run.Count));
+        foreach ((int count, long highest, _) in runs)
+        {
+            peaks.AddRange(Enumerable.Repeat(highest, count));
+        }
+
+        return peaks;
+    }
 
     /// <summary>Returns the integral of the value over a time window, in value times nanoseconds.</summary>
     public Int128 AreaIn(SimTime start, SimTime end) =>
@@ -82,18 +91,25 @@ public sealed class LevelSeries : MetricSeries
     {
         (int first, int last) = BucketRange(start, end);
         int at = first - (first % MaxRunLength);
-        long[] past = [.. _completedBuckets.ValuesBetween(new SimTime(at), new SimTime(last))];
-        for (int index = 0; index < past.Length; index += ValuesPerRun)
+        long[] run = new long[ValuesPerRun];
+        int length = 0;
+        foreach (long value in _completedBuckets.ValuesBetween(new SimTime(at), new SimTime(last)))
         {
-            int after = at + (int)past[index];
+            run[length++] = value;
+            if (length < ValuesPerRun)
+            {
+                continue;
+            }
+
+            int after = at + (int)run[0];
             int count = Math.Min(after, last) - Math.Max(at, first);
             if (count > 0)
             {
-                var area = new Int128(unchecked((ulong)past[index + 2]), unchecked((ulong)past[index + 3]));
-                yield return (count, past[index + 1], area);
+                var area = new Int128(unchecked((ulong)run[2]), unchecked((ulong)run[3]));
+                yield return (count, run[1], area);
             }
 
-            at = after;
+            (at, length) = (after, 0);
         }
 
         if (_hasData && first <= _currentBucket && _currentBucket < last)

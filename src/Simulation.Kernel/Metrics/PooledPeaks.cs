@@ -19,14 +19,18 @@ public sealed class PooledPeaks : IReadOnlyList<long>
     public PooledPeaks(IEnumerable<LevelSeries> gauges, SimTime start, SimTime end)
     {
         Dictionary<long, long> counts = [];
-        foreach ((int count, long peak, _) in gauges.SelectMany(gauge => gauge.RunsIn(start, end)))
+        foreach ((int count, long peak, Int128 area) in gauges.SelectMany(gauge => gauge.RunsIn(start, end)))
         {
             CollectionsMarshal.GetValueRefOrAddDefault(counts, peak, out _) += count;
+            Area += area * count;
         }
 
         _values = [.. counts.Keys.Order()];
         _cumulativeCounts = Array.ConvertAll(_values, value => BucketCount += counts[value]);
     }
+
+    /// <summary>The sum of the gauges' integrals, in value times nanoseconds.</summary>
+    public Int128 Area { get; }
 
     /// <summary>The number of buckets.</summary>
     public long BucketCount { get; private set; }

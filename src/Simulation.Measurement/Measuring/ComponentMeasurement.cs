@@ -117,11 +117,11 @@ internal static class ComponentMeasurement
         };
 
     /// <summary>Combines gauges by pooling their per-interval maxima and adding their areas.</summary>
-    private static Measurement.Levels SumOfLevels(List<LevelSeries> levels, Window window) =>
-        new(
-            new PooledPeaks(levels, window.Start, window.End),
-            levels.Aggregate((Int128)0, (sum, level) => sum + level.AreaIn(window.Start, window.End))
-        );
+    private static Measurement.Levels SumOfLevels(List<LevelSeries> levels, Window window)
+    {
+        PooledPeaks peaks = new(levels, window.Start, window.End);
+        return new(peaks, peaks.Area);
+    }
 
     /// <summary>
     /// Returns the label value with the highest series. Ties go to the series that was created first.

@@ -53,18 +53,21 @@ internal static class HpaTargets
             bool ignoresStarting = false
         )
         {
-            ReplicaLoad[] loads =
-            [
-                .. from one in pods
-                let sample = utilization is not null || one.Sample?.Reading.IsResponsive == true
-                    ? one.Sample
-                    : null
-                select new ReplicaLoad(
-                    StateOf(one.Pod, sample, ignoresStarting, now),
-                    sample is null ? 0 : usageOf(sample),
-                    requestOf(one.Pod)
-                ),
-            ];
+            ReplicaLoad[] loads = Array.ConvertAll(
+                pods,
+                one =>
+                {
+                    PodSample? sample =
+                        utilization is not null || one.Sample?.Reading.IsResponsive == true
+                            ? one.Sample
+                            : null;
+                    return new ReplicaLoad(
+                        StateOf(one.Pod, sample, ignoresStarting, now),
+                        sample is null ? 0 : usageOf(sample),
+                        requestOf(one.Pod)
+                    );
+                }
+            );
             counts.Add(
                 !Array.Exists(loads, load => load.State == ReplicaState.Measured) ? null
                 : utilization is { } target

@@ -65,23 +65,48 @@ internal readonly record struct PodReading(
 }
 
 /// <summary>A pod's latest reading, and its mean load since the previous one.</summary>
-/// <param name="Reading">The latest reading.</param>
-/// <param name="Since">The time of the previous reading.</param>
-/// <param name="Millicores">The mean CPU usage.</param>
-/// <param name="RequestsPerKilosecond">The request rate, in thousandths of a request per second.</param>
-internal sealed record PodSample(
-    PodReading Reading,
-    SimTime Since,
-    long Millicores,
-    long RequestsPerKilosecond
-);
+/// <remarks>Updated in place, because every pod reports several times a minute.</remarks>
+internal sealed class PodSample(PodReading first, SimTime at)
+{
+    public PodReading Reading { get; private set; } = first;
+
+    /// <summary>The time of the latest reading.</summary>
+    public SimTime At { get; private set; } = at;
+
+    /// <summary>The time of the previous reading.</summary>
+    public SimTime Since { get; private set; }
+
+    /// <summary>Whether the mean load is known, which takes two readings without a restart between them.</summary>
+    public bool HasLoad { get; private set; }
+
+    /// <summary>The mean CPU usage.</summary>
+    public long Millicores { get; private set; }
+
+    /// <summary>The request rate, in thousandths of a request per second.</summary>
+    public long RequestsPerKilosecond { get; private set; }
+
+    public void Update(in PodReading reading, SimTime now)
+    {
+        Int128 elapsed = (now - At).Nanoseconds;
+        long cpuNanoseconds = (reading.CpuTime - Reading.CpuTime).Nanoseconds;
+        long requests = reading.RequestCount - Reading.RequestCount;
+        HasLoad = now > At && cpuNanoseconds >= 0 && requests >= 0;
+        if (HasLoad)
+        {
+            Millicores = (long)(Math.BigMul(cpuNanoseconds, 1_000L) / elapsed);
+            RequestsPerKilosecond = (long)(Math.BigMul(requests, 1_000.Seconds.Nanoseconds) / elapsed);
+        }
+
+        (Reading, Since, At) = (reading, At, now);
+    }
+}
 
 /// <summary>A kubelet's reply to <see cref="UsageRequest"/>.</summary>
 [TraceName("Simulation.Components.Clusters.Scaling.UsageTold")]
 internal sealed record UsageReport(UsageRequest Request, IReadOnlyList<PodReading> Pods) : ISized
 {
     /// <inheritdoc/>
-    public long PayloadBytes => Pods.Sum(pod => pod.Pod.Length + (long)Payload.Number);
+    public long PayloadBytes => Payload.Sum(Pods, pod => pod.Pod.Length + (long)Payload.Number);
 }
 
 /// <summary>
@@ -90,41 +115,31 @@ internal sealed record UsageReport(UsageRequest Request, IReadOnlyList<PodReadin
 /// </summary>
 internal sealed class PodUsage(SimDuration maxAge)
 {
-    private readonly Dictionary<string, Entry> _entriesByPod = [];
+    private readonly Dictionary<string, PodSample> _samplesByPod = [];
 
     public void Record(UsageReport report, SimTime now)
     {
-        foreach (PodReading reading in report.Pods)
+        for (int index = 0; index < report.Pods.Count; index++)
         {
-            PodSample? sample = null;
-            if (
-                _entriesByPod.TryGetValue(reading.Pod, out Entry before)
-                && now > before.At
-                && reading.CpuTime >= before.Reading.CpuTime
-                && reading.RequestCount >= before.Reading.RequestCount
-            )
+            PodReading reading = report.Pods[index];
+            if (_samplesByPod.TryGetValue(reading.Pod, out PodSample? sample))
             {
-                Int128 elapsed = (now - before.At).Nanoseconds;
-                Int128 requests = reading.RequestCount - before.Reading.RequestCount;
-                sample = new PodSample(
-                    reading,
-                    before.At,
-                    (long)((Int128)(reading.CpuTime - before.Reading.CpuTime).Nanoseconds * 1_000 / elapsed),
-                    (long)(requests * 1_000.Seconds.Nanoseconds / elapsed)
-                );
+                sample.Update(reading, now);
             }
-
-            _entriesByPod[reading.Pod] = new Entry(reading, now, sample);
+            else
+            {
+                _samplesByPod.Add(reading.Pod, new PodSample(reading, now));
+            }
         }
     }
 
     /// <summary>Returns a pod's latest sample, or null if it has expired or there is none.</summary>
     public PodSample? SampleOf(Pod pod, SimTime now) =>
-        _entriesByPod.TryGetValue(pod.Name, out Entry entry) && now - entry.At <= maxAge
-            ? entry.Sample
+        _samplesByPod.TryGetValue(pod.Name, out PodSample? sample)
+        && sample.HasLoad
+        && now - sample.At <= maxAge
+            ? sample
             : null;
 
-    public void Clear() => _entriesByPod.Clear();
-
-    private readonly record struct Entry(PodReading Reading, SimTime At, PodSample? Sample);
+    public void Clear() => _samplesByPod.Clear();
 }

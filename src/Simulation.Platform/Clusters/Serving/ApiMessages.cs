@@ -39,7 +39,7 @@ internal sealed record ListResponse(long Revision, IReadOnlyList<ClusterObject> 
 internal sealed record WatchEvents(IReadOnlyList<ObjectChange> Changes) : ISized
 {
     /// <inheritdoc/>
-    public long PayloadBytes => Changes.Sum(change => change.Object.PayloadBytes);
+    public long PayloadBytes => Payload.Sum(Changes, change => change.Object.PayloadBytes);
 }
 
 /// <summary>The requested revision has been compacted, so the client must list again (HTTP 410).</summary>

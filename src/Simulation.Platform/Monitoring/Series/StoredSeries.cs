@@ -14,8 +14,7 @@ internal sealed class StoredSeries(SeriesName name)
     /// <summary>The staleness marker.</summary>
     public static readonly double StaleMarker = BitConverter.Int64BitsToDouble(StaleBits);
 
-    private long[] _times = new long[8];
-    private double[] _values = new double[8];
+    private (long Time, double Value)[] _samples = new (long, double)[8];
     private int _firstIndex;
     private int _endIndex;
 
@@ -25,24 +24,22 @@ internal sealed class StoredSeries(SeriesName name)
     public int Count => _endIndex - _firstIndex;
 
     /// <summary>Whether the latest entry is a staleness marker.</summary>
-    public bool IsStale => Count > 0 && IsStaleMarker(_values[_endIndex - 1]);
+    public bool IsStale => Count > 0 && IsStaleMarker(_samples[_endIndex - 1].Value);
 
     /// <summary>Appends a sample. Returns false unless it is newer than all stored samples.</summary>
     public bool TryAppend(long time, double value)
     {
-        if (Count > 0 && time <= _times[_endIndex - 1])
+        if (Count > 0 && time <= _samples[_endIndex - 1].Time)
         {
             return false;
         }
 
-        if (_endIndex == _times.Length)
+        if (_endIndex == _samples.Length)
         {
             CompactOrGrow();
         }
 
-        _times[_endIndex] = time;
-        _values[_endIndex] = value;
-        _endIndex++;
+        _samples[_endIndex++] = (time, value);
         return true;
     }
 
@@ -55,19 +52,22 @@ internal sealed class StoredSeries(SeriesName name)
     public double? ValueAt(long time, long lookback)
     {
         int index = IndexAfter(time) - 1;
-        return index >= _firstIndex && _times[index] > time - lookback && !IsStaleMarker(_values[index])
-            ? _values[index]
+        return
+            index >= _firstIndex
+            && _samples[index].Time > time - lookback
+            && !IsStaleMarker(_samples[index].Value)
+            ? _samples[index].Value
             : null;
     }
 
     /// <summary>Returns the samples in the range (after, until], without markers.</summary>
     public IEnumerable<(long Time, double Value)> SamplesBetween(long after, long until)
     {
-        for (int index = IndexAfter(after); index < _endIndex && _times[index] <= until; index++)
+        for (int index = IndexAfter(after); index < _endIndex && _samples[index].Time <= until; index++)
         {
-            if (!IsStaleMarker(_values[index]))
+            if (!IsStaleMarker(_samples[index].Value))
             {
-                yield return (_times[index], _values[index]);
+                yield return _samples[index];
             }
         }
     }
@@ -75,7 +75,7 @@ internal sealed class StoredSeries(SeriesName name)
     /// <summary>Deletes samples up to the given time, but always keeps the latest.</summary>
     public void Trim(long until)
     {
-        while (Count > 1 && _times[_firstIndex] <= until)
+        while (Count > 1 && _samples[_firstIndex].Time <= until)
         {
             _firstIndex++;
         }
@@ -89,7 +89,7 @@ internal sealed class StoredSeries(SeriesName name)
         while (low < high)
         {
             int middle = (low + high) / 2;
-            if (_times[middle] <= time)
+            if (_samples[middle].Time <= time)
             {
                 low = middle + 1;
             }
@@ -105,12 +105,10 @@ internal sealed class StoredSeries(SeriesName name)
     private void CompactOrGrow()
     {
         int count = Count;
-        int size = count * 2 > _times.Length ? _times.Length * 2 : _times.Length;
-        long[] times = size == _times.Length ? _times : new long[size];
-        double[] values = size == _values.Length ? _values : new double[size];
-        Array.Copy(_times, _firstIndex, times, 0, count);
-        Array.Copy(_values, _firstIndex, values, 0, count);
-        (_times, _values, _firstIndex, _endIndex) = (times, values, 0, count);
+        (long, double)[] samples =
+            count * 2 > _samples.Length ? new (long, double)[_samples.Length * 2] : _samples;
+        Array.Copy(_samples, _firstIndex, samples, 0, count);
+        (_samples, _firstIndex, _endIndex) = (samples, 0, count);
     }
 
     private static bool IsStaleMarker(double value) => BitConverter.DoubleToInt64Bits(value) == StaleBits;
