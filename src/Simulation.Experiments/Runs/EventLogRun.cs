@@ -75,7 +75,7 @@ internal sealed class EventLogRun(PlannedRun run, Func<string> getPath, Func<boo
         return result;
     }
 
-    /// <summary>Estimates the cost from events instead of wall time, so that every machine writes the same files.</summary>
+    /// <summary>Uses events instead of wall time, so that every machine writes the same files.</summary>
     private static bool IsLongRepetition(RunResult result, SimTime end)
     {
         double fraction = Math.Min(1, (end - SimTime.Zero).TotalSeconds / result.Duration.TotalSeconds);

@@ -355,7 +355,7 @@ internal sealed class LogBroker(int number, LogLayout layout, IReadOnlyList<Repl
         }
     }
 
-    /// <summary>Separate from <see cref="Serve"/>, which would otherwise allocate a closure for every request.</summary>
+    /// <summary>Separate from <see cref="Serve"/>, which would otherwise allocate a closure per request.</summary>
     private bool TryServe(ClientChannel channel, object request) =>
         _services.Any(service => service.TryServe(channel, request));
 

@@ -19,7 +19,7 @@ internal sealed class Shortlist<T>(int capacity)
     public IEnumerable<T> Items =>
         _farthestFirst.SelectMany(rank => rank.UnorderedItems.Select(item => item.Element));
 
-    /// <summary>Adds an item. Returns the displaced item, which may be the new one, or null if there was space.</summary>
+    /// <summary>Adds an item. Returns the displaced item, which may be the new one, or null if all fit.</summary>
     public T? Add(T item, Relevance relevance)
     {
         PriorityQueue<T, long> rank = _farthestFirst[relevance.Rank];

@@ -15,7 +15,7 @@ public sealed class CostTests
     private const string UpdateCommand =
         "GOLDEN=update SIMLAB_TESTS=full dotnet test --project tests/Simulation.Tests --filter-class '*.CostTests'";
 
-    /// <summary>Allows for shared buffer pools, and for objects that only an optimizing JIT puts on the stack.</summary>
+    /// <summary>Allows for buffer pools, and for objects that only an optimizing JIT puts on the stack.</summary>
     private const double BytesTolerance = 0.05;
 
     private static readonly string Folder = Repository.PathOf("tests", "data", "costs");
