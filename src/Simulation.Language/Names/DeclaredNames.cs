@@ -84,7 +84,11 @@ internal sealed class DeclaredNames(YamlMap root, KindCatalog kinds)
     public IReadOnlyList<string> Of(NameKind kind) =>
         _namesByKind.TryGetValue(kind, out IReadOnlyList<string>? names)
             ? names
-            : _namesByKind[kind] = Collect(kind);
+            : _namesByKind[kind] = Hashed(Collect(kind));
+
+    /// <summary>Returns the distinct names as a list whose <c>Contains</c> takes constant time.</summary>
+    private static OrderedDictionary<string, int>.KeyCollection Hashed(IEnumerable<string> names) =>
+        new OrderedDictionary<string, int>(names.CountBy(name => name), StringComparer.Ordinal).Keys;
 
     private IReadOnlyList<string> Collect(NameKind kind) =>
         kind switch

@@ -36,7 +36,7 @@ internal sealed class ScalarBinder(BindContext context)
         }
 
         IReadOnlyList<string> names = context.NamesOf(kind);
-        if (names.Contains(scalar.Text, StringComparer.Ordinal))
+        if (names.Contains(scalar.Text))
         {
             return true;
         }

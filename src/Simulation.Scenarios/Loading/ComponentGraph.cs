@@ -13,6 +13,13 @@ internal static class ComponentGraph
         ILookup<string, PlannedComponent>
     > Indexes = [];
 
+    /// <summary>Each thread has its own, because parallel runs share their components.</summary>
+    [ThreadStatic]
+    private static ConditionalWeakTable<
+        IReadOnlyList<PlannedComponent>,
+        Dictionary<Callee, Callee>
+    >? _shortcuts;
+
     /// <summary>Returns the names of the stores that the target reaches, nearest first.</summary>
     public static IReadOnlyList<string> StoresBehind(
         IReadOnlyList<PlannedComponent> components,
@@ -67,11 +74,15 @@ internal static class ComponentGraph
         IReadOnlyList<PlannedComponent> components,
         string target,
         string? endpoint = null
-    ) =>
-        AfterLastEndpoint(components, RequestPathOf(components, target, endpoint)) is { } receiver
-        && StoresBehind(components, receiver).Count > 0
-            ? RequestPathOf(components, target, endpoint)[^1]
+    )
+    {
+        IReadOnlyList<string> path = EndOfRequestPath(components, target, endpoint);
+        return
+            AfterLastEndpoint(components, path) is { } receiver
+            && StoresBehind(components, receiver).Count > 0
+            ? path[^1]
             : null;
+    }
 
     /// <summary>
     /// Returns the component that receives a client's operation from the last endpoint on its path. That is the
@@ -84,12 +95,44 @@ internal static class ComponentGraph
     )
     {
         // A store handles the operation itself, even if it passes its changes on to further endpoints.
-        IReadOnlyList<string> path = RequestPathOf(components, target, endpoint);
+        IReadOnlyList<string> path = EndOfRequestPath(components, target, endpoint);
         int beforeStore = path.TakeWhile(name =>
                 Find(components, name)?.Kind is not { HoldsData: true, Part: not ComponentPart.Cache }
             )
             .Count();
         return AfterLastEndpoint(components, path.Take(beforeStore + 1));
+    }
+
+    /// <summary>
+    /// Returns the request path without the leading endpoints that forward to another endpoint. It remembers where
+    /// they lead, so that a chain of services is followed once and not once for each of its members.
+    /// </summary>
+    private static IReadOnlyList<string> EndOfRequestPath(
+        IReadOnlyList<PlannedComponent> components,
+        string target,
+        string? endpoint
+    )
+    {
+        Dictionary<Callee, Callee> shortcuts = (_shortcuts ??= []).GetOrCreateValue(components);
+        HashSet<Callee> passed = [];
+        Callee current = new(target, endpoint);
+        while (
+            !shortcuts.ContainsKey(current)
+            && passed.Add(current)
+            && Find(components, current.Name)?.EndpointFor(current.Endpoint)?.Forwarded is { } next
+            && Find(components, next.Component) is { Endpoints.Count: > 0 }
+        )
+        {
+            current = new(next.Component, next.Endpoint);
+        }
+
+        Callee last = shortcuts.GetValueOrDefault(current, current);
+        foreach (Callee callee in passed)
+        {
+            shortcuts[callee] = last;
+        }
+
+        return RequestPathOf(components, last.Name, last.Endpoint);
     }
 
     private static string? AfterLastEndpoint(
@@ -211,4 +254,6 @@ internal static class ComponentGraph
         Indexes
             .GetValue(components, static all => all.ToLookup(one => one.Name, StringComparer.Ordinal))[name]
             .FirstOrDefault();
+
+    private sealed record Callee(string Name, string? Endpoint);
 }

@@ -14,6 +14,7 @@ namespace Simulation.Scenarios.Loading;
 internal sealed class ComponentTotals(TopologyOptions topology, YamlMap block, ProblemList problems)
 {
     private readonly Totals _totals = new(problems);
+    private readonly NodeIndex _nodes = new(topology);
     private readonly Dictionary<string, int> _nodeCounts = new(StringComparer.Ordinal);
 
     /// <summary>Returns false at the first component that takes a total past its limit.</summary>
@@ -112,27 +113,9 @@ internal sealed class ComponentTotals(TopologyOptions topology, YamlMap block, P
         string key = string.Join('\n', places);
         if (!_nodeCounts.TryGetValue(key, out int count))
         {
-            HashSet<string> names = new(places, StringComparer.Ordinal);
-            _nodeCounts[key] = count = topology.Regions.Sum(region =>
-                NodesIn(region.Key, region.Value, names)
-            );
+            _nodeCounts[key] = count = _nodes.In(places).Count;
         }
 
         return count;
-    }
-
-    private static int NodesIn(string name, RegionOptions region, HashSet<string> places)
-    {
-        IReadOnlyList<string> nodes = region.NodeNames(name);
-        IReadOnlyList<string> zones = region.Zones;
-        return places.Count == 0 || places.Contains(name) || places.Contains(region.Cloud)
-            ? nodes.Count
-            : nodes
-                .Where(
-                    (node, index) =>
-                        places.Contains(node)
-                        || (zones.Count > 0 && places.Contains(zones[index % zones.Count]))
-                )
-                .Count();
     }
 }

@@ -12,6 +12,8 @@ internal sealed class PlacementCheck(TopologyOptions topology, ProblemList probl
 {
     private const int NamesMax = 6;
 
+    private readonly NodeIndex _nodes = new(topology);
+
     /// <summary>Checks every <c>placement</c> key and replica count in the <c>components</c> block.</summary>
     public void Check(IReadOnlyList<PlannedComponent> components, YamlNode? block)
     {
@@ -47,7 +49,7 @@ internal sealed class PlacementCheck(TopologyOptions topology, ProblemList probl
                 if (problems.ErrorCount == errorsBefore)
                 {
                     CheckCounts(name, need, owner);
-                    CheckUnusedNodes(name, need, owner as YamlMap, servers);
+                    CheckUnusedNodes(name, need, owner as YamlMap);
                 }
             }
         }
@@ -109,9 +111,12 @@ internal sealed class PlacementCheck(TopologyOptions topology, ProblemList probl
     }
 
     /// <summary>Warns if <c>runs-on</c> names more nodes than the default replica count can use.</summary>
-    private void CheckUnusedNodes(string name, PlacementNeed need, YamlMap? owner, NodeSite[] servers)
+    private void CheckUnusedNodes(string name, PlacementNeed need, YamlMap? owner)
     {
-        int named = servers.Count(node => need.Places.Contains(node.Name));
+        int named =
+            need.Places.Count == 0
+                ? 0
+                : _nodes.In(need.Places).Count(node => need.Places.Contains(node.Name));
         if (
             need is { HasSeveralGroups: false, Unused: null, Replicas: int count }
             && need.Counts.All(other => other.Key == need.ReplicasKey)
@@ -131,13 +136,7 @@ internal sealed class PlacementCheck(TopologyOptions topology, ProblemList probl
     }
 
     private (string Name, Place Place)[] NodesOf(PlacementNeed need) =>
-        [
-            .. TopologyBuilder
-                .NodesOf(topology)
-                .Where(node =>
-                    (need.Places.Count == 0 || IsIn(node, need.Places)) && !IsIn(node, need.Excluded)
-                ),
-        ];
+        [.. _nodes.In(need.Places).Where(node => !IsIn(node, need.Excluded))];
 
     private void Check(string name, PlacementNeed need, YamlEntry entry)
     {
