@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Simulation.Import.Input;
+using Simulation.Reports.Files;
 
 namespace Simulation.Import.Writing;
 
@@ -55,16 +56,12 @@ internal sealed partial class OutputFiles(string folder, string name)
         Directory.CreateDirectory(
             Path.GetFullPath(draft.Tables.Count > 0 ? TablesPath : Path.Combine(folder, "."))
         );
-        foreach ((string path, string table) in draft.Tables)
-        {
-            File.WriteAllText(Resolve(path), table);
-        }
-
         string text = draft.Text.ToString();
-        File.WriteAllText(
-            ScenarioPath,
-            $"{text}# Checksums, to detect edits: {Checksum(text)} {Checksum(string.Concat(draft.Tables.Values))}\n"
-        );
+        string checksums = $"{Checksum(text)} {Checksum(string.Concat(draft.Tables.Values))}";
+        AtomicFiles.Write([
+            .. draft.Tables.Select(table => (Resolve(table.Key), table.Value)),
+            (ScenarioPath, $"{text}# Checksums, to detect edits: {checksums}\n"),
+        ]);
         if (ChecksumLine().IsMatch(previous))
         {
             TablesIn(previous)
@@ -84,8 +81,7 @@ internal sealed partial class OutputFiles(string folder, string name)
             return false;
         }
 
-        using StreamWriter writer = new(new FileStream(FactsPath, FileMode.CreateNew));
-        writer.Write(text);
+        AtomicFiles.Write((FactsPath, text));
         return true;
     }
 
@@ -118,7 +114,9 @@ internal sealed partial class OutputFiles(string folder, string name)
     )]
     private static partial Regex ChecksumLine();
 
-    [GeneratedRegex(@"(?:service-time|delay): \{empirical: (?<path>[a-z0-9-]+/[a-z0-9.-]+\.csv)\}")]
+    [GeneratedRegex(
+        @"(?:service-time|store-time|delay): \{empirical: (?<path>[a-z0-9-]+/[a-z0-9.-]+\.csv)\}"
+    )]
     private static partial Regex TableReference();
 
     [GeneratedRegex("^[0-9.]+(?:us|ms|s)$")]

@@ -176,15 +176,6 @@ internal sealed record StorageManifest(IReadOnlyList<HistoryEntry> Histories, bo
             return;
         }
 
-        string partial = $"{path}.{Path.GetRandomFileName()}";
-        try
-        {
-            File.WriteAllText(partial, text);
-            File.Move(partial, path, overwrite: true);
-        }
-        finally
-        {
-            File.Delete(partial);
-        }
+        AtomicFiles.Write((path, text));
     }
 }
