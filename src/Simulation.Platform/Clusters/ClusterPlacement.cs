@@ -1,3 +1,4 @@
+using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Placement;
 using Simulation.Kernel.Nodes;
@@ -19,7 +20,7 @@ internal static class ClusterPlacement
         {
             var need = new PlacementNeed(
                 deployment.Placement ?? new(),
-                options.RunsOn,
+                deployment.RunsOn.Count > 0 ? deployment.RunsOn : options.RunsOn,
                 deployment.Hpa?.Max ?? deployment.Replicas,
                 deployment.Hpa is null ? "replicas" : "hpa.max"
             )
@@ -39,9 +40,14 @@ internal static class ClusterPlacement
     }
 
     /// <summary>Returns the rule for the pods of a deployment. Pods of jobs and operators follow the cluster.</summary>
-    public static PlacementOptions RuleFor(ClusterOptions options, string deployment) =>
-        options.Deployments.FirstOrDefault(entry => entry.Key == deployment).Value?.Placement
-        ?? new PlacementOptions { Rule = options.Placement.Rule };
+    public static SchedulingRule RuleFor(ClusterOptions options, string deployment)
+    {
+        DeploymentOptions? own = options.Deployments.FirstOrDefault(entry => entry.Key == deployment).Value;
+        return new(
+            own?.Placement ?? new PlacementOptions { Rule = options.Placement.Rule },
+            own?.RunsOn ?? []
+        );
+    }
 
     /// <summary>Adds the control plane and the initial pods to the run's placement table.</summary>
     public static void RecordPlacement(

@@ -19,6 +19,13 @@ public sealed record DeploymentOptions : IValidatedOptions, IConditionalOptions
     public int Replicas { get; init; } = 1;
 
     [Option(
+        "The nodes, zones, regions or clouds whose workers may run the pods, like a nodeSelector.",
+        Default = "all workers",
+        Names = NameKind.Place
+    )]
+    public IReadOnlyList<string> RunsOn { get; init; } = [];
+
+    [Option(
         "How to place the pods: spread (like the default topology spread constraints), in-order (across "
             + "nodes only), or {across: zone} (like required pod anti-affinity within one version).",
         Default = "the cluster's rule"

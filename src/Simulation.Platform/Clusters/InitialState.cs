@@ -1,6 +1,5 @@
 using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Placement;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
@@ -76,7 +75,7 @@ internal static class InitialState
                 .Range(0, deployment.Replicas)
                 .Select(_ => Add(state, ReplicaSetReconciler.CreatePod(set))),
         ];
-        PlacementOptions rule = ClusterPlacement.RuleFor(cluster, name);
+        SchedulingRule rule = ClusterPlacement.RuleFor(cluster, name);
         Pod[] running =
         [
             .. AsRunning(

@@ -2,7 +2,6 @@ using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
 using Simulation.Components.Clusters.Scaling;
 using Simulation.Components.Clusters.Serving;
-using Simulation.Components.Placement;
 using Simulation.Components.Services;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Metrics;
@@ -20,7 +19,7 @@ internal sealed record ControllerPlan(
     NodeOptions Nodes,
     EvictionOptions Eviction,
     SchedulerOptions Scheduler,
-    Func<string, PlacementOptions> PlacementOf,
+    Func<string, SchedulingRule> PlacementOf,
     IReadOnlyList<AutoscalerPlan> Autoscalers,
     IReadOnlyList<VerticalPlan> VerticalAutoscalers,
     NodeAutoscalerPlan? NodeAutoscaler,

@@ -1,7 +1,20 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Placement;
+using Simulation.Kernel.Topologies;
 
 namespace Simulation.Components.Clusters.Controllers;
+
+/// <summary>The rules for the pods of one deployment.</summary>
+/// <param name="Spread">How the pods are spread.</param>
+/// <param name="Places">The places that may run the pods, or none for all.</param>
+internal sealed record SchedulingRule(PlacementOptions Spread, IReadOnlyList<string> Places)
+{
+    public bool Allows(string node, Place place) =>
+        Places.Count == 0
+        || Places.Any(name =>
+            name == node || name == place.Zone || name == place.Region || name == place.Cloud
+        );
+}
 
 /// <summary>
 /// Scores nodes for a pod, preferring the least allocated node and spreading pods of one deployment.
@@ -24,9 +37,12 @@ internal static class PodPlacement
         int gangSize,
         IReadOnlyList<WorkerNode> nodes,
         PodIndex podIndex,
-        PlacementOptions rule
+        SchedulingRule scheduling
     )
     {
+        PlacementOptions rule = scheduling.Spread;
+        nodes = [.. nodes.Where(node => scheduling.Allows(node.Name, node.Place))];
+
         // The pods of a gang are identical, so a count shows whether they fit.
         if (pods.Count < gangSize || (gangSize > 1 && CapacityFor(pods[0], nodes, podIndex, rule) < gangSize))
         {

@@ -1,6 +1,5 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.Placement;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Clusters.Controllers;
@@ -11,7 +10,7 @@ namespace Simulation.Components.Clusters.Controllers;
 internal sealed class Scheduler(
     SchedulerOptions options,
     PodIndex podIndex,
-    Func<string, PlacementOptions> ruleFor
+    Func<string, SchedulingRule> ruleFor
 ) : IReconciler
 {
     private readonly SortedDictionary<string, int> _failedAttemptsByPod = new(StringComparer.Ordinal);
