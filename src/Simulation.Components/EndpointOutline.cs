@@ -12,6 +12,13 @@ public sealed partial record ComponentKind
     internal Func<object, IReadOnlyList<EndpointOutline>> EndpointsOf { get; init; } = _ => [];
 }
 
+/// <summary>The options of a component that can name the endpoint that it calls, under <c>endpoint</c>.</summary>
+internal interface IEndpointCaller
+{
+    /// <summary>The called component, or null.</summary>
+    string? Callee { get; }
+}
+
 /// <summary>An endpoint of a service, as known before the world is built.</summary>
 /// <param name="Name">The name within the service.</param>
 /// <param name="Route">The label for reports, or null to use the name.</param>
@@ -28,8 +35,14 @@ internal sealed record EndpointOutline(string Name, string? Route, IReadOnlyList
 /// <param name="Path">The keys and list indexes that lead from the service's options to the step.</param>
 internal sealed record EndpointCall(string Component, string? Endpoint, IReadOnlyList<string> Path)
 {
-    /// <summary>Whether the call carries the client's operation. Other calls only read.</summary>
+    /// <summary>Whether the call carries the client's operation.</summary>
     public bool IsForwarded { get; init; }
+
+    /// <summary>Whether the call makes its own write. A call that does not forward otherwise only reads.</summary>
+    public bool IsOwnWrite { get; init; }
+
+    /// <summary>Whether the call fails instead of waiting for a new primary.</summary>
+    public bool FailsFast { get; init; }
 
     /// <summary>The mean number of calls per request, excluding retries.</summary>
     public double MeanCount { get; init; } = 1;

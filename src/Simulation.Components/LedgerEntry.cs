@@ -21,7 +21,11 @@ internal readonly record struct LedgerEntry(
 /// <param name="Target">The name of the receiving component.</param>
 /// <param name="Step">The caller's step, or the cause if a broker removes messages. May be empty.</param>
 /// <param name="Kind">How the audit counts the writes.</param>
-internal readonly record struct WriteRoute(string Caller, string Target, string Step, WriteKind Kind);
+internal readonly record struct WriteRoute(string Caller, string Target, string Step, WriteKind Kind)
+{
+    /// <summary>The workload whose operations cause the writes, or null if the flows of writes show it.</summary>
+    public string? Workload { get; init; }
+}
 
 /// <summary>How the audit counts a write.</summary>
 internal enum WriteKind
@@ -37,6 +41,9 @@ internal enum WriteKind
 
     /// <summary>A record in a Kafka transaction. It stays in the log after an abort, but is then no effect.</summary>
     Transactional,
+
+    /// <summary>The own write of an endpoint's step. Its parent may be a read.</summary>
+    OfStep,
 }
 
 /// <summary>What a <see cref="LedgerEntry"/> records.</summary>

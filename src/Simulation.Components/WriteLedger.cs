@@ -59,9 +59,11 @@ internal sealed class WriteLedger
         string target,
         string step = "",
         WriteKind kind = WriteKind.Effect
-    )
+    ) => RecorderFor(new WriteRoute(caller, target, step, kind));
+
+    /// <summary>Returns the recorder of a route.</summary>
+    public WriteRecorder RecorderFor(WriteRoute route)
     {
-        var route = new WriteRoute(caller, target, step, kind);
         if (!_recorders.TryGetValue(route, out WriteRecorder? recorder))
         {
             recorder = new WriteRecorder(this, _routes.Count);

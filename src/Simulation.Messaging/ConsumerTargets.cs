@@ -65,6 +65,8 @@ internal static class ConsumerTargets
         )
         {
             IsBroker = isBroker,
+            Endpoint =
+                options.Endpoint is null || kind == WriteKind.DeadLetter ? null : new(options.Endpoint),
             IsIdempotent = isIdempotent,
         };
     }

@@ -157,6 +157,7 @@ internal sealed class WriteAudit
     private static string DescribeOperation(Operation write) =>
         write switch
         {
+            { OnlyReads: true } => $"request {write.Index}",
             { Function: Functions.Send or Functions.Enqueue } => $"message {write.Argument}",
             { Function: Functions.Transaction } => $"transaction {write.Argument}",
             { Function: Functions.Delete } => $"delete of key {write.Key}",

@@ -18,6 +18,9 @@ internal sealed record ConsumerTarget(
     /// <summary>Whether the component is a topic or queue, which receives each message unchanged.</summary>
     public bool IsBroker { get; init; }
 
+    /// <summary>The endpoint of the service that is called, or null for its first.</summary>
+    public EndpointContext? Endpoint { get; init; }
+
     /// <summary>Whether the component itself must apply each idempotency key at most once.</summary>
     public bool IsIdempotent { get; init; }
 

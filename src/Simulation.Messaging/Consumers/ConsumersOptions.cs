@@ -92,7 +92,7 @@ public enum PoisonRule
 /// Source of names and defaults: Apache Kafka 4.0 documentation, "Consumer Configs"; RabbitMQ 4
 /// documentation, "Consumer Prefetch".
 /// </remarks>
-public sealed record ConsumersOptions : IValidatedOptions
+public sealed record ConsumersOptions : IEndpointCaller, IValidatedOptions
 {
     [Option("The message-broker to consume from.", Names = NameKind.Component)]
     public required string Of { get; init; }
@@ -117,6 +117,14 @@ public sealed record ConsumersOptions : IValidatedOptions
         Names = NameKind.Component
     )]
     public string? Into { get; init; }
+
+    [Option(
+        "The endpoint that handles each message, if 'into' is a service.",
+        Default = "its first endpoint"
+    )]
+    public string? Endpoint { get; init; }
+
+    string? IEndpointCaller.Callee => Into;
 
     [Option(
         "Whether the consumer is idempotent: it stores each side effect under the message's idempotency key, so a "
@@ -288,9 +296,9 @@ public sealed record ConsumersOptions : IValidatedOptions
             yield return ("once", "deduplication needs a store for the processed message IDs; set 'into'");
         }
 
-        if (CallTimeout is not null && Into is null)
+        if ((CallTimeout is not null || Endpoint is not null) && Into is null)
         {
-            yield return ("call-timeout", "applies only with 'into'");
+            yield return (Endpoint is null ? "call-timeout" : "endpoint", "applies only with 'into'");
         }
 
         if (DeadLetter is not null && OnPoison != PoisonRule.DeadLetter)

@@ -51,6 +51,7 @@ internal sealed class TargetWriter
             IdempotencyKey = identity,
             IsIdempotent = _target.IsIdempotent,
             Parent = message.Write,
+            Endpoint = _target.Endpoint,
         };
         _target.Writes.Sent(request);
         _client.Begin(request, _target.Timeout);

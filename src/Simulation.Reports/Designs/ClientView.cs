@@ -42,13 +42,16 @@ public sealed record ClientView(
     /// </summary>
     public bool IsKept { get; init; } = true;
 
+    /// <inheritdoc cref="WorkloadOutcome.CanLoseWrites"/>
+    internal bool CanLoseWrites { get; init; } = true;
+
     /// <summary>The fraction of stale reads, as display text.</summary>
     public string StaleShare =>
         IsKept ? Figures.Odds(Whole?.StaleReads ?? 0, Whole?.Reads ?? 0) : Figures.Nothing;
 
     /// <summary>The number of lost writes, as display text.</summary>
     public string LostCount =>
-        !IsKept ? Figures.Nothing
+        !CanLoseWrites ? Figures.Nothing
         : AreAllLossesKnown ? Figures.Count(LostWrites)
         : LostWrites > 0 ? $"at least {Figures.Count(LostWrites)}"
         : Unknown;
@@ -196,6 +199,7 @@ public sealed record ClientView(
         )
         {
             Called = outcomes[0].Called,
+            CanLoseWrites = outcomes.Exists(outcome => outcome.CanLoseWrites),
             IsKept = outcomes.Exists(outcome => outcome.IsKept),
             AreAllLossesKnown = outcomes.TrueForAll(outcome => outcome.AreAllLossesKnown),
             IsConvergenceKnown = outcomes.TrueForAll(outcome => outcome.IsConvergenceKnown),

@@ -78,6 +78,9 @@ public sealed record WorkloadOutcome
     /// <summary>Whether a component behind the target stores writes. If not, nothing can be lost or stale.</summary>
     public bool IsKept { get; init; } = true;
 
+    /// <summary>Whether a store receives the workload's operations, or the writes of steps that they cause.</summary>
+    internal bool CanLoseWrites => IsKept || AcknowledgedWrites > 0 || LostWrites.Count > 0;
+
     /// <summary>
     /// Whether reads are checked for staleness. False for transactions, and if the target stores no data.
     /// </summary>

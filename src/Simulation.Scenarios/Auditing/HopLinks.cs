@@ -38,6 +38,7 @@ internal static class HopLinks
     private static bool CanStandIn(Hop other, Hop hop) =>
         other != hop
         && other.Store == hop.Store
+        && other.Path.WritingStep == hop.Path.WritingStep
         && (
             other.Path.FirstRouteAfter(hop.Path) is not null
             || (hop.Path.Parent is not null && other.Path.Route.Step == hop.Path.Route.Step)

@@ -40,11 +40,15 @@ internal sealed class WriteAnomalyFinder(
         (_workload, _operations) = (record.History.Name, record.Whole.Operations);
         Tally[] tallies = Array.ConvertAll(hops, hop => TallyOf(hop.Store));
         Action<WriteFinding> log = Log.Add;
+        Hop[] ofSteps = Array.FindAll(hops, hop => hop.Path.WritingStep is not null);
         int acknowledged = 0;
         foreach (Operation operation in record.History.Lend())
         {
             // The records of an aborted Kafka transaction stay in the log, but are no writes.
-            if (operation.OnlyReads || operation is { Outcome: Outcome.Refused, IsOfLog: true })
+            if (
+                (operation.OnlyReads && !HasWrites(ofSteps, operation.Index))
+                || operation is { Outcome: Outcome.Refused, IsOfLog: true }
+            )
             {
                 continue;
             }
@@ -56,7 +60,7 @@ internal sealed class WriteAnomalyFinder(
                 hop.Current = hop[operation.Index];
             }
 
-            foreach (Hop hop in IsPromised ? firstHops(operation) : [])
+            foreach (Hop hop in IsPromised && !operation.OnlyReads ? firstHops(operation) : [])
             {
                 hop[operation.Index].Events |= HopEvents.Acknowledged;
                 hop.Current.Events |= HopEvents.Acknowledged;
@@ -73,6 +77,19 @@ internal sealed class WriteAnomalyFinder(
         }
 
         AcknowledgedByWorkload[_workload] = acknowledged;
+    }
+
+    private static bool HasWrites(Hop[] hops, int origin)
+    {
+        foreach (Hop hop in hops)
+        {
+            if (hop[origin] is not { Events: HopEvents.None, Copies: 0 })
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private Tally TallyOf(FlowNode store) =>

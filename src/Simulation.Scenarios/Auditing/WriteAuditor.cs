@@ -38,7 +38,13 @@ internal sealed class WriteAuditor
             {
                 // Only other endpoints of the service forward their writes to the store.
                 workload.Target = new FlowNode(target.Plan, target.Deployed, target.Truth);
-                reach = [workload.Target];
+                reach =
+                [
+                    workload.Target,
+                    .. StoresWrittenBySteps(workload.Record)
+                        .SelectMany(store => graph.ReachableFrom(store, ledger.Routes))
+                        .Distinct(),
+                ];
             }
 
             _reachByWorkload[workload.Record.History.Name] = reach;
@@ -86,13 +92,7 @@ internal sealed class WriteAuditor
     /// <param name="whyIncomplete">Why the contents may not be final, or null if they are.</param>
     public WriteAudit Audit(IReadOnlyList<NodeOutage> outages, string? whyIncomplete)
     {
-        WriteSource[] sources =
-        [
-            .. _workloads
-                .Where(one => one.Record.History.Lend().Any(operation => !operation.OnlyReads))
-                .GroupBy(one => one.Record.Data.Length > 0 ? one.Record.Data : (object)one.Record)
-                .Select(same => new WriteSource([.. same])),
-        ];
+        WriteSource[] sources = FindSources();
         var lineage = new WriteLineage(_graph, sources, _ledger, _ledgerCount);
         int operationCount = _workloads.Max(one => one.Record.Whole.Operations.Count);
         HashSet<int> lostNodes = [.. outages.Where(one => one.IsPermanent).Select(one => one.Node)];
@@ -142,6 +142,25 @@ internal sealed class WriteAuditor
                 Renumber(SourceOf(sources, workload), scans, truth, omitsRollbacks),
         };
     }
+
+    /// <summary>Returns the histories whose operations write, or cause steps to write.</summary>
+    private WriteSource[] FindSources() =>
+        [
+            .. _workloads
+                .Where(one =>
+                    StoresWrittenBySteps(one.Record).Any()
+                    || one.Record.History.Lend().Any(operation => !operation.OnlyReads)
+                )
+                .GroupBy(one => one.Record.Data.Length > 0 ? one.Record.Data : (object)one.Record)
+                .Select(same => new WriteSource([.. same])),
+        ];
+
+    /// <summary>Returns the components to which steps sent their own writes for a workload's requests.</summary>
+    private IEnumerable<FlowNode> StoresWrittenBySteps(WorkloadRecord record) =>
+        _ledger
+            .Routes.Where(route => route.Workload == record.History.Name)
+            .Select(route => _graph.Find(route.Target)!)
+            .Distinct();
 
     private static int CountDeadLetters(FlowNode queue, WriteSource[] sources, int operationCount) =>
         sources
@@ -250,7 +269,7 @@ internal sealed class WriteAuditor
             : null;
 
     private static WriteSource? SourceOf(WriteSource[] sources, string workload) =>
-        Array.Find(sources, source => source.Workloads.Any(one => one.Record.History.Name == workload));
+        Array.Find(sources, source => source.Has(workload));
 
     private static GroundTruth Renumber(
         WriteSource? source,

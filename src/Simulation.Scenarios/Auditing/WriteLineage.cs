@@ -125,7 +125,10 @@ internal sealed class WriteLineage
         bool isFinal = caller.StatelessBackends().Contains(target)
             ? _graph.Relays.Any(relay => relay.To.Behind().Contains(caller))
             : !target.HasStore && _graph.Relays.Any(relay => relay.Owner == caller && relay.To == target);
-        return new ResolvedRoute(route, target, ClientPathAt(caller), [.. target.RequiredStores()], isFinal);
+        WritePath? clientPath = route.Workload is { } workload
+            ? ClientPaths.Values.FirstOrDefault(path => path.Source.Has(workload))
+            : ClientPathAt(caller);
+        return new ResolvedRoute(route, target, clientPath, [.. target.RequiredStores()], isFinal);
     }
 
     private void Read(in LedgerEntry entry, ResolvedRoute route)

@@ -11,6 +11,8 @@ internal sealed class WriteSource(IReadOnlyList<(WorkloadRecord Record, FlowNode
 
     public History History => workloads[0].Record.Whole;
 
+    public bool Has(string workload) => workloads.Any(one => one.Record.History.Name == workload);
+
     /// <summary>The hops that its writes took.</summary>
     public List<Hop> Hops { get; } = [];
 }
@@ -31,6 +33,9 @@ internal sealed class WritePath(WriteSource source, WritePath? parent, WriteRout
     public WritePath? Parent => parent;
 
     public WriteRoute Route => route;
+
+    /// <summary>The path of the latest step on the way that made its own write, or null.</summary>
+    public WritePath? WritingStep => route.Kind == WriteKind.OfStep ? this : parent?.WritingStep;
 
     /// <summary>The position in the list of all paths, starting at 1.</summary>
     public required int Number { get; init; }

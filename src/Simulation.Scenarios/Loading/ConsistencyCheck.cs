@@ -63,7 +63,7 @@ internal sealed class ConsistencyCheck(ScenarioCell cell, YamlMap root, ProblemL
             CheckStores("reads", stores, written, offer => offer.FindProblem(call.Reads, new WriteOptions()));
         }
 
-        if (call is { Writes.IsSet: true, IsForwarded: false })
+        if (call is { Writes.IsSet: true, IsForwarded: false, IsOwnWrite: false })
         {
             problems.Error(
                 ProblemCode.DoesNotFit,

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Simulation.Components;
 using Simulation.Components.Stores;
+using Simulation.Components.Workloads;
 using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Yaml;
 
@@ -64,6 +65,18 @@ internal sealed class EndpointCheck(
             }
         }
 
+        foreach (PlannedComponent caller in components)
+        {
+            if (
+                caller.Options is IEndpointCaller { Callee: { } callee }
+                && (block[caller.Name] as YamlMap)?["endpoint"] is YamlScalar { IsNull: false } name
+            )
+            {
+                CheckName(components, callee, name, problems);
+                CheckSameStore(callee, name);
+            }
+        }
+
         if (problems.ErrorCount > errorCount || !CheckCallGraph(services))
         {
             return;
@@ -72,6 +85,7 @@ internal sealed class EndpointCheck(
         foreach ((PlannedComponent service, EndpointCall call) in services.SelectMany(CallsOf))
         {
             CheckOperation(call, NodeOf(service, call));
+            CheckStore(call, NodeOf(service, call));
             CheckLookup(call, NodeOf(service, call));
         }
 
@@ -201,6 +215,7 @@ internal sealed class EndpointCheck(
 
         if (
             !(call.IsForwarded && hasStore)
+            && !call.IsOwnWrite
             && receiver is not null
             && !support.Supports(receiver, KvFunction.Read)
             && !support.SupportsNothing(receiver)
@@ -212,6 +227,56 @@ internal sealed class EndpointCheck(
                 $"this step only reads, but '{receiver}' does not accept reads of a register",
                 $"make it a required step with 'forward: true'; to write to a database and to '{receiver}', "
                     + $"forward to a derived-store with 'sink: {receiver}'"
+            );
+        }
+    }
+
+    /// <summary>Reports the keys of a step that need another kind of component.</summary>
+    private void CheckStore(EndpointCall call, YamlMap step)
+    {
+        if (ComponentGraph.Find(components, call.Component) is not { } called)
+        {
+            return;
+        }
+
+        bool isStore = called.Kind is { HoldsData: true, Part: not ComponentPart.Cache };
+        (string Key, bool IsWrong, string Needed)[] keys =
+        [
+            (
+                "write",
+                call.IsOwnWrite && !(isStore && support.Supports(called.Name, KvFunction.Write)),
+                "a store or broker that accepts writes"
+            ),
+            (
+                "fail-fast",
+                call.FailsFast && !(isStore && called.Language == ClientLanguage.Keys),
+                "a key-value store"
+            ),
+        ];
+        foreach ((string key, _, string needed) in keys.Where(one => one.IsWrong))
+        {
+            problems.Error(
+                ProblemCode.DoesNotFit,
+                step.EntryOf(key)?.Key.Span ?? step.Span,
+                $"'{key}' needs {needed}, and '{called.Name}' is not one",
+                $"remove '{key}'"
+            );
+        }
+    }
+
+    /// <summary>A caller chooses its operation by the store behind the first endpoint.</summary>
+    private void CheckSameStore(string service, YamlScalar endpoint)
+    {
+        if (
+            ComponentGraph.PrimaryStoreOf(components, service, endpoint.Text)
+            != ComponentGraph.PrimaryStoreOf(components, service)
+        )
+        {
+            problems.Error(
+                ProblemCode.DoesNotFit,
+                endpoint.Span,
+                $"'{endpoint.Text}' does not forward to the same store as the first endpoint of '{service}'",
+                "make it the first endpoint"
             );
         }
     }

@@ -45,7 +45,7 @@ internal static class WorkloadPlanner
             Retry = RetryPlanOf(options.Retry),
             Producer = options.Producer ?? new ProducerOptions(),
             Transport = options.Transport,
-            Endpoint = options.Endpoint is null ? null : new EndpointContext(options.Endpoint),
+            Endpoint = new EndpointContext(options.Endpoint) { Workload = options.Name },
             Consistency = RequestConsistency.Of(options.Reads, options.Writes),
             FailsFast = options.FailFast,
             Start = SimTime.Zero + options.Starts,

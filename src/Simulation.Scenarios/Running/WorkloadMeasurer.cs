@@ -97,7 +97,8 @@ internal static class WorkloadMeasurer
             : run.Audit?.WhyIncomplete(run.History.Name) is null;
 
     private static int AuditedAcknowledgements(WorkloadRecord run) =>
-        run is { IsKept: true, Audit: { } audit }
+        run.Audit is { } audit
+        && (run.IsKept || audit.Stores.Any(store => store.Workloads.Contains(run.History.Name)))
             ? audit.AcknowledgedByWorkload.GetValueOrDefault(run.History.Name)
             : 0;
 

@@ -408,6 +408,11 @@ internal sealed class Dependency(
             return;
         }
 
-        attempt.Timer.Set(attempt.BackOff(callContext.Now, RedirectBackOff, !callContext.Hosts.AreAllUp));
+        SimDuration backoff = attempt.Call!.FailsFast ? SimDuration.Zero : RedirectBackOff;
+        attempt.Timer.Set(attempt.BackOff(callContext.Now, backoff, !callContext.Hosts.AreAllUp));
+        if (attempt.Call.FailsFast && attempt.RedirectCount >= balancer.Count)
+        {
+            attempt.Refuse("no replica accepts the request");
+        }
     }
 }

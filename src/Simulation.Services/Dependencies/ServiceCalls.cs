@@ -134,9 +134,9 @@ internal sealed class ServiceCalls
             while (dependency.AttemptFor(job) is { } attempt)
             {
                 Call call = attempt.Call!;
-                MarkUnanswered(attempt);
+                attempt.MarkUnanswered();
                 dependency.Abandon(attempt);
-                ReleaseConnection(attempt);
+                attempt.TakeConnection()?.Invoke();
                 _onCallEnded(call, null);
             }
         }
@@ -330,13 +330,6 @@ internal sealed class ServiceCalls
             FailedIn = _context.ServiceName,
         };
 
-    private static void ReleaseConnection(Attempt attempt)
-    {
-        Action? release = attempt.ReleaseConnection;
-        attempt.ReleaseConnection = null;
-        release?.Invoke();
-    }
-
     /// <summary>Runs a call through the policy. An exception in the policy ends the run.</summary>
     private async Task RunPolicy(CallPolicy policy, Call call)
     {
@@ -391,9 +384,9 @@ internal sealed class ServiceCalls
         {
             if (ReferenceEquals(attempt.Completion, completion))
             {
-                MarkUnanswered(attempt);
+                attempt.MarkUnanswered();
                 dependency.Abandon(attempt);
-                ReleaseConnection(attempt);
+                attempt.TakeConnection()?.Invoke();
                 completion.SetResult(Outcome.FromException<KvReply?>(new OperationCanceledException(token)));
             }
         });
@@ -411,13 +404,43 @@ internal sealed class ServiceCalls
         reply = attempt.ResultOf(reply);
         if (reply is null)
         {
-            MarkUnanswered(attempt);
+            attempt.MarkUnanswered();
         }
 
         MarkIfDuplicated(attempt, reply);
         _writes[call.Dependency]?.Completed(call.Request, reply);
+        if (call.Work is not null && reply is { Status: KvStatus.Done })
+        {
+            DeliverAfterWork(attempt, reply);
+            dependency.Free(attempt);
+            return;
+        }
+
         dependency.Free(attempt);
-        ReleaseConnection(attempt);
+        attempt.TakeConnection()?.Invoke();
+        Deliver(call, completion, reply);
+    }
+
+    /// <summary>Takes over the connection of an attempt, and keeps it until the store's work is done.</summary>
+    private void DeliverAfterWork(Attempt attempt, KvReply reply)
+    {
+        (Call call, var completion, Action? release) = (
+            attempt.Call!,
+            attempt.Completion,
+            attempt.TakeConnection()
+        );
+        void End(KvReply? result)
+        {
+            call.Job.MayHaveTakenEffect |= result is null && !KvFunctions.IsRead(call.Request.Function);
+            release?.Invoke();
+            Deliver(call, completion, result);
+        }
+
+        call.Work!.Perform(reply, attempt.TimeRemaining(_context.Line.Now), End);
+    }
+
+    private void Deliver(Call call, TaskCompletionSource<Outcome<KvReply?>>? completion, KvReply? reply)
+    {
         if (completion is not null)
         {
             completion.SetResult(Outcome.FromResult<KvReply?>(reply));
@@ -441,14 +464,6 @@ internal sealed class ServiceCalls
             && attempt.LastTarget is not null
             && !KvFunctions.IsRead(attempt.Request!.Function)
         )
-        {
-            attempt.Call!.Job.MayHaveTakenEffect = true;
-        }
-    }
-
-    private static void MarkUnanswered(Attempt attempt)
-    {
-        if (attempt.MayHaveTakenEffect || (attempt.IsWaiting && !attempt.IsRead))
         {
             attempt.Call!.Job.MayHaveTakenEffect = true;
         }

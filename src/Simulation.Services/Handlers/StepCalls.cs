@@ -48,6 +48,7 @@ internal sealed class StepCalls
             {
                 Dependency = indexes[site.Step.Call!],
                 Consistency = RequestConsistency.Of(site.Step.Reads, site.Step.Writes),
+                Work = CreateWork(site.Step),
             };
         }
     }
@@ -117,6 +118,16 @@ internal sealed class StepCalls
             : new Target(timeout, Pipeline: null, policy?.Retry is { } retry ? new(retry, random) : null);
     }
 
+    private StoreWork? CreateWork(StepOptions step) =>
+        step is { StoreTime: null, StoreErrors: null }
+            ? null
+            : new(
+                step.StoreTime,
+                step.StoreErrors ?? default,
+                _replica.Random.Split($"store/{_targetsByStep.Count}"),
+                After
+            );
+
     private void Send(OpenStep open)
     {
         Job parent = open.Scope.Request.Job;
@@ -140,7 +151,9 @@ internal sealed class StepCalls
         var call = new Call(job, open.Target.Dependency, request, replicaIndex: null, open.IsForwarding)
         {
             Timeout = open.Target.Timeout,
-            AttemptIds = open.IsForwarding ? null : _callIds,
+            AttemptIds = open.IsForwarding || open.Step.Write ? null : _callIds,
+            FailsFast = open.Step.FailFast,
+            Work = open.Target.Work,
             HasConnection = open.Scope.Enclosing?.Holds(open.Step.Call!) == true,
         };
         open.Scope.Enclosing?.InnermostPool?.Open.Begin(call);
@@ -156,7 +169,7 @@ internal sealed class StepCalls
     }
 
     /// <summary>
-    /// Returns the request for an attempt. A read that is not the client's operation gets a new ID, so that
+    /// Returns the request for an attempt. A call that is not the client's operation gets a new ID, so that
     /// a reply cannot match another call or an earlier attempt.
     /// </summary>
     private KvRequest RequestOf(OpenStep open)
@@ -183,7 +196,7 @@ internal sealed class StepCalls
         }
 
         int id = _callIds.Next();
-        return new KvRequest(id, id, 1, KvFunction.Read, received.Key, Value.Nil, Value.Nil)
+        var read = new KvRequest(id, id, 1, KvFunction.Read, received.Key, Value.Nil, Value.Nil)
         {
             AskedAt = received.AskedAt,
             Deadline = open.Scope.IsAsync ? null : received.Deadline,
@@ -192,6 +205,21 @@ internal sealed class StepCalls
             Waits = waits,
             Consistency = consistency,
         };
+        return open.Step.Write ? AsOwnWrite(read, open) : read;
+    }
+
+    /// <summary>Returns the write of a new key, which no client reads, and records it for the audit.</summary>
+    private KvRequest AsOwnWrite(KvRequest read, OpenStep open)
+    {
+        int id = read.Operation;
+        open.Scope.Request.Entry.RecordWrite(
+            WriteLedger.Of(_replica.World),
+            _replica.ServiceName,
+            open.Step.Call!,
+            id,
+            open.Scope.Seed
+        );
+        return read with { Function = KvFunction.Write, Key = $"step/{-id}", Argument = Value.Of(-id) };
     }
 
     /// <summary>Handles the end of one attempt, or of all attempts of a Polly pipeline.</summary>
@@ -205,7 +233,7 @@ internal sealed class StepCalls
         Job parent = open.Scope.Request.Job;
         open.Scope.Request.OpenCalls.Remove(call.Job);
         open.Scope.Enclosing?.InnermostPool?.Open.End(call);
-        parent.MayHaveTakenEffect |= call.Job.MayHaveTakenEffect;
+        parent.MayHaveTakenEffect |= call.Job.MayHaveTakenEffect && !open.Step.Write;
         if (reply is { Status: not KvStatus.Refused })
         {
             parent.Reply = open.IsForwarding ? reply : parent.Reply;
@@ -213,7 +241,7 @@ internal sealed class StepCalls
             {
                 open.Scope.Enclosing!.LookupReply = reply;
             }
-            else
+            else if (!open.Step.Write)
             {
                 open.Scope.Enclosing?.OnRead(open.Step.Call!, reply.Result);
             }
@@ -243,6 +271,8 @@ internal sealed class StepCalls
         public int Dependency { get; init; }
 
         public RequestConsistency? Consistency { get; init; }
+
+        public StoreWork? Work { get; init; }
     }
 
     /// <summary>A step's call that has not ended.</summary>

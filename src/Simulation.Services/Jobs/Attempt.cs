@@ -104,6 +104,18 @@ internal sealed class Attempt(ProcessTimer timer) : RoutedCall, IRpcCall
         timer.Set(SimDuration.Zero);
     }
 
+    /// <summary>Tells the request that a write without a reply may have taken effect.</summary>
+    public void MarkUnanswered() =>
+        Call!.Job.MayHaveTakenEffect |= MayHaveTakenEffect || (IsWaiting && !IsRead);
+
+    /// <summary>Returns and forgets the action that releases the pooled connection, or null if there is none.</summary>
+    public Action? TakeConnection()
+    {
+        Action? release = ReleaseConnection;
+        ReleaseConnection = null;
+        return release;
+    }
+
     /// <summary>Schedules a retry after a failed try.</summary>
     public void ScheduleRetry(SimDuration pause, SimTime now, string? reason, bool isIndeterminate)
     {
@@ -182,12 +194,20 @@ internal sealed class Call(
     /// <summary>Whether an enclosing step holds the connection that the call uses.</summary>
     public bool HasConnection { get; init; }
 
+    /// <summary>Whether an attempt fails instead of waiting for a new primary.</summary>
+    public bool FailsFast { get; init; }
+
+    /// <summary>The work that follows each successful attempt, or null.</summary>
+    public StoreWork? Work { get; init; }
+
     /// <summary>Returns the call for another attempt of a policy.</summary>
     public Call ForAttempt() =>
         AttemptIds?.Next() is { } id
             ? new Call(job, dependency, request with { Operation = id }, replicaIndex, providesResponse)
             {
                 Timeout = Timeout,
+                FailsFast = FailsFast,
+                Work = Work,
             }
             : this;
 }

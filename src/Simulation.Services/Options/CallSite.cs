@@ -22,7 +22,7 @@ internal sealed record CallSite(StepOptions Step, string[] Path, bool IsCertain,
     {
         StepOptions[] certain = [.. AllOf(endpoint).Where(site => site.IsCertain).Select(site => site.Step)];
         return Array.Find(certain, step => step.Forward == true)
-            ?? Array.FindLast(certain, step => step.Forward is null);
+            ?? Array.FindLast(certain, step => step is { Forward: null, Write: false });
     }
 
     /// <summary>Returns the endpoints of a service in the form that the scenario loader checks.</summary>
@@ -42,6 +42,8 @@ internal sealed record CallSite(StepOptions Step, string[] Path, bool IsCertain,
             select new EndpointCall(site.Step.Call!, site.Step.Endpoint, ["endpoints", name, .. site.Path])
             {
                 IsForwarded = ReferenceEquals(site.Step, forwarding),
+                IsOwnWrite = site.Step.Write,
+                FailsFast = site.Step.FailFast,
                 MeanCount = site.MeanCount,
                 CalledOnMiss = [.. site.NestedLeaves().Select(nested => nested.Step.Call!)],
                 HasHitRatio = site.Step.HitRatio is not null,

@@ -95,10 +95,31 @@ public sealed record StepOptions : IValidatedOptions
 
     [Option(
         "Whether the call carries the client's read or write to a store, and provides the response. All other "
-            + "calls only read.",
+            + "calls only read, unless they have 'write'.",
         Default = "true for the last required call that every request makes once"
     )]
     public bool? Forward { get; init; }
+
+    [Option(
+        "Whether the call inserts a record of its own into the store, or publishes its own message, even if the "
+            + "client only reads. If the store loses it, the client's request counts as a lost write."
+    )]
+    public bool Write { get; init; }
+
+    [Option(
+        "The time that the called store needs for this operation, in addition to its protocol. It counts against "
+            + "the call's timeout, and the call keeps its connection."
+    )]
+    public Distribution? StoreTime { get; init; }
+
+    [Option("The percentage of attempts that fail although the called store has served them.", Max = "100%")]
+    public Ratio? StoreErrors { get; init; }
+
+    [Option(
+        "Whether a call to a key-value store fails once every replica has refused or redirected it, as with "
+            + "libpq. If false, it waits for a new primary until its timeout."
+    )]
+    public bool FailFast { get; init; }
 
     [Option(
         "The consistency of the call's reads, such as {from: replica}. It replaces the workload's 'reads'."
@@ -106,7 +127,7 @@ public sealed record StepOptions : IValidatedOptions
     public ReadOptions Reads { get; init; } = new();
 
     [Option(
-        "The consistency of the forwarded write, such as {ack: majority}. It replaces the workload's 'writes'."
+        "The consistency of the call's write, such as {ack: majority}. It replaces the workload's 'writes'."
     )]
     public WriteOptions Writes { get; init; } = new();
 
@@ -121,7 +142,9 @@ public sealed record StepOptions : IValidatedOptions
     internal int Depth => 1 + Group.Steps.Select(step => step.Depth).DefaultIfEmpty().Max();
 
     /// <inheritdoc/>
-    public IEnumerable<(string Key, string Message)> Validate()
+    public IEnumerable<(string Key, string Message)> Validate() => ValidateForm().Concat(ValidateFlow());
+
+    private IEnumerable<(string Key, string Message)> ValidateForm()
     {
         bool[] forms = [Call is not null, Steps.Count > 0, Parallel is not [], OneOf.Count > 0];
         if (forms.Count(isSet => isSet) != 1)
@@ -146,11 +169,19 @@ public sealed record StepOptions : IValidatedOptions
             yield return ("forward", "a cache lookup cannot have 'forward': set it on a step in 'on-miss'");
         }
 
+        if (Write && (Forward is not null || OnMiss.Count > 0 || Reads.IsSet))
+        {
+            yield return ("write", "a call with 'write' cannot have 'forward', 'reads' or 'on-miss'");
+        }
+
         if (Reads.IsSet && OnMiss.Count > 0 && HitRatio is null)
         {
             yield return ("reads", "a cache lookup cannot have 'reads': set it on a step in 'on-miss'");
         }
+    }
 
+    private IEnumerable<(string Key, string Message)> ValidateFlow()
+    {
         if (Concurrency > 1 && Repeat is null)
         {
             yield return ("concurrency", "'concurrency' requires 'repeat'");
@@ -189,6 +220,10 @@ public sealed record StepOptions : IValidatedOptions
             ("endpoint", Endpoint is not null),
             ("policy", Policy is not null),
             ("forward", Forward is not null),
+            ("write", Write),
+            ("store-time", StoreTime is not null),
+            ("store-errors", StoreErrors is not null),
+            ("fail-fast", FailFast),
             ("reads", Reads.IsSet),
             ("writes", Writes.IsSet),
             ("on-miss", OnMiss.Count > 0),

@@ -105,7 +105,7 @@ internal static class RequestBlocks
             ),
             Number(
                 "lost writes",
-                view => view.IsKept,
+                view => view.CanLoseWrites,
                 view => Cell.BadIf(view.LostWrites > 0, view.LostCount)
             ),
             Number(
