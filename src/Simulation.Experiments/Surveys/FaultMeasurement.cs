@@ -152,7 +152,7 @@ internal sealed record FaultMeasurement(
         ModelOutcome[] models = [.. run.Models.Where(model => model.Workload == workload.Name)];
         return new WorkloadEffect(requests, requests - latencies.Count, p99)
         {
-            LostWrites = workload.IsKept ? workload.LostWrites.Count : null,
+            LostWrites = workload.CanLoseWrites ? workload.LostWrites.Count : null,
             AcknowledgedWrites = workload.AcknowledgedWrites,
             AreAllLossesKnown = workload.AreAllLossesKnown,
             StaleReads = workload.StaleReads.Count(stale =>

@@ -13,10 +13,14 @@ internal static class PlaceFaults
     /// Returns the faults. A level of the topology that has only one place has none. Neither has a place without
     /// processes, because its loss would look like resilience.
     /// </summary>
-    public static IEnumerable<SingleFault> Of(TopologyOptions topology, ReplicaCensus census)
+    public static IEnumerable<SingleFault> Of(ScenarioCell cell, ReplicaCensus census)
     {
+        TopologyOptions topology = new AssumedLocations(cell).KnownTopology;
         (string Name, Place Place)[] nodes = [.. TopologyBuilder.NodesOf(topology)];
-        Place[] all = [.. nodes.Select(node => node.Place).Distinct()];
+        Place[] all =
+        [
+            .. TopologyBuilder.NodesOf(cell.Options.Topology).Select(node => node.Place).Distinct(),
+        ];
         Place[] used =
         [
             .. nodes.Where(node => census.IsUsed(node.Name)).Select(node => node.Place).Distinct(),
@@ -133,11 +137,13 @@ internal static class PlaceFaults
         {
             MakesCallersWait = true,
             IsPermanent = true,
+            Place = name.Split('/')[^1],
         };
 
     private static SingleFault CutOff(string level, string name, string keys) =>
         new($"{level}:{name}:cut-off", $"{level} {name} is cut off from the rest of the network", keys)
         {
             MakesCallersWait = true,
+            Place = name.Split('/')[^1],
         };
 }

@@ -17,6 +17,9 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
     /// <summary>The component that fails, or null for a node, zone, region or cloud.</summary>
     public string? Component { get; init; }
 
+    /// <summary>The node, zone, region or cloud that fails, or null for a component.</summary>
+    public string? Place { get; init; }
+
     /// <summary>The part of the component that fails, such as <c>relay</c>, or null for all of it.</summary>
     public string? Scope { get; init; }
 
@@ -56,7 +59,7 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
                     : []
             ),
             .. PlaceFaults.OfNodes(cell, census),
-            .. PlaceFaults.Of(cell.Options.Topology, census),
+            .. PlaceFaults.Of(cell, census),
         ];
     }
 

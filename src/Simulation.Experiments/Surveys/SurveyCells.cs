@@ -8,13 +8,24 @@ namespace Simulation.Cli.Surveys;
 /// <summary>Combines the runs of one fault into cells, and marks those that depend on assumptions.</summary>
 internal sealed class SurveyCells(SurveyPlan plan)
 {
-    private readonly AssumptionOptions[][] _assumptionsByWorkload =
-    [
-        .. plan.Cell.Workloads.Select(workload =>
-            plan.Cell.Options.Assumptions.Where(one => Assumptions.Affects(one, plan.Cell, workload.Name))
-                .ToArray()
-        ),
-    ];
+    private AssumptionOptions[][] AssumptionsByWorkload =>
+        field ??= [
+            .. plan.Cell.Workloads.Select(workload =>
+                plan.Cell.Options.Assumptions.Where(one => Assumptions.Affects(one, plan.Cell, workload.Name))
+                    .ToArray()
+            ),
+        ];
+
+    /// <summary>The components that each workload reaches, and the clusters that contain them.</summary>
+    private HashSet<string>[] Reach =>
+        field ??= [
+            .. plan.Cell.Workloads.Select(workload =>
+                WorkloadReach
+                    .Of(plan.Cell, workload)
+                    .SelectMany(one => new[] { one.Component, one.Component.Split('.')[0] })
+                    .ToHashSet(StringComparer.Ordinal)
+            ),
+        ];
 
     private readonly ILookup<string, AssumptionOptions> _missingDependencies = Assumptions
         .OfIncompleteApplications(plan.Cell)
@@ -26,15 +37,20 @@ internal sealed class SurveyCells(SurveyPlan plan)
 
     /// <summary>Returns cells that show only whether each workload depends on the failed component.</summary>
     public IReadOnlyList<SurveyCell> OfSkeleton(SingleFault fault) =>
-        [
-            .. plan.Cell.Workloads.Select(workload => new SurveyCell(
-                workload.Name,
-                [],
-                fault.Component is { } component && WorkloadReach.Includes(plan.Cell, workload, component)
-                    ? Certainty.MayAffect
-                    : Certainty.NoKnownPath
-            )),
-        ];
+        Array.Exists(Reach, reached => reached.Contains(fault.Component!))
+            ?
+            [
+                .. plan.Cell.Workloads.Zip(
+                    Reach,
+                    (workload, reached) =>
+                        new SurveyCell(
+                            workload.Name,
+                            [],
+                            reached.Contains(fault.Component!) ? Certainty.MayAffect : Certainty.NoKnownPath
+                        )
+                ),
+            ]
+            : Unknown();
 
     /// <summary>Returns the cells of a fault.</summary>
     /// <param name="runs">The run as written, followed by one for each of the plan's sets of alternatives.</param>
@@ -58,7 +74,7 @@ internal sealed class SurveyCells(SurveyPlan plan)
     private SurveyCell CellOf(SingleFault fault, int index, WorkloadEffect[] effects, WorkloadEffect healthy)
     {
         WorkloadOptions workload = plan.Cell.Workloads[index];
-        ILookup<AssumptionMark, AssumptionOptions> marked = _assumptionsByWorkload[index]
+        ILookup<AssumptionMark, AssumptionOptions> marked = AssumptionsByWorkload[index]
             .Concat(_missingDependencies[fault.Component ?? ""])
             .ToLookup(one => one.Marks);
         bool isBrokenAnyway =
@@ -82,6 +98,7 @@ internal sealed class SurveyCells(SurveyPlan plan)
                     && effects.Any(one => one.Failed < one.Requests)
                     && WaitsFor(pool, fault)
                 ),
+            .. FallbacksOf(fault).Where(_ => effects.Any(one => one.Failed < one.Requests)),
         ];
         Certainty certainty =
             marked.Contains(AssumptionMark.Suspect) ? Certainty.Suspect
@@ -96,6 +113,14 @@ internal sealed class SurveyCells(SurveyPlan plan)
             ]),
         };
     }
+
+    /// <summary>Returns the unknown fallbacks that a fault can start. Their load may hurt any workload.</summary>
+    private IEnumerable<AssumptionOptions> FallbacksOf(SingleFault fault) =>
+        plan.Cell.Options.Assumptions.Where(one =>
+            one.Marks == AssumptionMark.Fallback
+            && fault != SingleFault.None
+            && (fault.Component is null || fault.Component == Assumptions.ComponentOf(one, plan.Cell))
+        );
 
     /// <summary>Returns whether the workers of an assumed pool can be occupied by the failed component.</summary>
     private bool WaitsFor(AssumptionOptions pool, SingleFault fault) =>
@@ -112,10 +137,13 @@ internal sealed class SurveyCells(SurveyPlan plan)
         [
             .. plan.AlternativeSets.Where((_, set) => Differ(effects[0], effects[set + 1])),
         ];
-        AssumptionOptions[] applied = [.. differing.SelectMany(plan.AlternativesIn)];
+        AssumptionOptions[] applied =
+        [
+            .. differing.SelectMany(plan.AlternativesIn).Where(one => CanMatter(one, fault)),
+        ];
 
         // A workload also depends on the assumptions of other workloads with which it shares a pool.
-        AssumptionOptions[] own = [.. applied.Intersect(_assumptionsByWorkload[index])];
+        AssumptionOptions[] own = [.. applied.Intersect(AssumptionsByWorkload[index])];
         AssumptionOptions[] candidates = own.Length > 0 ? own : applied;
 
         // If the two-sided alternatives were also in a set that changed nothing, the others made the difference.
@@ -127,6 +155,17 @@ internal sealed class SurveyCells(SurveyPlan plan)
             ? oneSided
             : candidates;
     }
+
+    /// <summary>A location matters only if a place fails, and a failover only if its store may fail.</summary>
+    private bool CanMatter(AssumptionOptions assumption, SingleFault fault) =>
+        fault.Place is not null
+        || (
+            assumption.Alternative is not null
+            && (
+                assumption.Path!.Split('.') is not [.., "election-timeout" or "by-hand"]
+                || fault.Component == Assumptions.ComponentOf(assumption, plan.Cell)
+            )
+        );
 
     private static bool Differ(WorkloadEffect one, WorkloadEffect other) =>
         SurveyCell.ErrorsDiffer(one, other)
@@ -140,7 +179,8 @@ internal sealed class SurveyCells(SurveyPlan plan)
             .. assumptions
                 .Select(one => one.Id)
                 .Distinct(StringComparer.Ordinal)
-                .OrderBy(id => id.Length)
+                .OrderBy(id => id[0])
+                .ThenBy(id => id.Length)
                 .ThenBy(id => id, StringComparer.Ordinal),
         ];
 }

@@ -82,6 +82,16 @@ internal static class SurveyNotes
             ]
             : [];
 
+    /// <summary>Explains the cells of a skeleton that do not say "may affect".</summary>
+    public static IEnumerable<string> SkeletonLegendOf(IEnumerable<SurveyRow> rows) =>
+        rows.SelectMany(row => row.Cells).Any(cell => cell.Certainty != Certainty.MayAffect)
+            ?
+            [
+                "'unknown' means that no known call leads to the component, and '-' that only other workloads are "
+                    + "known to reach it.",
+            ]
+            : [];
+
     /// <summary>Explains a recovery of <c>never</c> if any cell has it.</summary>
     public static IEnumerable<string> RecoveryLegendOf(
         IEnumerable<SurveyRow> rows,
@@ -125,8 +135,8 @@ internal static class SurveyNotes
             cell.Options.Assumptions.Count == 0 || cell.Programs.Count > 0
                 ? null
                 : "Nodes have no rows, because traces do not show which processes share one.",
-            PlaceFaults.UnusedNote(cell.Options.Topology, census),
-            PlaceFaults.SinglePlaceNote(cell.Options.Topology),
+            PlaceFaults.UnusedNote(plan.Locations.KnownTopology, census),
+            PlaceFaults.SinglePlaceNote(plan.Locations.KnownTopology),
         ];
         return caveats.OfType<string>();
     }
@@ -157,7 +167,15 @@ internal static class SurveyNotes
                 yield return $"{name} violates {string.Join(", ", effect.Violated)} even without a fault.";
             }
 
-            if (effect is { LostWrites: not null, Checked.Count: 0 })
+            if (
+                effect is { LostWrites: not null, Checked.Count: 0 }
+                && ComponentGraph.PrimaryStoreOf(
+                    cell.Components,
+                    cell.Workloads[index].Target,
+                    cell.Workloads[index].Endpoint
+                )
+                    is not null
+            )
             {
                 yield return $"The consistency of {name} is not checked, because 'check' names no model for it.";
             }

@@ -53,6 +53,8 @@ internal sealed class SurveyPlan
     /// <summary>The paths of the autoscalers that are removed from an imported scenario.</summary>
     public IReadOnlyList<string> DisabledAutoscalers { get; }
 
+    public AssumedLocations Locations => new(Cell);
+
     /// <summary>Whether only the dependencies between the components are known.</summary>
     public bool IsSkeleton => Cell.Options.Assumptions.Any(one => one.Marks == AssumptionMark.Skeleton);
 
@@ -65,19 +67,22 @@ internal sealed class SurveyPlan
         {
             ([], []) => [],
             ([], _) => [AlternativeEffect.Worse],
-            (var better, var worse) when worse.Count == 0 || worse.SequenceEqual(better) =>
-            [
-                AlternativeEffect.Better,
-            ],
+            (var better, var worse)
+                when worse.Count == 0
+                    || (
+                        worse.SequenceEqual(better) && worse.TrueForAll(one => one.Alternative is not null)
+                    ) => [AlternativeEffect.Better],
             _ => [AlternativeEffect.Better, AlternativeEffect.Worse],
         };
 
     /// <summary>Returns the assumptions whose alternatives make up the most or least favourable case.</summary>
     public IEnumerable<AssumptionOptions> AlternativesIn(AlternativeEffect set) =>
-        Cell.Options.Assumptions.Where(one =>
-            one.Alternative is not null
-            && (one.AlternativeIs == set || one.AlternativeIs == AlternativeEffect.Either)
-        );
+        Cell
+            .Options.Assumptions.Where(one =>
+                one.Alternative is not null
+                && (one.AlternativeIs == set || one.AlternativeIs == AlternativeEffect.Either)
+            )
+            .Concat(Locations.In(set));
 
     /// <summary>Runs the baseline until the faults start, and returns its replicas or null if cancelled.</summary>
     /// <exception cref="CommandFailure">The scenario is invalid with the survey's times.</exception>
@@ -116,6 +121,11 @@ internal sealed class SurveyPlan
     {
         SimDuration? repair = fault.IsPermanent ? null : Schedule.Repair;
         ScenarioDocument scenario = alternatives is { } set ? TemplateWith(set) : _template;
+        if (alternatives is not null && fault.Place is { } place)
+        {
+            scenario = Locations.Apply(scenario, place, alternatives.Value);
+        }
+
         scenario = WithLoadUntil(scenario, Schedule.RecoveryPeriodOf(fault).End);
         string times = $"at: {Schedule.Start}" + (repair is { } end ? $", for: {end - Schedule.Start}" : "");
         return fault == SingleFault.None

@@ -110,7 +110,13 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
         );
         if (plan.IsSkeleton)
         {
-            return variant with { Rows = rows.OfSkeleton(target.Faults), IsSkeleton = true };
+            IReadOnlyList<SurveyRow> paths = rows.OfSkeleton(target.Faults);
+            return variant with
+            {
+                Rows = paths,
+                IsSkeleton = true,
+                Notes = [.. SurveyNotes.SkeletonLegendOf(paths)],
+            };
         }
 
         Dictionary<string, DerivedOutcome<FaultMeasurement>[]> outcomes = RunFaults(target, variant.Label);

@@ -36,8 +36,10 @@ public sealed record AssumptionOptions : IValidatedOptions
 
     [Option(
         "How 'simlab survey' marks the affected results: lower-bound for an assumed pool size, suspect if "
-            + "the model does not match measurements, unknown to hide the numbers, or skeleton if only "
-            + "the dependencies are known."
+            + "the model does not match measurements, unknown to hide the numbers, skeleton if only "
+            + "the dependencies are known, or fallback if the failure of the component in 'path' causes load that "
+            + "is not modelled. With location, the 'runs-on' or 'primary' in 'path' is also tried inside each failed "
+            + "place, and a region in 'path' never fails."
     )]
     public AssumptionMark Marks { get; init; }
 
@@ -58,6 +60,17 @@ public sealed record AssumptionOptions : IValidatedOptions
         if (Path is not null && Value is null)
         {
             yield return ("path", "'path' requires 'value', the value that is assumed");
+        }
+
+        if (
+            Marks == AssumptionMark.Location
+            && Path?.Split('.') is not ([.., "runs-on" or "primary"] or ["topology", "regions", _])
+        )
+        {
+            yield return (
+                "marks",
+                "'location' requires the path of a 'runs-on', a 'primary-backup.primary' or a region"
+            );
         }
 
         if (Path is null && Alternative is not null)
@@ -102,4 +115,10 @@ public enum AssumptionMark
 
     /// <summary>Only the dependencies between components are known, and no times or rates.</summary>
     Skeleton,
+
+    /// <summary>The effects of a component's failure are lower bounds, because its fallback is not known.</summary>
+    Fallback,
+
+    /// <summary>The location of a component or of its primary is not known.</summary>
+    Location,
 }
