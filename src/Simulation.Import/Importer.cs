@@ -1,6 +1,7 @@
 using Simulation.Import.Facts;
 using Simulation.Import.Inference;
 using Simulation.Import.Input;
+using Simulation.Import.Layout;
 using Simulation.Import.Manifests;
 using Simulation.Import.Model;
 using Simulation.Import.Requests;
@@ -113,22 +114,23 @@ internal static class Importer
                 .ToHashSet(StringComparer.Ordinal)
         );
         RequireServices(model, options);
+        StorePlanner.Recognize(model);
         FactsMerger stated = new(facts, model, log);
         stated.AddCalls();
         if (model.IsSkeleton)
         {
-            Skeleton.AddCandidateCalls(model, log);
-            Skeleton.AddEntries(
+            Skeleton.Complete(
                 model,
                 [.. options.EntryServices.Select(facts.Rename)],
                 manifests.ExposedServices(),
-                options.Rate
+                options.Rate,
+                log
             );
         }
 
         new IstioPolicies(model, manifests.ServiceAt, log).Apply(input.Manifests);
         stated.Merge();
-        model.Services.ForEach(service => DropSettingsThatContradictReplicas(service, log));
+        Finish(model, input.Manifests, log);
         return new(
             model,
             log,
@@ -139,6 +141,16 @@ internal static class Importer
                 input.Manifests.Count
             )
         );
+    }
+
+    /// <summary>Makes the decisions that need all inputs, and lists what is left out.</summary>
+    private static void Finish(SystemModel model, ManifestSet manifests, ImportLog log)
+    {
+        Skeleton.ListUnreachable(model, log);
+        manifests.ListIgnored();
+        new LocationPlanner(model, log).Plan();
+        StorePlanner.Plan(model, log);
+        model.Services.ForEach(service => DropSettingsThatContradictReplicas(service, log));
     }
 
     private static Capture Analyze(SpanStore spans, ImportOptions options, FactsFile facts, ImportLog log) =>
@@ -162,14 +174,6 @@ internal static class Importer
             throw new ImportException(
                 "the input has no traces and no Deployment or StatefulSet. Import these manifests "
                     + "together with the workloads or the traces that they apply to."
-            );
-        }
-
-        if (model.IsSkeleton && model.Services.Count > EndpointNamer.ServicesMax)
-        {
-            throw new ImportException(
-                $"the manifests have {model.Services.Count} services, and at most {EndpointNamer.ServicesMax} "
-                    + "can be imported. Select some with --namespace."
             );
         }
 

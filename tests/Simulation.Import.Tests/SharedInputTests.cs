@@ -24,8 +24,9 @@ public sealed class SharedInputTests : ImportTestBase
                 .Select(edges => edges.Count())
         );
         Assert.Equal("frontend", Assert.Single(system.Model.Entries).Name);
+        Assert.Equal("redis-cart", Assert.Single(system.Model.Services, one => one.Store is not null).Name);
         Assert.All(
-            system.Model.Services,
+            system.Model.Services.Where(one => one.Store is null),
             service =>
                 Assert.True(
                     service.Replicas.Value == 1 && service.Deployment!.Settings["probe"].Value != "off"

@@ -63,6 +63,12 @@ internal static class ImportJson
 
     private static JsonMap Of(Edge edge) => new JsonMap().With("from", edge.From).With("to", edge.To);
 
+    private static JsonMap Of(Location location) =>
+        new JsonMap()
+            .With("cloud", location.Cloud)
+            .With("region", location.Region)
+            .With("zone", location.Zone);
+
     private static JsonMap Of(ServiceModel service) =>
         new JsonMap()
             .With("name", service.Name)
@@ -70,6 +76,8 @@ internal static class ImportJson
             .With("component", ScenarioDraft.AddressOf(service))
             .With("traced", service.IsTraced)
             .With("replicas", Of(service.Replicas))
+            .With("product", service.Store?.Product.Value.Name)
+            .With("locations", Of(service.Locations, all => all.Select(Of).ToList()))
             .With("workers", Of(service.Workers))
             .With("queue_limit", Of(service.QueueLimit))
             .With("peak_concurrency", service.PeakConcurrency)

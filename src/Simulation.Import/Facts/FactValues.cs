@@ -106,6 +106,22 @@ internal sealed partial class FactValues
                 )
         );
 
+    /// <summary>Reads one of some names.</summary>
+    public Sourced<T>? Choice<T>(YamlValue map, string key, (string Name, T Value)[] choices)
+    {
+        string text = map[key].Text ?? "";
+        int index = Array.FindIndex(choices, choice => choice.Name == text);
+        if (index < 0 && map.Has(key))
+        {
+            Report(
+                map[key],
+                $"unknown {key} '{text}'; {Suggest(text, choices.Select(choice => choice.Name))}"
+            );
+        }
+
+        return index < 0 ? null : Stated(choices[index].Value, map[key]);
+    }
+
     public Sourced<bool>? Flag(YamlValue map, string key) =>
         Read(map, key, "true or false", text => (bool.TryParse(text, out bool value), value));
 
@@ -138,10 +154,10 @@ internal sealed partial class FactValues
         );
 
     /// <summary>Reads a timeout, or "none" as a null value.</summary>
-    public Sourced<long?>? Timeout(YamlValue map) =>
+    public Sourced<long?>? Timeout(YamlValue map, string key = "timeout") =>
         Read<long?>(
             map,
-            "timeout",
+            key,
             TimeoutForm + ", or none",
             text =>
                 IsNone(text)

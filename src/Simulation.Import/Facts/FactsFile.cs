@@ -10,7 +10,9 @@ internal sealed record ServiceFacts(
     Sourced<int?>? Workers,
     Sourced<int?>? QueueLimit,
     Sourced<int>? Replicas,
-    Sourced<long>? ServiceTime
+    Sourced<long>? ServiceTime,
+    Sourced<IReadOnlyList<Location>>? Locations,
+    StoreFacts Store
 );
 
 /// <summary>What the user states about the calls from one service to another. A null member is not stated.</summary>
@@ -100,10 +102,7 @@ internal sealed class FactsFile
             values.Map(
                 service,
                 "{workers: 12, queue: {limit: 30}}",
-                "workers",
-                "queue",
-                "replicas",
-                "service-time"
+                ["workers", "queue", "replicas", "service-time", .. LocationFacts.Keys, .. StoreFacts.Keys]
             );
             values.Map(service["queue"], "{limit: 30}", "limit");
             Services.Add(
@@ -112,7 +111,9 @@ internal sealed class FactsFile
                     values.Limit(service, "workers", 1),
                     values.Limit(service["queue"], "limit", 0),
                     values.Count(service, "replicas", 1, DeploymentReader.ReplicasMax),
-                    values.Duration(service, "service-time")
+                    values.Duration(service, "service-time"),
+                    LocationFacts.Read(service, values),
+                    new(service, values)
                 )
             );
         }

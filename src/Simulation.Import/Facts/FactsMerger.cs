@@ -8,6 +8,16 @@ internal sealed class FactsMerger(FactsFile facts, SystemModel model, ImportLog 
 {
     private readonly FactValues _values = new();
 
+    /// <summary>The zones that traces and manifests name.</summary>
+    private readonly SortedSet<string> _knownZones = new(
+        model
+            .Services.SelectMany(service => service.NamedLocations)
+            .Concat(model.Locations)
+            .Select(one => one.Zone)
+            .OfType<string>(),
+        StringComparer.Ordinal
+    );
+
     /// <summary>Adds the calls that only the facts show. Call it before policies are applied to calls.</summary>
     public void AddCalls()
     {
@@ -93,6 +103,12 @@ internal sealed class FactsMerger(FactsFile facts, SystemModel model, ImportLog 
             stated.Replicas,
             count => $"{count}"
         );
+        if (stated.Locations is { } locations)
+        {
+            LocationFacts.Apply(locations, service, _knownZones, log);
+        }
+
+        stated.Store.Apply(service, _values, log);
         if (
             service.PeakConcurrency
             > stated.Workers?.Value * (service.IsTraced ? 1L : service.Replicas.Value)

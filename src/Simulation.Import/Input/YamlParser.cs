@@ -39,13 +39,14 @@ internal sealed class YamlParser
     }
 
     /// <summary>Returns the documents that are not empty.</summary>
+    /// <param name="onDocument">Sees each document as soon as it is read, so that it can enforce a limit.</param>
     /// <exception cref="ImportException">The text is not valid YAML.</exception>
-    public static List<YamlValue> Parse(string file, string text)
+    public static List<YamlValue> Parse(string file, string text, Action<YamlValue>? onDocument = null)
     {
         YamlParser parser = new(file, text);
         try
         {
-            return parser.ReadDocuments();
+            return parser.ReadDocuments(onDocument);
         }
         catch (YamlException error)
         {
@@ -83,13 +84,14 @@ internal sealed class YamlParser
     private YamlValue Here() =>
         new(_file, _parser.Current?.Start.Line ?? 1, _parser.Current?.Start.Column ?? 1);
 
-    private List<YamlValue> ReadDocuments()
+    private List<YamlValue> ReadDocuments(Action<YamlValue>? onDocument)
     {
         List<YamlValue> documents = [];
         _parser.Consume<StreamStart>();
         while (_parser.TryConsume<DocumentStart>(out _))
         {
             documents.Add(ReadValue(0));
+            onDocument?.Invoke(documents[^1]);
             _parser.Consume<DocumentEnd>();
         }
 

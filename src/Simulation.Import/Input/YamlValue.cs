@@ -13,6 +13,9 @@ internal sealed record YamlValue(string File, long Line, long Column)
     /// <summary>Whether the value is missing, null, <c>[]</c> or <c>{}</c>.</summary>
     public bool IsEmpty => Text is null && Items.Count == 0 && Entries.Count == 0;
 
+    /// <summary>Whether the value is false in YAML 1.1, which kubectl reads.</summary>
+    public bool IsFalse => Text?.ToUpperInvariant() is "FALSE" or "NO" or "N" or "OFF";
+
     /// <summary>The file name and line, without the folder, so that it does not depend on the current folder.</summary>
     public string Location => $"{Path.GetFileName(File)}:{Line}";
 

@@ -35,6 +35,11 @@ internal static partial class DeploymentReader
                 : (count > max ? max : min, autoscaler.Root.Location);
         }
 
+        if (versions[0].Operated is { } operated)
+        {
+            return operated.Replicas;
+        }
+
         (int Count, string Location)[] counts = [.. versions.Select(Of)];
         return new(
             Math.Min(counts.Sum(one => one.Count), ReplicasMax),
@@ -107,10 +112,7 @@ internal static partial class DeploymentReader
                 "resource limits",
                 one => one.Containers.Any(container => !container["resources"]["limits"].IsEmpty)
             ),
-            (
-                "affinity and topology spread",
-                one => !one.Pod["affinity"].IsEmpty || !one.Pod["topologySpreadConstraints"].IsEmpty
-            ),
+            ("scheduling rules other than for zones and regions", PlacementReader.HasOtherRules),
         ];
         foreach (
             (string what, Func<Workload, bool> isUsed) in omissions.Where(omission =>

@@ -16,6 +16,15 @@ internal sealed class ManifestMerger(
 {
     private readonly List<Workload> _workloads = Workload.FindAll(manifests, log);
     private readonly Dictionary<Workload, ServiceModel> _matches = [];
+    private readonly ILookup<string, ServiceModel> _byNormalName = model.Services.ToLookup(
+        service => Normalize(service.Label),
+        StringComparer.Ordinal
+    );
+
+    private ILookup<string, Workload> WorkloadsByService =>
+        field ??= _workloads
+            .SelectMany(workload => workload.Services, (workload, service) => (workload, service))
+            .ToLookup(one => one.service, one => one.workload, StringComparer.Ordinal);
 
     /// <summary>Adds the deployments, candidate edges and Istio policies to the model.</summary>
     /// <param name="statedNames">The services between which the facts file states calls. They need no traces.</param>
@@ -23,6 +32,8 @@ internal sealed class ManifestMerger(
     {
         MatchTracedServices();
         MatchByLabels();
+        MatchStores();
+        model.Locations.AddRange(PlacementReader.NodeLocations(manifests));
         AddUntracedWorkloads(statedNames);
         foreach (
             IGrouping<ServiceModel, Workload> versions in _matches.GroupBy(
@@ -32,7 +43,7 @@ internal sealed class ManifestMerger(
         )
         {
             ServiceModel service = versions.Key;
-            service.Deployment = DeploymentReader.Read([.. versions], log);
+            Describe(service, [.. versions]);
             Sourced<int> replicas = DeploymentReader.ReplicasOf([.. versions]);
             if (replicas.Value == 0)
             {
@@ -102,8 +113,7 @@ internal sealed class ManifestMerger(
     private static string Normalize(string name) =>
         string.Concat(name.Where(char.IsLetterOrDigit)).ToUpperInvariant();
 
-    private IEnumerable<Workload> Behind(string serviceName) =>
-        _workloads.Where(workload => workload.Services.Exists(service => service.Name == serviceName));
+    private IEnumerable<Workload> Behind(string serviceName) => WorkloadsByService[serviceName];
 
     /// <summary>
     /// Finds a service by name, ignoring case and punctuation. Istio adds the namespace, as in "cart.shop".
@@ -111,19 +121,56 @@ internal sealed class ManifestMerger(
     private ServiceModel? FindByName(string name, bool withNamespace = false) =>
         withNamespace
             ? model.Services.Find(service => service.Label.Split('.') is [var first, _] && first == name)
-            : model.FindService(name)
-                ?? model.Services.Find(service => Normalize(service.Label) == Normalize(name));
+            : model.FindService(name) ?? _byNormalName[Normalize(name)].FirstOrDefault();
+
+    private void Describe(ServiceModel service, Workload[] versions)
+    {
+        service.Deployment = versions[0].Operated is null ? DeploymentReader.Read(versions, log) : null;
+        service.Store = service.IsTraced ? null : StoreMatcher.StoreOf(versions[0]);
+        service.HasUnmodelledState = !service.IsTraced && versions[0].Manifest.Kind == "StatefulSet";
+        service.PlacementRules.AddRange(
+            versions.Select(one => PlacementReader.Read(one, DeploymentReader.ReplicasOf([one]).Value))
+        );
+    }
+
+    /// <summary>Matches the remaining stores by their addresses, by their names and then by their products.</summary>
+    private void MatchStores()
+    {
+        List<ServiceModel> peers = [.. model.Services.Except(_matches.Values).Where(one => !one.IsTraced)];
+        foreach (Workload workload in _workloads.Where(one => !_matches.ContainsKey(one)))
+        {
+            (ServiceModel Peer, bool IsReadOnly)[] found = [.. StoreMatcher.PeersOf(workload, peers)];
+            ServiceModel? named = FindByName(rename(workload.ServiceName));
+            if ((found.FirstOrDefault().Peer ?? peers.Find(peer => peer == named)) is { } match)
+            {
+                _matches[workload] = match;
+                peers.Remove(match);
+                workload.Operated?.Store.OtherAddresses.AddRange(found.Skip(1));
+                workload.Operated?.Store.StandbyReads.UnionWith(
+                    found is [(_, true), ..] ? match.Endpoints : []
+                );
+            }
+        }
+
+        foreach (
+            (Workload workload, ServiceModel peer) in StoreMatcher.PairByProduct(
+                [.. _workloads.Except(_matches.Keys)],
+                peers
+            )
+        )
+        {
+            _matches[workload] = peer;
+            log.Warnings.Add(
+                $"{peer.Name} is taken to be {workload.Manifest}, the only workload of that product"
+            );
+        }
+    }
 
     private void MatchTracedServices()
     {
-        foreach (Workload workload in _workloads)
+        foreach (Workload workload in _workloads.Where(one => one.Operated is null))
         {
-            string[] names =
-            [
-                workload.Name,
-                workload.ServiceName,
-                .. workload.Services.Select(service => service.Name),
-            ];
+            string[] names = [workload.Name, workload.ServiceName, .. workload.Services];
             ServiceModel? match =
                 model.Services.Find(service => service.TracedWorkloads.Contains(workload.Name))
                 ?? TelemetryNames
@@ -131,9 +178,7 @@ internal sealed class ManifestMerger(
                     .Concat(names)
                     .Select(name => FindByName(rename(name)) ?? FindByName(name, withNamespace: true))
                     .FirstOrDefault(found => found is not null)
-                ?? model.Services.Find(service =>
-                    workload.Services.Exists(one => service.Hosts.Contains(one.Name))
-                );
+                ?? model.Services.Find(service => workload.Services.Exists(service.Hosts.Contains));
             if (match is not null)
             {
                 _matches[workload] = match;
@@ -147,14 +192,18 @@ internal sealed class ManifestMerger(
     /// </summary>
     private void MatchByLabels()
     {
+        ILookup<ServiceModel?, Workload> labelled = _workloads
+            .SelectMany(TelemetryNames.Labelled, (workload, label) => (workload, label))
+            .ToLookup(
+                one => FindByName(one.label) ?? FindByName(one.label, withNamespace: true),
+                one => one.workload
+            );
         foreach (ServiceModel service in model.Services.Except(_matches.Values).ToList())
         {
-            List<Workload> versions = _workloads.FindAll(workload =>
-                !_matches.ContainsKey(workload)
-                && TelemetryNames
-                    .Labelled(workload)
-                    .Any(label => (FindByName(label) ?? FindByName(label, withNamespace: true)) == service)
-            );
+            List<Workload> versions =
+            [
+                .. labelled[service].Distinct().Where(one => !_matches.ContainsKey(one)),
+            ];
             if (versions.TrueForAll(workload => workload.ServiceName == versions[0].ServiceName))
             {
                 versions.ForEach(workload => _matches[workload] = service);
@@ -162,8 +211,24 @@ internal sealed class ManifestMerger(
         }
     }
 
+    private void RequireFewServices()
+    {
+        int count = _workloads
+            .Select(one => rename(one.ServiceName))
+            .Distinct(StringComparer.Ordinal)
+            .Count(name => !RootClassifier.IsLoadGeneratorName(name));
+        if (model.IsSkeleton && count > EndpointNamer.ServicesMax)
+        {
+            throw new ImportException(
+                $"the manifests have {count} services, and at most {EndpointNamer.ServicesMax} "
+                    + "can be imported. Select some with --namespace."
+            );
+        }
+    }
+
     private void AddUntracedWorkloads(IReadOnlySet<string> statedNames)
     {
+        RequireFewServices();
         List<string> leftOut = [];
         foreach (
             IGrouping<string, Workload> versions in _workloads

@@ -1,9 +1,10 @@
 using Simulation.Import.Input;
+using Simulation.Import.Model;
 
 namespace Simulation.Import.Manifests;
 
 /// <summary>A Kubernetes or Istio object.</summary>
-/// <param name="Kind">The object's kind.</param>
+/// <param name="Kind">The object's kind, followed by its API group if several projects use that kind.</param>
 /// <param name="Name">The object's name.</param>
 /// <param name="Namespace">The namespace, or null if the manifest leaves it to kubectl.</param>
 /// <param name="Root">The whole document.</param>
@@ -22,7 +23,13 @@ internal sealed record Manifest(string Kind, string Name, string? Namespace, Yam
 /// <param name="onlyNamespace">The namespace to keep, or null for all. Objects without one are always kept.</param>
 internal sealed class ManifestSet(string? onlyNamespace, ImportLog log)
 {
+    private const int WorkloadsMax = 5000;
+    private const int NamesMax = 3;
+
     private readonly SortedDictionary<string, Manifest> _objects = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _readKinds = new(StringComparer.Ordinal);
+    private readonly List<Manifest> _secrets = [];
+    private int _workloadCount;
 
     /// <summary>The number of objects in the selected namespace.</summary>
     public int Count { get; private set; }
@@ -30,8 +37,29 @@ internal sealed class ManifestSet(string? onlyNamespace, ImportLog log)
     /// <summary>The namespaces of all objects, including those that were left out.</summary>
     public SortedSet<string> Namespaces { get; } = new(StringComparer.Ordinal);
 
-    public IEnumerable<Manifest> OfKind(params string[] kinds) =>
-        _objects.Values.Where(one => kinds.Contains(one.Kind, StringComparer.Ordinal));
+    /// <summary>Returns the objects of some kinds, which then no longer count as ignored.</summary>
+    public IEnumerable<Manifest> OfKind(params string[] kinds)
+    {
+        _readKinds.UnionWith(kinds);
+        return _objects.Values.Where(one => kinds.Contains(one.Kind, StringComparer.Ordinal));
+    }
+
+    /// <summary>Lists each kind that nothing has read. Call it when the model is complete.</summary>
+    public void ListIgnored()
+    {
+        string[] kinds =
+        [
+            .. from one in _objects.Values.Concat(_secrets)
+            where !_readKinds.Contains(one.Kind)
+            group one.Name by one.Kind into names
+            let isLong = names.Count() > NamesMax || names.Contains("")
+            select $"{names.Key} ({(isLong ? $"{names.Count()}" : string.Join(", ", names))})",
+        ];
+        if (kinds.Length > 0)
+        {
+            log.NotModelled.Add($"Kubernetes objects of other kinds: {string.Join(", ", kinds)}");
+        }
+    }
 
     /// <summary>Adds the objects of a YAML or JSON file.</summary>
     /// <exception cref="ImportException">The file is malformed or is not a rendered manifest.</exception>
@@ -40,9 +68,9 @@ internal sealed class ManifestSet(string? onlyNamespace, ImportLog log)
         List<YamlValue> documents;
         try
         {
-            documents = YamlParser.Parse(file, text);
+            documents = YamlParser.Parse(file, text, CountWorkloads);
         }
-        catch (ImportException) when (TemplateLine(text) is { } line)
+        catch (ImportException) when (_workloadCount <= WorkloadsMax && TemplateLine(text) is { } line)
         {
             throw new UnsupportedFileException($"{file}:{line}: {FormatAdvice.Helm}");
         }
@@ -91,6 +119,32 @@ internal sealed class ManifestSet(string? onlyNamespace, ImportLog log)
             ? FormatAdvice.Helm
         : FormatAdvice.Unknown;
 
+    /// <summary>Tells a Knative Service from a core one, and CloudNativePG's Cluster from others.</summary>
+    private static string KindOf(YamlValue root) =>
+        root["kind"].Text is "Service" or "Cluster" or "Node" or "Kafka" or "Pooler"
+        && root["apiVersion"].Text?.Split('/') is [var group, _]
+        && group.Contains('.', StringComparison.Ordinal)
+            ? $"{root["kind"].Text}.{group}"
+            : root["kind"].Text!;
+
+    private void CountWorkloads(YamlValue document)
+    {
+        _workloadCount += ItemsOf(document)
+            .Count(one =>
+                one["kind"].Text is "Deployment" or "StatefulSet"
+                && (
+                    onlyNamespace is null
+                    || (one["metadata"]["namespace"].Text ?? onlyNamespace) == onlyNamespace
+                )
+            );
+        if (_workloadCount > WorkloadsMax)
+        {
+            throw document.Error(
+                $"at most {Numbers.Count(WorkloadsMax, "workload")} can be read. Select some with --namespace."
+            );
+        }
+    }
+
     private void Add(YamlValue root)
     {
         if (root.Entries.Where(entry => entry.Key.Text == "kind").Skip(1).FirstOrDefault().Key is { } second)
@@ -100,7 +154,7 @@ internal sealed class ManifestSet(string? onlyNamespace, ImportLog log)
 
         YamlValue metadata = root["metadata"];
         Manifest manifest = new(
-            root["kind"].Text!,
+            KindOf(root),
             (metadata["name"].Text ?? metadata["generateName"].Text ?? "").ReplaceLineEndings(" "),
             metadata["namespace"].Text,
             root
@@ -117,7 +171,11 @@ internal sealed class ManifestSet(string? onlyNamespace, ImportLog log)
 
         Count++;
         string key = $"{manifest.Kind} {manifest.Name} {manifest.Namespace}";
-        if (manifest.Kind != "Secret" && !_objects.TryAdd(key, manifest))
+        if (manifest.Kind == "Secret")
+        {
+            _secrets.Add(manifest with { Name = "", Root = new(root.File, root.Line, root.Column) });
+        }
+        else if (!_objects.TryAdd(key, manifest))
         {
             log.Warnings.Add(
                 $"{manifest} is declared more than once; using {_objects[key].Root.Location} and not {root.Location}"

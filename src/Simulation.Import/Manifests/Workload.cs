@@ -1,20 +1,31 @@
 using Simulation.Import.Input;
+using Simulation.Import.Model;
+using Simulation.Kernel.Options;
 
 namespace Simulation.Import.Manifests;
 
 /// <summary>A Deployment or similar object, with the objects that refer to it.</summary>
 internal sealed class Workload(Manifest manifest)
 {
+    private const int SuggestionsMax = 50;
+
     public Manifest Manifest => manifest;
 
     public string Name => manifest.Name;
 
-    public YamlValue Pod => manifest.Spec["template"]["spec"];
+    /// <summary>The pod's spec, or the part of an operator's resource that has its scheduling keys.</summary>
+    public YamlValue Pod { get; init; } = manifest.Spec["template"]["spec"];
+
+    /// <summary>The store that an operator runs, with its number of pods, or null for an ordinary workload.</summary>
+    public (StoreModel Store, Sourced<int> Replicas)? Operated { get; init; }
+
+    /// <summary>The names of the Services that lead only to standbys.</summary>
+    public IReadOnlyList<string> StandbyServices { get; init; } = [];
 
     public IReadOnlyList<YamlValue> Containers => Pod["containers"].Items;
 
-    /// <summary>The Services that select the pods.</summary>
-    public List<Manifest> Services { get; } = [];
+    /// <summary>The names of the Services that select the pods.</summary>
+    public List<string> Services { get; init; } = [];
 
     /// <summary>The name of the service that the workload is a version of, such as reviews for reviews-v2.</summary>
     public string ServiceName { get; set; } = manifest.Name;
@@ -48,13 +59,21 @@ internal sealed class Workload(Manifest manifest)
                 .Select(one => new Workload(one)),
         ];
         RequireNames(workloads, manifests);
-        LinkServices(workloads, manifests, log);
+        List<Workload> operated = OperatorReader.FindAll(manifests, log);
+        RequireNames(operated, manifests);
+        ILookup<(string?, string?), Workload> byLabel = workloads
+            .SelectMany(
+                workload => workload.PodMetadata["labels"].Entries,
+                (workload, label) => (Label: (label.Key.Text, label.Value.Text), Workload: workload)
+            )
+            .ToLookup(one => one.Label, one => one.Workload);
+        HashSet<string> ofOperators = [.. operated.SelectMany(workload => workload.Services)];
+        LinkServices(byLabel, manifests.OfKind("Service").Where(one => !ofOperators.Contains(one.Name)), log);
+        NameServices(workloads, operated);
         LinkAutoscalers(workloads, manifests, log);
         foreach (Manifest budget in manifests.OfKind("PodDisruptionBudget"))
         {
-            List<Workload> selected = workloads.FindAll(workload =>
-                workload.IsSelected(budget, budget.Spec["selector"]["matchLabels"])
-            );
+            List<Workload> selected = Select(byLabel, budget, budget.Spec["selector"]["matchLabels"]);
             selected.ForEach(workload => workload.Budget ??= budget);
             if (selected.Count == 0)
             {
@@ -62,12 +81,7 @@ internal sealed class Workload(Manifest manifest)
             }
         }
 
-        foreach (Manifest other in manifests.OfKind("DaemonSet", "Job", "CronJob", "ScaledObject"))
-        {
-            log.NotModelled.Add($"{other} ({other.Root.Location})");
-        }
-
-        return workloads;
+        return [.. workloads, .. operated];
     }
 
     private static void RequireNames(List<Workload> workloads, ManifestSet manifests)
@@ -95,37 +109,60 @@ internal sealed class Workload(Manifest manifest)
         }
     }
 
-    private static void LinkServices(List<Workload> workloads, ManifestSet manifests, ImportLog log)
+    /// <summary>Returns the workloads that a selector matches, and tests only those with its rarest label.</summary>
+    private static List<Workload> Select(
+        ILookup<(string?, string?), Workload> byLabel,
+        Manifest owner,
+        YamlValue selector
+    ) =>
+        [
+            .. selector
+                .Entries.Select(label => byLabel[(label.Key.Text, label.Value.Text)])
+                .MinBy(candidates => candidates.Count())
+                ?.Distinct()
+                .Where(workload => workload.Manifest.IsBeside(owner) && workload.HasLabels(selector))
+                ?? [],
+        ];
+
+    private static void LinkServices(
+        ILookup<(string?, string?), Workload> byLabel,
+        IEnumerable<Manifest> services,
+        ImportLog log
+    )
     {
-        foreach (
-            Manifest service in manifests.OfKind("Service").OrderByDescending(service => service.Name.Length)
-        )
+        foreach (Manifest service in services.OrderByDescending(service => service.Name.Length))
         {
-            List<Workload> selected = workloads.FindAll(workload =>
-                workload.IsSelected(service, service.Spec["selector"])
-            );
-            selected.ForEach(workload => workload.Services.Add(service));
+            List<Workload> selected = Select(byLabel, service, service.Spec["selector"]);
+            selected.ForEach(workload => workload.Services.Add(service.Name));
             if (selected.Count == 0 && !service.Spec["selector"].IsEmpty)
             {
                 log.Warnings.Add($"{service.Root.Location}: {service} selects no workload");
             }
         }
+    }
 
+    private static void NameServices(List<Workload> workloads, List<Workload> operated)
+    {
         foreach (Workload workload in workloads)
         {
             // The Service with the shortest name that the workload's name extends is the one for all versions.
             workload.ServiceName =
-                workload
-                    .Services.FindLast(service =>
-                        $"{workload.Name}-".StartsWith($"{service.Name}-", StringComparison.Ordinal)
-                    )
-                    ?.Name
-                ?? workload.Name;
+                workload.Services.FindLast(service =>
+                    $"{workload.Name}-".StartsWith($"{service}-", StringComparison.Ordinal)
+                ) ?? workload.Name;
         }
+
+        // A database is often named after its application.
+        HashSet<string> taken = [.. workloads.Select(workload => workload.ServiceName)];
+        operated.ForEach(store => store.ServiceName = taken.Add(store.Name) ? store.Name : store.Services[0]);
     }
 
     private static void LinkAutoscalers(List<Workload> workloads, ManifestSet manifests, ImportLog log)
     {
+        ILookup<string, Workload> byName = workloads.ToLookup(
+            workload => workload.Name,
+            StringComparer.Ordinal
+        );
         static string? TargetOf(Manifest autoscaler) => autoscaler.Spec["scaleTargetRef"]["name"].Text;
         foreach (
             Manifest autoscaler in manifests
@@ -134,7 +171,7 @@ internal sealed class Workload(Manifest manifest)
         )
         {
             Workload? Find(string? name) =>
-                workloads.Find(workload => workload.Name == name && workload.Manifest.IsBeside(autoscaler));
+                byName[name ?? ""].FirstOrDefault(workload => workload.Manifest.IsBeside(autoscaler));
             Workload? target = Find(TargetOf(autoscaler));
             if (target is { Autoscaler: null })
             {
@@ -150,18 +187,23 @@ internal sealed class Workload(Manifest manifest)
             }
             else
             {
-                log.Warnings.Add(
-                    $"{autoscaler.Root.Location}: {autoscaler} is left out, because its "
-                        + "target is missing or has another autoscaler"
-                );
+                string cause = target is null
+                    ? $"no workload is named '{TargetOf(autoscaler)}'{Suggest(TargetOf(autoscaler))}"
+                    : $"{target.Name} already has {target.Autoscaler}";
+                log.Warnings.Add($"{autoscaler.Root.Location}: {autoscaler} is left out, because {cause}");
             }
         }
+
+        // Each suggestion compares all names, so only the first warnings get one.
+        string Suggest(string? name) =>
+            byName.Contains(name ?? "") ? " in its namespace"
+            : log.Warnings.Count < SuggestionsMax
+            && Spelling.Nearest(name ?? "", [.. byName.Select(same => same.Key)]) is { } nearest
+                ? $"; did you mean '{nearest}'?"
+            : "";
     }
 
-    private bool IsSelected(Manifest owner, YamlValue selector) =>
-        selector.Entries.Count > 0
-        && manifest.IsBeside(owner)
-        && selector.Entries.All(label =>
-            PodMetadata["labels"][label.Key.Text ?? ""].Text == label.Value.Text
-        );
+    /// <summary>Returns whether the pods have all labels of a map.</summary>
+    public bool HasLabels(YamlValue labels) =>
+        labels.Entries.All(label => PodMetadata["labels"][label.Key.Text ?? ""].Text == label.Value.Text);
 }

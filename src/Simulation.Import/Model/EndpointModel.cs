@@ -29,10 +29,13 @@ internal sealed class EndpointModel(ServiceModel service, string name, string ro
     public List<Step> Steps { get; } = [];
 
     /// <summary>Returns whether this endpoint is the other one or calls it, directly or not.</summary>
-    public bool Reaches(EndpointModel other)
+    public bool Reaches(EndpointModel other) => ReachedFrom([this]).Contains(other);
+
+    /// <summary>Returns some endpoints and all that they call, directly or not.</summary>
+    public static HashSet<EndpointModel> ReachedFrom(IEnumerable<EndpointModel> starts)
     {
-        HashSet<EndpointModel> seen = [this];
-        Stack<EndpointModel> open = new([this]);
+        HashSet<EndpointModel> seen = [.. starts];
+        Stack<EndpointModel> open = new(seen);
         while (open.TryPop(out EndpointModel? next))
         {
             foreach (Dependency dependency in next.Dependencies.Where(call => seen.Add(call.Target)))
@@ -41,7 +44,7 @@ internal sealed class EndpointModel(ServiceModel service, string name, string ro
             }
         }
 
-        return seen.Contains(other);
+        return seen;
     }
 }
 

@@ -20,8 +20,20 @@ internal sealed class ServiceModel(string name, string label)
 
     public Sourced<int> Replicas { get; set; } = new(1);
 
-    /// <summary>The locations, which the replicas take in turn. Empty if no input gives one.</summary>
+    /// <summary>The locations, which the replicas take in turn. Empty if unknown, or if outside all.</summary>
     public Sourced<IReadOnlyList<Location>> Locations { get; set; } = new([]);
+
+    /// <summary>The rule of each Kubernetes workload that runs the service.</summary>
+    public List<PlacementRule> PlacementRules { get; } = [];
+
+    public IEnumerable<Location> NamedLocations =>
+        Locations.Value.Concat(PlacementRules.SelectMany(rule => rule.Named));
+
+    /// <summary>The settings of a database, cache or broker, or null for a stateless service.</summary>
+    public StoreModel? Store { get; set; }
+
+    /// <summary>Whether the service holds data, but is modelled as if any replica served any request.</summary>
+    public bool HasUnmodelledState { get; set; }
 
     /// <summary>The <c>db.system.name</c> of the calls to the service, in lowercase, or null.</summary>
     public string? DatabaseSystem { get; set; }

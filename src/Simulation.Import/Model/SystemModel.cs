@@ -17,6 +17,9 @@ internal sealed class SystemModel
     /// <summary>The calls that manifests suggest and that neither a trace nor a fact confirms.</summary>
     public SortedSet<Edge> CandidateEdges { get; } = [];
 
+    /// <summary>The zones, and the regions without zones. Empty if no input names one.</summary>
+    public List<Location> Locations { get; } = [];
+
     public Sourced<long> ClientTimeout { get; set; } = new(10_000_000_000);
 
     /// <summary>The fraction of requests that the traces contain, or NaN if a rate limit chose them.</summary>

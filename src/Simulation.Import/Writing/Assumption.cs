@@ -1,3 +1,5 @@
+using Simulation.Import.Model;
+
 namespace Simulation.Import.Writing;
 
 /// <summary>A kind of assumption. Its id is the same in every import, so that a facts file can refer to it.</summary>
@@ -78,6 +80,61 @@ internal sealed record Assumption(string Id, string Reason, string? Effect = nul
 
     /// <summary>The number in the id of the first assumption that the self-check adds.</summary>
     public const int FirstCheckNumber = 20;
+
+    public static readonly Assumption Outside = new(
+        "L1",
+        "Clients, control planes and what is in no known place survive the loss of a place.",
+        Marks: "location"
+    );
+    public static readonly Assumption Location = new(
+        "L2",
+        "Replicas in unknown zones are not all in the one that fails. State their 'zones'.",
+        Marks: "location"
+    );
+    public static readonly Assumption Primary = new(
+        "L3",
+        "A primary is in the first zone of its store.",
+        Marks: "location"
+    );
+    public static readonly Assumption Balancing = new(
+        "L4",
+        "Calls go to replicas in all places, and only Kubernetes removes a lost one.",
+        "better"
+    );
+    public static readonly Assumption Stores = new(
+        "S1",
+        "A store has one shard and its product's defaults. A cache's hit ratio survives a restart."
+    );
+    public static readonly Assumption Lag = new("S2", "Standbys are asynchronous, and up to 100 ms behind.");
+    public static readonly Assumption NoFailover = new(
+        "S3",
+        "Nothing promotes a standby. State the 'product' or the 'failover' time."
+    );
+    public static readonly Assumption Detection = new(
+        "S4",
+        "CloudNativePG notices a failed primary after three readiness probes."
+    );
+    public static readonly Assumption Durability = new(
+        "S5",
+        "Redis persists each write, and a topic or queue has up to three copies."
+    );
+    public static readonly Assumption Brokers = new(
+        "S6",
+        "Each topic or queue is a separate component. Its consumers keep up, and retry until they succeed."
+    );
+    public static readonly Assumption Stateless = new(
+        "S7",
+        "Any replica of a stateful service serves any request. If that is so, state 'kind: service'.",
+        Marks: "suspect"
+    );
+    public static readonly Assumption CacheFallback = new(
+        "S8",
+        "No trace shows what a failed cache call leads to. State its 'on-miss'.",
+        Marks: "fallback"
+    );
+
+    /// <summary>Returns the comment for a value to which this assumption applies if no input gives it.</summary>
+    public string OriginOf<T>(Sourced<T> value) => value.IsAssumed ? $"assumed: {Id}" : value.Origin;
 }
 
 /// <summary>One place in a scenario where an assumption applies.</summary>

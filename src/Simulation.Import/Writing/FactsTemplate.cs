@@ -18,23 +18,16 @@ internal static class FactsTemplate
                 "To replace an assumption, remove the '# ' before its line, correct the values, and import again."
             )
             .Line()
-            .Comment(0, "Workers and queue limits are per replica. Other keys: replicas, service-time.")
+            .Comment(
+                0,
+                "Workers and queue limits are per replica. Other keys: replicas, service-time, zones."
+            )
+            .Comment(
+                0,
+                "A store also takes product, replication, lag and failover. See 'simlab explain import'."
+            )
             .Line(0, "services:");
-        foreach (ServiceModel service in model.Services)
-        {
-            string workers = service.Workers.Value is { } count ? $"{count}" : "unlimited";
-            string replicas = service.Replicas.IsAssumed ? ", replicas: 1" : "";
-            string note =
-                !service.Workers.IsAssumed ? $"workers {service.Workers.Origin}"
-                : service.PeakConcurrency is { } peak ? $"{Assumption.Workers.Id}, most seen at once: {peak}"
-                : Assumption.Workers.Id;
-            text.Line(
-                2,
-                $"# {service.Name}: {{workers: {workers}, queue: {{limit: unlimited}}{replicas}}}",
-                note
-            );
-        }
-
+        WriteServices(model, text);
         text.Line()
             .Comment(
                 0,
@@ -105,6 +98,29 @@ internal static class FactsTemplate
                 2,
                 $"# {edge}: {{probability: 100%}}",
                 $"{Assumption.Candidates.Id}, only a manifest suggests this call"
+            );
+        }
+    }
+
+    private static void WriteServices(SystemModel model, YamlText text)
+    {
+        // A store that was split off from its workers is stated through them.
+        foreach (
+            ServiceModel service in model.Services.Where(one => one.Store is null || one.Workers.IsAssumed)
+        )
+        {
+            string workers = service.Workers.Value is { } count ? $"{count}" : "unlimited";
+            string replicas = service.Replicas.IsAssumed ? $", replicas: {service.Replicas.Value}" : "";
+            string note =
+                !service.Workers.IsAssumed ? $"workers {service.Workers.Origin}"
+                : service.PeakConcurrency is { } peak ? $"{Assumption.Workers.Id}, most seen at once: {peak}"
+                : Assumption.Workers.Id;
+            text.Line(
+                2,
+                $"# {service.Name}: {{workers: {workers}, queue: {{limit: unlimited}}{replicas}}}",
+                model.Locations.Count > 0 && service.Locations.IsAssumed
+                    ? $"{note}; {Assumption.Location.Id}, add its zones"
+                    : note
             );
         }
     }

@@ -17,21 +17,32 @@ internal sealed record LoadPlan(
     /// <summary>The number of simulated calls that takes a few seconds.</summary>
     private const double CallsAffordable = 150_000;
 
+    /// <summary>The calls per second that cost as much to simulate as a topic's polls and heartbeats.</summary>
+    private const double IdleCallsPerTopic = 200;
+
     private const int SecondsMax = 3600;
+
+    /// <summary>The time in which new stores and brokers choose their leaders.</summary>
+    private const int ElectionSeconds = 5;
 
     /// <summary>Plans a run that gives each entry a few thousand requests, if that is affordable.</summary>
     public static LoadPlan For(IReadOnlyList<(Entry Entry, double Rate)> rates)
     {
         Dictionary<EndpointModel, double> known = [];
         double callsPerSecond = rates.Sum(one => one.Rate * RequestsOf(one.Entry.Endpoint, known));
+        callsPerSecond +=
+            IdleCallsPerTopic * known.Keys.Count(one => one.Service.Store?.Kind == StoreKind.MessageBroker);
         double seconds = Math.Min(
             RequestsWanted / rates.Min(one => one.Rate),
             CallsAffordable / callsPerSecond
         );
         long slowest = (rates.Max(one => one.Entry.Traced?.P99 ?? 0) / 1_000_000_000) + 1;
+        bool hasElections = known.Keys.Any(one =>
+            one.Service is { Store.Kind: StoreKind.MessageBroker } or { Store: not null, Replicas.Value: > 1 }
+        );
         return new(
             rates,
-            slowest,
+            Math.Max(slowest, hasElections ? ElectionSeconds : 0),
             rates[0].Entry.Traced is null
                 ? 60
                 : (long)

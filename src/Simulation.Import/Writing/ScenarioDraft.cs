@@ -21,6 +21,42 @@ internal sealed class ScenarioDraft(string name)
     public static string AddressOf(ServiceModel service) =>
         service.Deployment is null ? service.Name : $"{Slug.ClusterName}.{service.Name}";
 
+    /// <summary>Returns the path of a service's keys in the scenario.</summary>
+    public static string PathOf(ServiceModel service) =>
+        service.Deployment is null
+            ? $"components.{service.Name}"
+            : $"components.{Slug.ClusterName}.deployments.{service.Name}";
+
+    /// <summary>Returns the component that serves an endpoint. Each topic of a broker is a component.</summary>
+    public static string AddressOf(EndpointModel endpoint) =>
+        endpoint.Service is { Store.Kind: StoreKind.MessageBroker, Endpoints.Count: > 1 }
+            ? $"{endpoint.Service.Name}_{endpoint.Name}"
+            : AddressOf(endpoint.Service);
+
+    /// <summary>Writes the last key of an assumed value's path, and records it with its alternatives.</summary>
+    public void WriteAssumed(AssumedValue value, string? better = null, string? worse = null)
+    {
+        string[] keys = value.Path!.Split('.');
+        Text.Line(2 * (keys.Length - 1), $"{keys[^1]}: {value.Value}", $"assumed: {value.Assumption.Id}");
+        AssumedValue[] cases =
+            better == worse
+                ? [value with { Alternative = better }]
+                :
+                [
+                    value with
+                    {
+                        Alternative = better,
+                        Effect = "better",
+                    },
+                    value with
+                    {
+                        Alternative = worse,
+                        Effect = "worse",
+                    },
+                ];
+        Assumed.AddRange(cases.Where(one => one.Alternative is not null).DefaultIfEmpty(value));
+    }
+
     /// <summary>Returns the part of a table's file name that identifies an endpoint.</summary>
     public static string TableOf(EndpointModel endpoint) => $"{endpoint.Service.Name}.{endpoint.Name}";
 

@@ -15,12 +15,10 @@ internal sealed class ScenarioWriter
     private const long PodMebibytes = 250;
     private const int PodsPerNode = 100;
 
-    /// <summary>The number of replicas up to which there is a node for each.</summary>
-    private const int SpreadNodesMax = 30;
-
     private readonly SystemModel _model;
     private readonly ScenarioDraft _draft;
     private readonly YamlText _text;
+    private readonly TopologyWriter _topology;
     private readonly List<(ServiceModel Service, DeploymentModel Deployment)> _deployed;
 
     private ScenarioWriter(string name, SystemModel model)
@@ -33,6 +31,7 @@ internal sealed class ScenarioWriter
                 .Services.Where(service => service.Deployment is not null)
                 .Select(service => (service, service.Deployment!)),
         ];
+        _topology = new(_draft, model, CountNodes);
     }
 
     /// <summary>Returns the scenario with its tables and assumptions.</summary>
@@ -77,23 +76,26 @@ internal sealed class ScenarioWriter
             _deployed.Select(one => one.Deployment.MemoryMebibytes * 2).DefaultIfEmpty().Max()
         );
 
-    /// <summary>Returns a node count at which all pods fit with half of each node to spare.</summary>
-    private long CountNodes()
+    /// <summary>Returns a node count at which the pods fit with half of each node to spare.</summary>
+    /// <param name="fractionOf">Returns the fraction of a service's pods that count.</param>
+    private int CountNodes(Func<ServiceModel, double> fractionOf)
     {
         long Total(Func<DeploymentModel, long> request, long fallback) =>
             _deployed.Sum(one =>
-                (one.Deployment.Autoscaler?.Value.Max ?? one.Service.Replicas.Value)
-                * (request(one.Deployment) is > 0 and var value ? value : fallback)
+                (long)
+                    Math.Ceiling(
+                        fractionOf(one.Service)
+                            * (one.Deployment.Autoscaler?.Value.Max ?? one.Service.Replicas.Value)
+                    ) * (request(one.Deployment) is > 0 and var value ? value : fallback)
             );
 
         long[] needs =
         [
-            Math.Clamp(_model.Services.Sum(service => service.Replicas.Value), 3, SpreadNodesMax),
             (Total(one => one.CpuMillicores, PodMillicores) * 2 / MillicoresPerNode) + 1,
             (Total(one => one.MemoryMebibytes, PodMebibytes) * 2 / MebibytesPerNode) + 1,
             (Total(_ => 1, 1) * 2 / PodsPerNode) + 1,
         ];
-        return needs.Max();
+        return (int)needs.Max();
     }
 
     private void WriteHeader(LoadPlan load)
@@ -119,24 +121,40 @@ internal sealed class ScenarioWriter
             .Line(0, $"title: {YamlText.Quote(title)}")
             .Line(0, $"duration: {load.WarmupSeconds + load.Seconds}s")
             .Line(0, $"warmup: {load.WarmupSeconds}s")
-            .Line(0, "report: {store: lean}")
-            .Line()
-            .Line(0, "topology:", "network time is in the delay of each call")
-            .Line(2, $"regions: {{dc: {{nodes: {CountNodes()}}}}}")
-            .Line(2, "links: [{within: [dc], latency: 1us}]");
+            .Line(0, "report: {store: lean}");
+        _topology.Write();
     }
 
     private void WriteComponents()
     {
-        ServiceWriter services = new(_draft, Math.Max(60 * Second, _model.ClientTimeout.Value));
+        long callTimeout = Math.Max(60 * Second, _model.ClientTimeout.Value);
+        ServiceWriter services = new(_draft, _topology, callTimeout);
         _text.Line().Line(0, "components:");
-        _model.Services.FindAll(service => service.Deployment is null).ForEach(services.WriteComponent);
+        foreach (ServiceModel service in _model.Services.Where(service => service.Deployment is null))
+        {
+            switch (service.Store)
+            {
+                case null:
+                    services.WriteComponent(service);
+                    break;
+                case { Kind: StoreKind.MessageBroker }:
+                    new BrokerWriter(_draft, _topology, callTimeout).Write(service, service.Store);
+                    break;
+                default:
+                    new StoreWriter(_draft, _topology, service, service.Store).Write();
+                    break;
+            }
+        }
+
         if (_deployed.Count == 0)
         {
             return;
         }
 
-        _text.Line(2, $"{Slug.ClusterName}:").Line(4, "kind: cluster").Line(4, "runs-on: [dc]");
+        _text
+            .Line(2, $"{Slug.ClusterName}:")
+            .Line(4, "kind: cluster")
+            .Line(4, _topology.HasPlaces ? "control-plane: 3" : "runs-on: [dc]");
         if (MillicoresPerNode > NodeMillicores || MebibytesPerNode > NodeMebibytes)
         {
             string cpu = MillicoresPerNode > NodeMillicores ? $"cpu: {MillicoresPerNode}m, " : "";
@@ -164,12 +182,35 @@ internal sealed class ScenarioWriter
                         ? $"assumed: {Assumption.ClientTimeout.Id}"
                         : _model.ClientTimeout.Origin
                 )
-                .Line(4, "clients: {dc: 4}")
+                .Line(4, $"clients: {_topology.ClientsOf(entry.Endpoint.Service)}")
                 .Line(4, "mix: {read: 100%}")
                 .Line(4, "roam: 100%")
                 .Line(4, "fail-fast: true");
         }
     }
+
+    /// <summary>Returns the caches whose failure a request survives in a way that the model does not have.</summary>
+    private IEnumerable<AssumedValue> UnknownFallbacks() =>
+        from step in Step.CallsIn(
+            _model.Services.SelectMany(service => service.Endpoints).SelectMany(one => one.Steps)
+        )
+        let cache = step.Dependency.Target.Service
+        where
+            step
+                is {
+                    OnMiss: [],
+                    Dependency:
+                    { IsOptional.Value: true, IsAsync.Value: false, Target.Writes: false, OnMiss: null }
+                }
+            && (
+                step.Dependency.IsLookup
+                || cache.Store is { Kind: StoreKind.Cache } or { Product.Value.System: "redis" }
+            )
+        select new AssumedValue(Assumption.CacheFallback, step.Dependency.Edge.ToString())
+        {
+            Path = ScenarioDraft.PathOf(cache),
+            Value = "no fallback",
+        };
 
     private void WriteAssumptions(IReadOnlyList<EntryCheck> checks)
     {
@@ -195,11 +236,13 @@ internal sealed class ScenarioWriter
                 .CandidateEdges.Where(_ => !_model.IsSkeleton)
                 .Select(edge => new AssumedValue(Assumption.Candidates, edge.ToString()))
         );
+        _draft.Assumed.AddRange(UnknownFallbacks());
         _draft.Assumed.AddRange(checks.Where(check => check.Finding is not null).Select(MarkOf));
         List<AssumedValue> sorted =
         [
             .. _draft
-                .Assumed.OrderBy(one => one.Assumption.Id.Length)
+                .Assumed.OrderBy(one => one.Assumption.Id[0])
+                .ThenBy(one => one.Assumption.Id.Length)
                 .ThenBy(one => one.Assumption.Id, StringComparer.Ordinal),
         ];
         _draft.Assumed.Clear();

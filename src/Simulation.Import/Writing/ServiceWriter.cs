@@ -4,7 +4,7 @@ namespace Simulation.Import.Writing;
 
 /// <summary>Writes a service, as a component or as a deployment, and records what it assumes.</summary>
 /// <param name="callTimeout">A timeout that is longer than any client waits, which means no timeout.</param>
-internal sealed class ServiceWriter(ScenarioDraft draft, long callTimeout)
+internal sealed class ServiceWriter(ScenarioDraft draft, TopologyWriter topology, long callTimeout)
 {
     /// <summary>The pool size that means no limit.</summary>
     private const string Unlimited = "1000000";
@@ -14,18 +14,27 @@ internal sealed class ServiceWriter(ScenarioDraft draft, long callTimeout)
 
     public void WriteComponent(ServiceModel service)
     {
-        _text
-            .Line(2, $"{service.Name}:", Describe(service))
-            .Line(4, "kind: service")
-            .Line(4, "runs-on: [dc]");
-        WriteReplicas(service, 4, $"components.{service.Name}");
-        WriteOptions(service, 4, $"components.{service.Name}");
+        string path = ScenarioDraft.PathOf(service);
+        _text.Line(2, $"{service.Name}:", Describe(service)).Line(4, "kind: service");
+        topology.WriteRunsOn(service, 4, path);
+        WriteReplicas(service, 4, path);
+        WriteOptions(service, 4, path);
     }
 
     public void WriteDeployment(ServiceModel service, DeploymentModel deployment)
     {
-        string path = $"components.{Slug.ClusterName}.deployments.{service.Name}";
+        string path = ScenarioDraft.PathOf(service);
         _text.Line(6, $"{service.Name}:", Describe(service));
+        if (topology.HasPlaces)
+        {
+            topology.WriteRunsOn(service, 8, path);
+        }
+
+        if (topology.NeedsOwnNodes(service))
+        {
+            _text.Line(8, "placement: in-order", "one pod on each node");
+        }
+
         WriteReplicas(service, 8, path);
         foreach ((string key, Sourced<string> value) in deployment.Settings)
         {
@@ -55,16 +64,59 @@ internal sealed class ServiceWriter(ScenarioDraft draft, long callTimeout)
         return string.Join(": ", notes.OfType<string>()) is { Length: > 0 } text ? text : null;
     }
 
-    private static string OriginOf<T>(Sourced<T> value, Assumption assumption) =>
-        value.IsAssumed ? $"assumed: {assumption.Id}" : value.Origin;
+    /// <summary>Records how a service is assumed to choose among replicas in several places.</summary>
+    private void AssumeBalancing(ServiceModel service, string path)
+    {
+        ServiceModel[] spread =
+        [
+            .. service
+                .Dependencies.Select(call => call.Target.Service)
+                .Where(callee => callee.Store is null && callee.Locations.Value.Distinct().Count() > 1),
+        ];
+        AssumedValue assumed = new(Assumption.Balancing, service.Name);
+        if (Array.Exists(spread, callee => callee.Deployment is null))
+        {
+            draft.Assumed.Add(
+                assumed with
+                {
+                    Path = $"{path}.balance.check.inter",
+                    Value = "none",
+                    Alternative = "1s",
+                }
+            );
+        }
+
+        if (
+            !service.Balance.ContainsKey("by")
+            && Array.Exists(
+                spread,
+                callee => callee.Locations.Value.DistinctBy(one => (one.Cloud, one.Region)).Count() > 1
+            )
+        )
+        {
+            draft.Assumed.Add(
+                assumed with
+                {
+                    Path = $"{path}.balance.by",
+                    Value = "round-robin",
+                    Alternative = "nearest",
+                }
+            );
+        }
+    }
 
     private void WriteReplicas(ServiceModel service, int indent, string path)
     {
         _text.Line(
             indent,
             $"replicas: {service.Replicas.Value}",
-            OriginOf(service.Replicas, Assumption.Replicas)
+            Assumption.Replicas.OriginOf(service.Replicas)
         );
+        if (service is { HasUnmodelledState: true, Replicas.Value: > 1 })
+        {
+            draft.Assumed.Add(new(Assumption.Stateless, service.Name) { Path = path, Value = "stateless" });
+        }
+
         if (service.Replicas.IsAssumed)
         {
             draft.Assumed.Add(
@@ -80,7 +132,7 @@ internal sealed class ServiceWriter(ScenarioDraft draft, long callTimeout)
     private void WriteOptions(ServiceModel service, int indent, string path)
     {
         string workers = service.Workers.Value is { } count ? $"{count}" : Unlimited;
-        _text.Line(indent, $"workers: {workers}", OriginOf(service.Workers, Assumption.Workers));
+        _text.Line(indent, $"workers: {workers}", Assumption.Workers.OriginOf(service.Workers));
         if (service.Workers.IsAssumed)
         {
             string? peak = service.PeakConcurrency is { } seen ? $"{seen}" : null;
@@ -120,6 +172,7 @@ internal sealed class ServiceWriter(ScenarioDraft draft, long callTimeout)
             }
         }
 
+        AssumeBalancing(service, path);
         _text.Line(indent, "endpoints:");
         service.Endpoints.ForEach(endpoint =>
             WriteEndpoint(endpoint, indent + 2, $"{path}.endpoints.{endpoint.Name}")
@@ -134,7 +187,7 @@ internal sealed class ServiceWriter(ScenarioDraft draft, long callTimeout)
         _text.Line(
             indent + 2,
             $"service-time: {draft.Distribution(times, ScenarioDraft.TableOf(endpoint))}",
-            OriginOf(endpoint.ServiceTime, Assumption.Times) + median
+            Assumption.Times.OriginOf(endpoint.ServiceTime) + median
         );
         if (endpoint.ServiceTime.IsAssumed)
         {

@@ -25,11 +25,11 @@ internal sealed class StepWriter(ScenarioDraft draft)
             {
                 lines.Add(
                     (
-                        $"call: {ScenarioDraft.AddressOf(call.Dependency.Target.Service)}",
+                        $"call: {ScenarioDraft.AddressOf(call.Dependency.Target)}",
                         call.Dependency.Exists.Origin
                     )
                 );
-                lines.Add(($"endpoint: {call.Dependency.Target.Name}", null));
+                lines.AddRange(StoreWriter.OperationOf(call, draft));
             }
 
             if (isChoice || step.Probability < 1)

@@ -1,0 +1,126 @@
+using Simulation.Import.Input;
+using Simulation.Import.Manifests;
+using Simulation.Import.Model;
+
+namespace Simulation.Import.Facts;
+
+/// <summary>What the user states about a database, cache or broker.</summary>
+/// <param name="map">The service's entry.</param>
+/// <param name="reader">Reads the values and collects their errors.</param>
+internal sealed class StoreFacts(YamlValue map, FactValues reader)
+{
+    private static readonly string[] OfStandbys = ["replication", "lag", "failover"];
+    private static readonly string[] OfBrokers = ["partitions", "replication-factor"];
+
+    private readonly Sourced<StoreKind>? _kind = reader.Choice(
+        map,
+        "kind",
+        [
+            ("service", StoreKind.Service),
+            ("database", StoreKind.Database),
+            ("cache", StoreKind.Cache),
+            ("message-broker", StoreKind.MessageBroker),
+        ]
+    );
+    private readonly Sourced<StoreProduct>? _product = reader.Choice(
+        map,
+        "product",
+        StoreProduct.All.Select(one => (one.Name, one)).ToArray()
+    );
+    private readonly Sourced<int>? _syncStandbys = reader.Choice(
+        map,
+        "replication",
+        [("async", 0), ("sync", 1)]
+    );
+    private readonly Sourced<long>? _lag = reader.Duration(map, "lag");
+    private readonly Sourced<long?>? _failover = reader.Timeout(map, "failover");
+    private readonly TopicModel _topics = new(
+        reader.Count(map, "partitions", 1, OperatorReader.PartitionsMax),
+        reader.Count(map, "replication-factor", 1, OperatorReader.InstancesMax),
+        null
+    );
+
+    public static string[] Keys => ["kind", "product", .. OfStandbys, .. OfBrokers];
+
+    /// <summary>Applies the facts to a service whose replicas are final, and reports those without effect.</summary>
+    public void Apply(ServiceModel service, FactValues values, ImportLog log)
+    {
+        StoreKind? kind =
+            _kind?.Value
+            ?? (service.Store?.Kind == StoreKind.Cache ? null : _product?.Value.Kind)
+            ?? service.Store?.Kind;
+        service.HasUnmodelledState &= kind != StoreKind.Service;
+        service.Store = kind is null or StoreKind.Service ? null : Merge(service, kind.Value, log);
+        if (_product is { Value: { HasModel: true } product } && service.Replicas.IsAssumed)
+        {
+            service.Replicas = new(product.Replicas);
+        }
+
+        foreach (string key in Keys.Where(map.Has))
+        {
+            if (ProblemOf(key, service) is { } problem)
+            {
+                values.Report(map[key], $"'{key}' does not fit {service.Name}, because {problem}");
+            }
+        }
+    }
+
+    private StoreModel Merge(ServiceModel service, StoreKind kind, ImportLog log)
+    {
+        StoreModel store =
+            service.Store
+            ?? new(_product ?? FactValues.Stated(new StoreProduct(map["kind"].Text!, kind, ""), map["kind"]));
+        return store with
+        {
+            Kind = kind,
+            Product = _product ?? store.Product,
+            SyncStandbys = store.SyncStandbys is { } declared
+                ? log.Choose(
+                    $"{service.Name} synchronous standbys",
+                    declared,
+                    _syncStandbys,
+                    count => $"{count}"
+                )
+                : _syncStandbys,
+            Lag = _lag,
+            Failover = _failover,
+            TopicDefaults = _topics.Over(store.TopicDefaults),
+            Topics = store.Topics.ToDictionary(
+                topic => topic.Key,
+                topic => _topics.Over(topic.Value),
+                StringComparer.Ordinal
+            ),
+        };
+    }
+
+    private string? ProblemOf(string key, ServiceModel service)
+    {
+        if (service.Store is not { Product.Value: var product } store)
+        {
+            return key == "kind" ? null : "it is a stateless service; state its 'kind' or 'product'";
+        }
+
+        bool isBroker = store.Kind == StoreKind.MessageBroker;
+        int replicas = service.Replicas.Value;
+        return key switch
+        {
+            "kind" or "product" when isBroker != (product.Kind == StoreKind.MessageBroker) =>
+                $"{product.Name} is {(isBroker ? "not " : "")}a message broker; remove it",
+            "product" when product.HasFixedReplicas && replicas != product.Replicas =>
+                $"{product.Name} has {product.Replicas} replicas, not {replicas}; correct 'replicas' or 'zones'",
+            "kind" or "product" => null,
+            "partitions" => product == StoreProduct.Kafka ? null : "only Kafka has partitions; remove it",
+            "replication-factor" when !isBroker => "it is not a message broker; use 'replicas'",
+            "replication-factor" => _topics.Copies?.Value > replicas
+                ? $"it has only {Numbers.Count(replicas, "broker")}; state its 'replicas'"
+                : null,
+            _ when isBroker || product.Replication != Replication.Standbys =>
+                $"{product.Name} has its own rules; remove it",
+            _ when replicas == 1 => "it has no standby; state its 'replicas' or 'zones'",
+            "replication" when product == StoreProduct.Sentinel && _syncStandbys?.Value > 0 =>
+                "Redis replicates asynchronously; remove it",
+            "lag" when store.SyncStandbys?.Value > 0 => "its replication is synchronous; remove it",
+            _ => null,
+        };
+    }
+}

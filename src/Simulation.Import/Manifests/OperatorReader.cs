@@ -1,0 +1,154 @@
+using Simulation.Import.Input;
+using Simulation.Import.Model;
+
+namespace Simulation.Import.Manifests;
+
+/// <summary>Reads the databases and brokers that CloudNativePG and Strimzi run.</summary>
+/// <remarks>
+/// Sources: CloudNativePG 1.27, "Replication", "Automated failover" and "Postgres instance manager"; Strimzi's schema
+/// reference.
+/// </remarks>
+internal static class OperatorReader
+{
+    public const int InstancesMax = 1000;
+    public const int PartitionsMax = 10_000;
+
+    private const int SecondsMax = 86_400;
+    private const int DefaultLivenessSeconds = 30;
+
+    /// <summary>Returns a workload for each PostgreSQL and Kafka cluster.</summary>
+    public static List<Workload> FindAll(ManifestSet manifests, ImportLog log)
+    {
+        ILookup<string?, Manifest> parts = manifests
+            .OfKind("Pooler.postgresql.cnpg.io", "KafkaNodePool", "KafkaTopic")
+            .ToLookup(
+                part =>
+                    part.Spec["cluster"]["name"].Text
+                    ?? part.Root["metadata"]["labels"]["strimzi.io/cluster"].Text,
+                StringComparer.Ordinal
+            );
+        Manifest[] PartsOf(Manifest cluster, string kind) =>
+            [.. parts[cluster.Name].Where(part => part.Kind == kind && part.IsBeside(cluster))];
+
+        List<Workload> clusters =
+        [
+            .. manifests
+                .OfKind("Cluster.postgresql.cnpg.io")
+                .Select(one => ReadPostgres(one, PartsOf(one, "Pooler.postgresql.cnpg.io"), log)),
+            .. manifests
+                .OfKind("Kafka.kafka.strimzi.io")
+                .Select(one =>
+                    ReadKafka(one, PartsOf(one, "KafkaNodePool"), PartsOf(one, "KafkaTopic"), log)
+                ),
+        ];
+        log.NotModelled.UnionWith(
+            parts
+                .ExceptBy(clusters.Select(one => (string?)one.Name), same => same.Key, StringComparer.Ordinal)
+                .SelectMany(same => same)
+                .Select(part => $"{part} ({part.Root.Location}), whose cluster is in no manifest")
+        );
+        return clusters;
+    }
+
+    private static Sourced<int>? Declared(YamlValue map, string key, int min = 1, int max = InstancesMax) =>
+        map[key].AsInteger(key, min, max) is { } value
+            ? new(value, Source.Declared, map[key].Location)
+            : null;
+
+    private static Workload ReadPostgres(Manifest cluster, Manifest[] poolers, ImportLog log)
+    {
+        YamlValue spec = cluster.Spec;
+        YamlValue synchronous = spec["postgresql"]["synchronous"];
+        Sourced<int> Default(int value) => new(value, Source.Declared, spec.Location);
+        StoreModel store = new(
+            Product: new(StoreProduct.CloudNativePg, Source.Declared, cluster.Root.Location)
+        )
+        {
+            SyncStandbys =
+                Declared(synchronous, "number") ?? Declared(spec, "maxSyncReplicas", min: 0) ?? Default(0),
+            PrefersAvailability = synchronous.IsEmpty || synchronous["dataDurability"].Text == "preferred",
+            FailoverDelaySeconds = Declared(spec, "failoverDelay", 0, SecondsMax)?.Value ?? 0,
+            IsolationSeconds = spec["probes"]["liveness"]["isolationCheck"]["enabled"].IsFalse
+                ? null
+                : Declared(spec, "livenessProbeTimeout", 1, SecondsMax)?.Value ?? DefaultLivenessSeconds,
+        };
+        log.NotModelled.UnionWith(poolers.Select(pooler => $"the PgBouncer pods of {pooler}"));
+        if (spec.Has("replica"))
+        {
+            log.NotModelled.Add($"{cluster}: replication from another cluster");
+        }
+
+        return new(cluster)
+        {
+            Pod = spec,
+            Operated = (store, Declared(spec, "instances") ?? Default(1)),
+            Services =
+            [
+                $"{cluster.Name}-rw",
+                $"{cluster.Name}-ro",
+                $"{cluster.Name}-r",
+                .. poolers.Select(one => one.Name),
+            ],
+            StandbyServices =
+            [
+                $"{cluster.Name}-ro",
+                $"{cluster.Name}-r",
+                .. poolers.Where(one => one.Spec["type"].Text is "ro" or "r").Select(one => one.Name),
+            ],
+        };
+    }
+
+    private static Workload ReadKafka(Manifest cluster, Manifest[] pools, Manifest[] topics, ImportLog log)
+    {
+        YamlValue kafka = cluster.Spec["kafka"];
+        YamlValue config = kafka["config"];
+        Manifest[] brokers = Array.FindAll(
+            pools,
+            pool => pool.Spec["roles"].Items.Any(role => role.Text == "broker")
+        );
+        int pooled = brokers.Sum(pool => Declared(pool.Spec, "replicas", min: 0)?.Value ?? 0);
+        Dictionary<string, TopicModel> byName = new(StringComparer.Ordinal);
+        foreach (Manifest topic in topics)
+        {
+            byName[topic.Spec["topicName"].Text ?? topic.Name] = new(
+                Declared(topic.Spec, "partitions", max: PartitionsMax),
+                Declared(topic.Spec, "replicas"),
+                Declared(topic.Spec["config"], "min.insync.replicas")
+            );
+        }
+
+        if (brokers.Length < pools.Length || cluster.Spec.Has("zookeeper"))
+        {
+            log.NotModelled.Add($"{cluster}: separate controllers or ZooKeeper; the brokers take their role");
+        }
+
+        if (brokers.Length > 1)
+        {
+            log.NotModelled.Add($"{cluster}: differences between its node pools");
+        }
+
+        StoreModel store = new(Product: new(StoreProduct.Kafka, Source.Declared, cluster.Root.Location))
+        {
+            TopicDefaults = new(
+                Declared(config, "num.partitions", max: PartitionsMax),
+                Declared(config, "default.replication.factor"),
+                Declared(config, "min.insync.replicas")
+            ),
+            Topics = byName,
+        };
+        return new(cluster)
+        {
+            Pod =
+                brokers is [var only] && only.Spec["template"].Has("pod")
+                    ? only.Spec["template"]["pod"]
+                    : kafka["template"]["pod"],
+            Operated = (
+                store,
+                pooled > 0
+                    ? new(pooled, Source.Declared, brokers[0].Root.Location)
+                    : Declared(kafka, "replicas") ?? new(1)
+            ),
+            Services = [$"{cluster.Name}-kafka-bootstrap", $"{cluster.Name}-kafka-brokers"],
+        };
+    }
+}

@@ -1,0 +1,45 @@
+namespace Simulation.Import.Model;
+
+/// <summary>What is known about a database, cache or broker. A null setting is in no input.</summary>
+internal sealed record StoreModel(Sourced<StoreProduct> Product)
+{
+    public StoreKind Kind { get; init; } = Product.Value.Kind;
+
+    /// <summary>The number of standbys that a commit waits for.</summary>
+    public Sourced<int>? SyncStandbys { get; init; }
+
+    /// <summary>Whether commits continue when too few synchronous standbys are left.</summary>
+    public bool PrefersAvailability { get; init; }
+
+    /// <summary>The time by which asynchronous standbys are behind.</summary>
+    public Sourced<long>? Lag { get; init; }
+
+    /// <summary>The time until a failed primary is replaced. A null value means that it never is.</summary>
+    public Sourced<long?>? Failover { get; init; }
+
+    /// <summary>The time that an operator waits after it has noticed the failure.</summary>
+    public int FailoverDelaySeconds { get; init; }
+
+    /// <summary>The time after which an isolated primary stops, or null if it keeps committing.</summary>
+    public int? IsolationSeconds { get; init; }
+
+    /// <summary>The settings of the topics that have none of their own.</summary>
+    public TopicModel TopicDefaults { get; init; } = new(null, null, null);
+
+    public IReadOnlyDictionary<string, TopicModel> Topics { get; init; } =
+        new Dictionary<string, TopicModel>(StringComparer.Ordinal);
+
+    /// <summary>The peers that are other addresses of this store, and whether they lead to its standbys.</summary>
+    public List<(ServiceModel Peer, bool IsReadOnly)> OtherAddresses { get; } = [];
+
+    /// <summary>The operations that standbys serve.</summary>
+    public HashSet<EndpointModel> StandbyReads { get; } = [];
+}
+
+/// <summary>The settings of a topic or queue. A null setting is in no input.</summary>
+internal sealed record TopicModel(Sourced<int>? Partitions, Sourced<int>? Copies, Sourced<int>? MinInSync)
+{
+    /// <summary>Returns these settings, completed from others.</summary>
+    public TopicModel Over(TopicModel defaults) =>
+        new(Partitions ?? defaults.Partitions, Copies ?? defaults.Copies, MinInSync ?? defaults.MinInSync);
+}
