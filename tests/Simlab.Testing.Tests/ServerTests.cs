@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Npgsql;
+using RabbitMQ.Client;
 
 namespace Simlab.Testing.Tests;
 
@@ -31,6 +32,26 @@ public sealed class ServerTests
             }
         );
     }
+
+    [SlowFact]
+    public Task A_body_finds_only_its_persistent_message_after_a_crash_of_RabbitMQ() =>
+        Simulate.Run(
+            1,
+            static async lab =>
+            {
+                var factory = new ConnectionFactory { Uri = new Uri(lab.RabbitMq("bus")) };
+                lab.Faults.Crash("bus", at: TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(1));
+                await using IConnection connection = await factory.CreateConnectionAsync();
+                await using IChannel channel = await connection.CreateChannelAsync();
+                await channel.QueueDeclareAsync("jobs", durable: true, exclusive: false, autoDelete: false);
+                await channel.BasicPublishAsync("", "jobs", false, new BasicProperties { Persistent = true }, new byte[1]);
+                await channel.BasicPublishAsync("", "jobs", new byte[1]);
+
+                await Task.Delay(TimeSpan.FromSeconds(15));
+
+                Assert.Equal(1u, await channel.MessageCountAsync("jobs"));
+            }
+        );
 
     private static async Task<object?> Query(string database, string sql)
     {

@@ -70,13 +70,6 @@ internal sealed class BrokerLink
         return count > 0 || IsClosed;
     }
 
-    /// <summary>Sends the notice of a shutdown, and no further deliveries.</summary>
-    public void AnnounceShutdown()
-    {
-        Session.AnnounceShutdown();
-        _stream.Send(Session.Output.Span, out _);
-    }
-
     public void Close() => _socket.Close(isAbortive: false);
 
     private void OnConfirmed(Commit confirm)

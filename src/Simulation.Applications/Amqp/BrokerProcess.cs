@@ -128,6 +128,8 @@ internal sealed class BrokerProcess(ApplicationHost host, RabbitMqOptions option
             Announce(MessagesLost, $"{lost}");
             Log($"started without {lost} of its messages, which were transient or not on the disk");
         }
+
+        _store.Flush();
     }
 
     private void Receive()
@@ -154,11 +156,6 @@ internal sealed class BrokerProcess(ApplicationHost host, RabbitMqOptions option
     /// <summary>Handles an event, sends the resulting output and sets the timers.</summary>
     private void Serve(Action handle)
     {
-        if (_stoppingSince is not null)
-        {
-            return;
-        }
-
         try
         {
             handle();
@@ -196,15 +193,26 @@ internal sealed class BrokerProcess(ApplicationHost host, RabbitMqOptions option
         if (Address.Node.IsDraining && _stoppingSince is null)
         {
             _stoppingSince = World.Loop.Now;
-            StopListening();
-            _links.ForEach(link => link.AnnounceShutdown());
-            _store.Flush();
+            Serve(ShutDown);
         }
         else if (!Address.Node.IsDraining && _stoppingSince is not null)
         {
             // The stop has been cancelled.
             Exit(restartAfter: SimDuration.Zero);
         }
+    }
+
+    private void ShutDown()
+    {
+        var reason = new AmqpException(ReplyCode.ConnectionForced, "broker forced connection closure with reason 'shutdown'");
+        StopListening();
+        _links.ForEach(link => link.Session.Fail(reason, Method.None));
+        foreach (BrokerQueue queue in _broker.Queues)
+        {
+            queue.StoreDeliveryFlags();
+        }
+
+        _store.Flush();
     }
 
     private void StopListening()

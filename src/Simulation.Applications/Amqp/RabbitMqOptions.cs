@@ -1,10 +1,11 @@
+using Simulation.Components;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Applications.Amqp;
 
 /// <summary>The options of a RabbitMQ broker for applications.</summary>
-internal sealed record RabbitMqOptions
+internal sealed record RabbitMqOptions : IServesOnlyApplications
 {
     public const int Port = 5672;
 

@@ -38,8 +38,8 @@ internal sealed class DeployedApplications
 
     public IReadOnlyList<ServerComponent> Servers { get; }
 
-    /// <summary>The values of the references to brokers, such as <c>bus.host</c>.</summary>
-    public Dictionary<string, string> References { get; } = new(StringComparer.Ordinal);
+    /// <summary>The RabbitMQ brokers.</summary>
+    public List<DeployedBroker> Brokers { get; } = [];
 
     /// <summary>The test that drives the run, or null if the run comes from a scenario file.</summary>
     public ITestBody? Test { get; set; }
@@ -89,7 +89,7 @@ internal sealed class DeployedApplications
     /// <param name="app">The application's file.</param>
     public string? Resolve(string name, Node node, string app) =>
         _databases.Find(database => database.Name == name)?.Database.Open(app)
-        ?? References.GetValueOrDefault(name)
+        ?? Brokers.Select(broker => broker.Resolve(name)).FirstOrDefault(value => value is not null)
         ?? Servers.Select(real => real.Resolve(name)).FirstOrDefault(value => value is not null)
         ?? (
             _applications.Find(other => other.Name == name) is { } server

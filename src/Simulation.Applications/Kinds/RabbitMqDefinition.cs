@@ -84,11 +84,6 @@ internal sealed class RabbitMqDefinition : ComponentDefinition<RabbitMqOptions>
         var ledger = new MessageLedger();
         Node node = deployment.World.Topology.ServersIn(options.RunsOn)[0];
         run.Host.Network.Aliases[deployment.Name] = () => node;
-        foreach ((string reference, string value) in RabbitMqOptions.References(deployment.Name))
-        {
-            run.References[reference] = value;
-        }
-
 #pragma warning disable AK1000 // The kernel calls this while it creates the actor.
         ProcessRef address = deployment.World.Deploy(
             node,
@@ -96,6 +91,8 @@ internal sealed class RabbitMqDefinition : ComponentDefinition<RabbitMqOptions>
             () => new BrokerProcess(run.Host, options, ledger)
         );
 #pragma warning restore AK1000
+        var broker = new DeployedBroker(deployment.Name, address, ledger);
+        run.Brokers.Add(broker);
         return new Component(
             deployment.Name,
             $"a RabbitMQ broker on {node.Name}",
@@ -103,19 +100,7 @@ internal sealed class RabbitMqDefinition : ComponentDefinition<RabbitMqOptions>
             deployment.Truth
         )
         {
-            Inspect = () =>
-                new ServerContents
-                {
-                    RolledBack = [.. ledger.RolledBack.Select(confirm => (confirm.Time, confirm.Writes))],
-                    HasCommits = ledger.FirstConfirms.Exists(confirm => confirm.IsAcknowledged),
-                    RollbacksUnknownBecause =
-                        !address.IsUp && ledger.HoldsConfirmed
-                            ? $"{deployment.Name} was down when the run ended."
-                            : null,
-                    Rows = null,
-                    RowsError = null,
-                    Workload = null,
-                },
+            Inspect = broker.Inspect,
         };
     }
 

@@ -176,6 +176,7 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
                         new ApplicationVerdicts(one, cell, _waitingThreads).All()
                     ),
                     .. _deployed.Servers.SelectMany(one => ServerVerdicts.Of(one, cell)),
+                    .. _deployed.Brokers.SelectMany(one => one.Warnings(cell)),
                     .. _deployed.Test?.Check() ?? [],
                     .. result.Expectations,
                 ],

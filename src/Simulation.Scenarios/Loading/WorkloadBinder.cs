@@ -183,6 +183,15 @@ internal sealed class WorkloadBinder(
                 $"target an application, or replace 'kind' with 'product: {server.Model}' to load a model"
             );
         }
+        else if (FindComponent(options.Target) is { Options: IServesOnlyApplications } target)
+        {
+            _problems.Error(
+                ProblemCode.DoesNotFit,
+                where.Span,
+                $"only applications can connect to '{options.Target}'",
+                $"target an application, or load the model in 'simlab explain {target.Kind.Name}'"
+            );
+        }
         else if (kind != LockWorkload.Kind)
         {
             CheckTargetSupportsKind(where, options, kind);

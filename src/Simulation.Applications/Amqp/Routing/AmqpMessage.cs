@@ -41,9 +41,8 @@ internal sealed record AmqpMessage(
 
     internal override int BodyBytes => Body.Length;
 
-    /// <summary>The entries of the <c>x-death</c> header, newest first.</summary>
-    private IEnumerable<FieldTable> Deaths =>
-        (Properties.Headers.Find("x-death") as object[] ?? []).OfType<FieldTable>();
+    /// <summary>The entries for <c>x-death</c>, newest first. RabbitMQ 4 ignores those that a client sends.</summary>
+    private FieldTable[] Deaths { get; init; } = [];
 
     /// <summary>Returns a copy in which a header is set, or removed if the value is null.</summary>
     public AmqpMessage WithHeader(string name, object? value)
@@ -81,7 +80,7 @@ internal sealed record AmqpMessage(
         );
         var death = new FieldTable(earlier)
         {
-            ["count"] = Scalar.Of(unchecked((earlier?.Integer("count") ?? 0) + 1)),
+            ["count"] = Scalar.Of((earlier?.Integer("count") ?? 0) + 1),
             ["reason"] = cause,
             ["queue"] = queue.Name,
         };
@@ -94,7 +93,7 @@ internal sealed record AmqpMessage(
             death.TryAdd("original-expiration", expiration);
         }
 
-        object[] deaths = [death, .. Deaths.Where(one => one != earlier)];
+        FieldTable[] deaths = [death, .. Deaths.Where(one => one != earlier)];
         var headers = new FieldTable(Properties.Headers) { ["x-death"] = deaths };
         foreach (string field in (string[])["reason", "queue", "exchange"])
         {
@@ -104,6 +103,7 @@ internal sealed record AmqpMessage(
 
         AmqpMessage letter = this with
         {
+            Deaths = deaths,
             Exchange = queue.DeadLetterExchange!,
             Properties = Properties.With(Property.Headers, headers).With(Property.Expiration, null),
         };

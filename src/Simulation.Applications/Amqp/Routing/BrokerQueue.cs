@@ -33,6 +33,11 @@ internal sealed class BrokerQueue : IQueueEffects
                 Waiting = [.. recovered.Select((held, index) => held with { Id = index + 1 })],
             }
         );
+        foreach (HeldMessage held in recovered.Where(one => !one.IsRedelivered && !definition.IsQuorum))
+        {
+            StoreUndelivered(held);
+        }
+
         Touch();
         Resume();
     }
@@ -143,6 +148,15 @@ internal sealed class BrokerQueue : IQueueEffects
 
     public void Purge() => Apply(new QueueCommand.Purge());
 
+    /// <summary>Stores which messages have never been delivered, as a clean shutdown does.</summary>
+    public void StoreDeliveryFlags()
+    {
+        foreach (HeldMessage held in _state.Messages.Where(one => !one.IsRedelivered && !Definition.IsQuorum))
+        {
+            Store(held);
+        }
+    }
+
     /// <summary>Removes the expired messages, or the whole queue if it has expired.</summary>
     public void Expire()
     {
@@ -168,8 +182,7 @@ internal sealed class BrokerQueue : IQueueEffects
 
     public void OnEnqueued(HeldMessage message)
     {
-        // A classic queue does not record deliveries, so it marks all recovered messages as redelivered.
-        Store(message with { IsRedelivered = !Definition.IsQuorum });
+        StoreUndelivered(message);
         if (Definition is { Owner: null, AutoDeletes: false })
         {
             _host.Broker.Ledger.Add((AmqpMessage)message.Message);
@@ -251,6 +264,9 @@ internal sealed class BrokerQueue : IQueueEffects
 
     private int UnackedCountOf(Consumer consumer) =>
         _state.Find(new SubscriberId(QueueEntry.NoBroker, consumer.Id))?.Unacked.Count ?? 0;
+
+    /// <summary>Stores a message. A classic queue records no deliveries, so after a crash all are redelivered.</summary>
+    private void StoreUndelivered(HeldMessage held) => Store(held with { IsRedelivered = !Definition.IsQuorum });
 
     private void Store(HeldMessage held)
     {

@@ -14,6 +14,9 @@ internal abstract record Definition(
     /// <summary>The key in the broker's store.</summary>
     public long Id { get; init; }
 
+    /// <summary>Whether the definition survives a restart.</summary>
+    public virtual bool IsStored => IsDurable;
+
     /// <summary>The description in error messages.</summary>
     public abstract string Label { get; }
 

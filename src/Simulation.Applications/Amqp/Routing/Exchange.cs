@@ -18,6 +18,9 @@ internal sealed record Exchange(
     /// <summary>The exchange for the messages that match no binding, or null.</summary>
     public string? Alternate => Arguments.Text("alternate-exchange");
 
+    /// <summary>Always true, because Khepri, the metadata store of RabbitMQ 4.2, also keeps transient exchanges.</summary>
+    public override bool IsStored => true;
+
     public override string Label => $"exchange '{Name}' in vhost '{Host}'";
 
     protected override IEnumerable<(string Name, object? Value)> OwnSettings =>

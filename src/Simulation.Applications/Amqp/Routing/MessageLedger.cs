@@ -7,13 +7,20 @@ namespace Simulation.Applications.Amqp.Routing;
 internal sealed class MessageLedger
 {
     private readonly Dictionary<long, AmqpMessage> _held = [];
-    private readonly List<Commit> _lost = [];
+    private readonly List<(SimTime At, Commit? Confirm)> _lost = [];
 
     /// <summary>The first confirm of each connection. A client reads no other before that one.</summary>
     public List<Commit> FirstConfirms { get; } = [];
 
     /// <summary>The lost messages whose confirms reached their publishers, each once.</summary>
-    public IEnumerable<Commit> RolledBack => _lost.Distinct().Where(confirm => confirm.IsAcknowledged);
+    public IEnumerable<(SimTime Time, int Writes)> RolledBack =>
+        _lost.Where(one => one.Confirm?.IsAcknowledged == true).DistinctBy(one => one.Confirm).Select(one => (one.At, 1));
+
+    /// <summary>The restarts that lost messages, except those whose publishers still awaited a confirm.</summary>
+    public IEnumerable<(SimTime At, int Count)> Losses =>
+        _lost.Where(one => one.Confirm?.IsAcknowledged != false).GroupBy(one => one.At, (at, all) => (at, all.Count()));
+
+    public bool HasLostWithoutConfirms => _lost.Exists(one => one.Confirm is null);
 
     public bool HoldsConfirmed => _held.Values.Any(message => message.Confirm?.IsAcknowledged == true);
 
@@ -31,12 +38,7 @@ internal sealed class MessageLedger
         [
             .. _held.Values.ExceptBy(recovered.Select(one => one.FirstId), one => one.FirstId),
         ];
-        foreach (Commit confirm in lost.Select(message => message.Confirm).OfType<Commit>())
-        {
-            confirm.Time = now;
-            _lost.Add(confirm);
-        }
-
+        _lost.AddRange(lost.Select(message => (now, message.Confirm)));
         _held.Clear();
         foreach (AmqpMessage message in recovered.Where(one => expected.Contains(one.FirstId)))
         {

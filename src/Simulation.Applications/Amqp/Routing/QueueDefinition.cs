@@ -41,7 +41,7 @@ internal sealed record QueueDefinition(
         new("x-max-in-memory-bytes", Between(0), Quorum),
         new("x-quorum-initial-group-size", Between(1), Quorum),
         new("x-queue-leader-locator", value => value is string),
-        new("x-queue-master-locator", value => value is string),
+        new("x-queue-master-locator", value => value is string, Classic),
     ];
 
     /// <summary>The connection that owns an exclusive queue, or null.</summary>
@@ -69,7 +69,7 @@ internal sealed record QueueDefinition(
     public SimDuration? ConsumerTimeout => DurationOf("x-consumer-timeout");
 
     protected override IEnumerable<(string Name, object? Value)> OwnSettings =>
-        Known.Select(one => (one.Name, one.Name == "x-queue-type" ? Type : Arguments.Find(one.Name)));
+        Known.Where(one => one.Name != "x-consumer-timeout").Select(one => (one.Name, one.Name == "x-queue-type" ? Type : Arguments.Find(one.Name)));
 
     private string Type => Arguments.Text("x-queue-type") ?? Classic;
 

@@ -11,7 +11,7 @@ namespace Simulation.Applications.Amqp.Sessions;
 internal sealed class AmqpSession(Broker broker, SimDuration consumerTimeout, Action<Commit> onConfirmed)
 {
     /// <summary>The version of RabbitMQ whose behaviour the broker has.</summary>
-    public const string Version = "4.2.5";
+    private const string Version = "4.2.5";
 
     private const int FrameBytesMin = 8_192;
     private const int FrameBytesMax = 131_072;
@@ -149,17 +149,8 @@ internal sealed class AmqpSession(Broker broker, SimDuration consumerTimeout, Ac
     /// <summary>Ends the connection at once.</summary>
     public void Close() => Release(Phase.Closed);
 
-    /// <summary>Notifies the client that the broker is stopping. The queues are left as they are.</summary>
-    public void AnnounceShutdown()
-    {
-        const string Text = "broker forced connection closure with reason 'shutdown'";
-        if (_phase == Phase.Open)
-        {
-            Send(0, new AmqpException(ReplyCode.ConnectionForced, Text).ToClose(Method.None));
-        }
-    }
-
-    private void Fail(AmqpException error, Method cause)
+    /// <summary>Starts to close the connection with an error, given the method that caused it.</summary>
+    public void Fail(AmqpException error, Method cause)
     {
         if (_phase < Phase.Closing)
         {

@@ -200,7 +200,7 @@ internal sealed class TopologyMethods(AmqpChannel channel)
         }
 
         var binding = new Binding(channel.Node.NextId(), source, target, key, arguments);
-        if (Host.TryAdd(binding) && source.IsDurable && target.IsDurable)
+        if (Host.TryAdd(binding) && target.IsStored)
         {
             channel.Node.Store(binding.Id, binding);
         }
@@ -227,7 +227,7 @@ internal sealed class TopologyMethods(AmqpChannel channel)
 
     private void Store(Definition definition)
     {
-        if (definition.IsDurable)
+        if (definition.IsStored)
         {
             channel.Node.Store(definition.Id, definition);
         }

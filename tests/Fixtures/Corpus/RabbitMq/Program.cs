@@ -2,7 +2,7 @@ using Corpus;
 
 // The arguments are a connection string and the cases, each "NAME: STEP; STEP" or "masstransit".
 var broker = new Uri(args[0]);
-foreach (string[] batch in args[1..].Chunk(12))
+foreach (string[] batch in args[1..].Chunk(20))
 {
     string[][] outputs = await Task.WhenAll(
         batch.Select(text =>

@@ -17,6 +17,7 @@ internal sealed class Script(Uri broker, string name)
     )>();
     private string _current = "a";
     private string _generatedName = "";
+    private IDictionary<string, object> _lastHeaders;
     private string[] _words;
 
     /// <summary>The KEY=VALUE words of the current step.</summary>
@@ -113,6 +114,7 @@ internal sealed class Script(Uri broker, string name)
         _words switch
         {
             ["connect", ..] => Task.CompletedTask,
+            ["version"] => Task.FromResult(Format(_connections[_current[0]].ServerProperties["version"])),
             ["close"] => channel.CloseAsync(),
             ["exchange", var exchange, var type, ..] => channel.ExchangeDeclareAsync(
                 exchange,
@@ -258,7 +260,7 @@ internal sealed class Script(Uri broker, string name)
             var properties = new BasicProperties
             {
                 Persistent = !Has("transient"),
-                Headers = Table,
+                Headers = Has("same-headers") ? _lastHeaders : Table,
                 Expiration = Option("ttl"),
                 ReplyTo = Option("reply-to"),
                 UserId = Option("user"),
@@ -313,6 +315,7 @@ internal sealed class Script(Uri broker, string name)
     {
         _generatedName = properties.ReplyTo ?? _generatedName;
         properties.Headers?.Remove(Constants.PublishSequenceNumberHeader);
+        _lastHeaders = properties.Headers;
         string details = Format(properties.Headers) + properties.Expiration + properties.CorrelationId;
         return (body.Length is 0 or > 20 ? $"{body.Length}B" : Encoding.UTF8.GetString(body.Span))
             + (isRedelivered ? "*" : "")
