@@ -124,7 +124,7 @@ internal static class MessageBrokerRules
             MaxLength = options.Length,
             MessageTtl = options.MessageTtl,
             MemoryLimitMessages = options.MemoryLimit?.Bytes / (options.MessageMemory?.Bytes ?? 32),
-            Overflow = options.Overflow ?? defaults.Overflow,
+            RejectsOverflow = options.Overflow == OverflowRule.RejectPublish,
             RetainsDeadLetters = options.DeadLetterStrategy == DeadLetterRule.AtLeastOnce,
             AckTimeout = isReplicated ? options.AckTimeout ?? 30.Minutes : null,
         };

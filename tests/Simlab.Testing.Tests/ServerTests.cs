@@ -44,7 +44,13 @@ public sealed class ServerTests
                 await using IConnection connection = await factory.CreateConnectionAsync();
                 await using IChannel channel = await connection.CreateChannelAsync();
                 await channel.QueueDeclareAsync("jobs", durable: true, exclusive: false, autoDelete: false);
-                await channel.BasicPublishAsync("", "jobs", false, new BasicProperties { Persistent = true }, new byte[1]);
+                await channel.BasicPublishAsync(
+                    "",
+                    "jobs",
+                    false,
+                    new BasicProperties { Persistent = true },
+                    new byte[1]
+                );
                 await channel.BasicPublishAsync("", "jobs", new byte[1]);
 
                 await Task.Delay(TimeSpan.FromSeconds(15));

@@ -12,7 +12,8 @@ public sealed class RabbitClientTests
         using var folder = new TestFolder();
         await using Server server = await Server.Start(RealLanguage.Rabbitmq, folder);
         string uri = $"amqp://guest:guest@127.0.0.1:{server.Port}";
-        bool isVersion4 = RunDotnet(Current, uri, "it: version")[0].Contains("-> 4.", StringComparison.Ordinal);
+        bool isVersion4 = RunDotnet(Current, uri, "it: version")[0]
+            .Contains("-> 4.", StringComparison.Ordinal);
         bool Applies(string line) => isVersion4 || !line.StartsWith("v4-", StringComparison.Ordinal);
 
         string[] lines = [.. RunDotnet([Current, uri, .. Cases.Where(Applies)]), .. RunDotnet(Version6, uri)];

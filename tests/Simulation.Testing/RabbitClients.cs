@@ -23,7 +23,9 @@ public static class RabbitClients
     /// <summary>Runs <c>dotnet</c>, and returns the lines of its output.</summary>
     public static string[] RunDotnet(params string[] arguments)
     {
-        using Process process = Process.Start(new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true })!;
+        using Process process = Process.Start(
+            new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true }
+        )!;
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(5));
         using CancellationTokenRegistration _ = limit.Token.Register(process.Kill);
         string output = process.StandardOutput.ReadToEnd();
@@ -33,7 +35,8 @@ public static class RabbitClients
             : throw new InvalidOperationException($"dotnet {arguments[0]} failed:\n{output}");
     }
 
-    private static string FolderOf(string project) => Repository.PathOf("tests", "Fixtures", "Corpus", project);
+    private static string FolderOf(string project) =>
+        Repository.PathOf("tests", "Fixtures", "Corpus", project);
 
     private static IEnumerable<string> LinesOf(string file) =>
         File.ReadAllText(Path.Combine(FolderOf("RabbitMq"), file))

@@ -204,7 +204,10 @@ internal sealed class BrokerProcess(ApplicationHost host, RabbitMqOptions option
 
     private void ShutDown()
     {
-        var reason = new AmqpException(ReplyCode.ConnectionForced, "broker forced connection closure with reason 'shutdown'");
+        var reason = new AmqpException(
+            ReplyCode.ConnectionForced,
+            "broker forced connection closure with reason 'shutdown'"
+        );
         StopListening();
         _links.ForEach(link => link.Session.Fail(reason, Method.None));
         foreach (BrokerQueue queue in _broker.Queues)

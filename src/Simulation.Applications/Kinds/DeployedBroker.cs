@@ -22,7 +22,8 @@ internal sealed class DeployedBroker(string name, ProcessRef address, MessageLed
             HasCommits = ledger.FirstConfirms.Exists(confirm => confirm.IsAcknowledged),
             RollbacksUnknownBecause =
                 !address.IsUp && ledger.HoldsConfirmed ? $"{name} was down when the run ended."
-                : ledger.HasLostWithoutConfirms ? $"{name} lost messages that were published without confirms."
+                : ledger.HasLostWithoutConfirms
+                    ? $"{name} lost messages that were published without confirms."
                 : null,
             Rows = null,
             RowsError = null,
@@ -39,7 +40,8 @@ internal sealed class DeployedBroker(string name, ProcessRef address, MessageLed
             IsWarning = true,
             Judgement = Judgement.Failed,
             Was = $"{loss.Count} lost",
-            Because = $"At {loss.At}, {name} started without {loss.Count} of its messages. A message survives only "
+            Because =
+                $"At {loss.At}, {name} started without {loss.Count} of its messages. A message survives only "
                 + "if it is persistent, is in a durable queue, and has reached a disk that is kept.",
             At = loss.At,
         };

@@ -80,9 +80,7 @@ public sealed class QueueStateTests
     [Fact]
     public void Full_queue_accepts_messages_again_at_80_percent_of_its_limit()
     {
-        var queue = new QueueHarness(
-            new QueueRules { MaxLength = 10, Overflow = OverflowRule.RejectPublish }
-        );
+        var queue = new QueueHarness(new QueueRules { MaxLength = 10, RejectsOverflow = true });
         queue.Put([.. Enumerable.Range(1, 11)]);
         Assert.True(queue.State.IsFull);
         queue.Do(new QueueCommand.Subscribe(1, 2));

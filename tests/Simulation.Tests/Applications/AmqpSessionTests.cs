@@ -13,7 +13,10 @@ public sealed class AmqpSessionTests
     private static readonly byte[] Handshake =
     [
         .. Frame.ProtocolHeader,
-        .. FrameOf(new AmqpWriter(Method.ConnectionStartOk).Table([]).ShortString("PLAIN").LongString("\0a\0b"), 0),
+        .. FrameOf(
+            new AmqpWriter(Method.ConnectionStartOk).Table([]).ShortString("PLAIN").LongString("\0a\0b"),
+            0
+        ),
         .. FrameOf(new AmqpWriter(Method.ConnectionTuneOk).Short(9).Long(131_072).Short(2), 0),
         .. FrameOf(new AmqpWriter(Method.ConnectionOpen).ShortString("/"), 0),
         .. OpenChannel,
@@ -41,7 +44,9 @@ public sealed class AmqpSessionTests
     [Fact]
     public void Deeply_nested_tables_are_refused()
     {
-        FieldTable table = Enumerable.Range(0, 100).Aggregate(new FieldTable(), (inner, _) => new() { ["a"] = inner });
+        FieldTable table = Enumerable
+            .Range(0, 100)
+            .Aggregate(new FieldTable(), (inner, _) => new() { ["a"] = inner });
 
         Assert.Throws<AmqpException>(() => new AmqpReader(new AmqpWriter().Table(table).Written).Table());
     }
@@ -101,17 +106,32 @@ public sealed class AmqpSessionTests
             {
                 ref AmqpSession session = ref sessions[random.Next(2)];
                 session.Receive(RandomRequest(random));
-                Method[] replies = [.. TakeFrames(session).Where(one => one.Type == FrameType.Method).Select(one => (Method)new AmqpReader(one.Payload).Long())];
+                Method[] replies =
+                [
+                    .. TakeFrames(session)
+                        .Where(one => one.Type == FrameType.Method)
+                        .Select(one => (Method)new AmqpReader(one.Payload).Long()),
+                ];
                 deliveries += replies.Count(reply => reply == Method.BasicDeliver);
-                session.Receive(replies.Contains(Method.ChannelClose) ? [.. FrameOf(new(Method.ChannelCloseOk)), .. OpenChannel] : []);
+                session.Receive(
+                    replies.Contains(Method.ChannelClose)
+                        ? [.. FrameOf(new(Method.ChannelCloseOk)), .. OpenChannel]
+                        : []
+                );
                 session = replies.Contains(Method.ConnectionClose) ? node.Connect(Handshake) : session;
                 node.Now += 1.Milliseconds;
                 node.Broker.Expire();
             }
 
             Array.ForEach(sessions, session => session.Close());
-            Assert.Equal((seed, node.Stored.Values.OfType<StoredMessage>().Count()), (seed, node.Broker.Queues.Sum(queue => queue.ReadyCount)));
-            Assert.Equal((seed, 0), (seed, new Broker(node, node.Broker.Ledger).Recover([.. node.Stored.Values], node.Now)));
+            Assert.Equal(
+                (seed, node.Stored.Values.OfType<StoredMessage>().Count()),
+                (seed, node.Broker.Queues.Sum(queue => queue.ReadyCount))
+            );
+            Assert.Equal(
+                (seed, 0),
+                (seed, new Broker(node, node.Broker.Ledger).Recover([.. node.Stored.Values], node.Now))
+            );
         }
 
         Assert.True(deliveries > TestScale.Iterations(500), $"only {deliveries} deliveries");
@@ -136,21 +156,48 @@ public sealed class AmqpSessionTests
         AmqpWriter? method = random.Next(24) switch
         {
             < 3 => On(Method.QueueDeclare).Octet(Pick(2, 2, 2, 6, 10)).Table(arguments),
-            3 => On(Method.ExchangeDeclare).ShortString(Pick("fanout", "topic", "headers")).Octet(Pick(2, 4)).Table([]),
-            4 => On(Pick(Method.QueueBind, Method.ExchangeBind, Method.ExchangeUnbind)).ShortString(Name()).ShortString("#").Octet(0).Table([]),
+            3 => On(Method.ExchangeDeclare)
+                .ShortString(Pick("fanout", "topic", "headers"))
+                .Octet(Pick(2, 4))
+                .Table([]),
+            4 => On(Pick(Method.QueueBind, Method.ExchangeBind, Method.ExchangeUnbind))
+                .ShortString(Name())
+                .ShortString("#")
+                .Octet(0)
+                .Table([]),
             5 => On(Pick(Method.QueueDelete, Method.QueuePurge, Method.ExchangeDelete)).Octet(random.Next(4)),
             < 9 => On(Method.BasicConsume).ShortString(Pick("", "", "a")).Octet(Pick(0, 0, 2, 4)).Table([]),
             9 => On(Method.BasicGet).Octet(random.Next(2)),
             10 => new AmqpWriter(Method.BasicCancel).ShortString("a").Octet(0),
             11 => new AmqpWriter(Method.BasicQos).Long(0).Short(random.Next(3)).Octet(random.Next(2)),
             12 => new AmqpWriter(Pick(Method.ConfirmSelect, Method.BasicRecover)).Octet(1),
-            < 16 => new AmqpWriter(Pick(Method.BasicAck, Method.BasicNack)).LongLong(Pick(0, 0, 1, 2)).Octet(Pick(1, 3)),
+            < 16 => new AmqpWriter(Pick(Method.BasicAck, Method.BasicNack))
+                .LongLong(Pick(0, 0, 1, 2))
+                .Octet(Pick(1, 3)),
             _ => null,
         };
-        return method is not null ? FrameOf(method) :
+        return method is not null
+            ? FrameOf(method)
+            :
             [
-                .. FrameOf(new AmqpWriter(Method.BasicPublish).Short(0).ShortString(Pick("", "", "a")).ShortString(Name()).Octet(1)),
-                .. FrameOf(new AmqpWriter().Short(60).Short(0).LongLong(1).Short(0x3800).Table(arguments).Octet(2).Octet(random.Next(4)), type: FrameType.Header),
+                .. FrameOf(
+                    new AmqpWriter(Method.BasicPublish)
+                        .Short(0)
+                        .ShortString(Pick("", "", "a"))
+                        .ShortString(Name())
+                        .Octet(1)
+                ),
+                .. FrameOf(
+                    new AmqpWriter()
+                        .Short(60)
+                        .Short(0)
+                        .LongLong(1)
+                        .Short(0x3800)
+                        .Table(arguments)
+                        .Octet(2)
+                        .Octet(random.Next(4)),
+                    type: FrameType.Header
+                ),
                 .. FrameOf(new AmqpWriter().Octet(7), type: FrameType.Body),
             ];
     }
@@ -166,7 +213,11 @@ public sealed class AmqpSessionTests
     private static List<Frame> TakeFrames(AmqpSession session)
     {
         List<Frame> frames = [];
-        for (ReadOnlyMemory<byte> rest = session.Output.ToArray(); !rest.IsEmpty; rest = rest[frames[^1].SizeBytes..])
+        for (
+            ReadOnlyMemory<byte> rest = session.Output.ToArray();
+            !rest.IsEmpty;
+            rest = rest[frames[^1].SizeBytes..]
+        )
         {
             frames.Add(Assert.NotNull(Frame.Parse(rest, 131_072)));
         }

@@ -28,7 +28,12 @@ public sealed class RabbitMqTests
     [SlowTheory]
     [InlineData(Crash, "1* 2* 4", "0 ready, 0 consumers", 541)]
     [InlineData(Restart, "1* 2 4", "error 404", 320)]
-    public void A_restart_keeps_only_durable_data_and_clients_recover(string fault, string classic, string autoDelete, int code)
+    public void A_restart_keeps_only_durable_data_and_clients_recover(
+        string fault,
+        string classic,
+        string autoDelete,
+        int code
+    )
     {
         RunResult run = RunCases(
             fault,
@@ -40,7 +45,19 @@ public sealed class RabbitMqTests
             "b: connect recover; queue $q; consume $q c; send $q 1; await 1; await 1; await 2"
         );
 
-        Assert.Equal([classic, "1*(x-delivery-count=1L) 2 3 4", "error 404", autoDelete, "error 404", "c: 1", $"connection: closed {code}", "c: 1* | connection: recovered"], ResultsOf(run)[4..]);
+        Assert.Equal(
+            [
+                classic,
+                "1*(x-delivery-count=1L) 2 3 4",
+                "error 404",
+                autoDelete,
+                "error 404",
+                "c: 1",
+                $"connection: closed {code}",
+                "c: 1* | connection: recovered",
+            ],
+            ResultsOf(run)[4..]
+        );
         Assert.Equal("4", run.Expectations[^1].Was);
     }
 
@@ -49,22 +66,43 @@ public sealed class RabbitMqTests
     [InlineData(Crash, "queue $q; send $q 1; send $q 2 transient", "1*", Judgement.Failed)]
     [InlineData(Crash, "queue $q; send $q 1 transient; purge $q", "empty", Judgement.Held)]
     [InlineData(Crash, "queue $q; send $q 1; on b; send $q 2 no-confirms transient", "1*", Judgement.Unknown)]
-    [InlineData(Crash, "queue $q; send $q 1; sleep 1900; on b; send $q 2 no-confirms", "1*", Judgement.Unknown)]
-    [InlineData(Restart, "queue $q; send $q 1; sleep 1900; on b; send $q 2 no-confirms", "1 2", Judgement.Held)]
-    [InlineData("for: 1s, inject: wipe, nodes: [bus-1]", "queue $q quorum; send $q 1", "error 404", Judgement.Failed)]
+    [InlineData(
+        Crash,
+        "queue $q; send $q 1; sleep 1900; on b; send $q 2 no-confirms",
+        "1*",
+        Judgement.Unknown
+    )]
+    [InlineData(
+        Restart,
+        "queue $q; send $q 1; sleep 1900; on b; send $q 2 no-confirms",
+        "1 2",
+        Judgement.Held
+    )]
+    [InlineData(
+        "for: 1s, inject: wipe, nodes: [bus-1]",
+        "queue $q quorum; send $q 1",
+        "error 404",
+        Judgement.Failed
+    )]
     public void Lost_messages_never_pass(string fault, string steps, string remaining, Judgement expected)
     {
         RunResult run = RunCases(fault, $"a: {steps}; sleep 15000; drain $q");
 
         Assert.Equal((remaining, expected), (ResultsOf(run)[^1], run.Expectations[^1].Judgement));
-        Assert.Equal(expected != Judgement.Held, run.Expectations.Any(one => one.That == "bus keeps its messages"));
+        Assert.Equal(
+            expected != Judgement.Held,
+            run.Expectations.Any(one => one.That == "bus keeps its messages")
+        );
     }
 
     [SlowFact]
     public void Messages_survive_the_compaction_of_the_log()
     {
         string bodies = string.Join(',', Enumerable.Repeat("x", 2_200));
-        RunResult run = RunCases(Crash, $"a: queue $q; queue $r; send $q 1,2; on b; send $r {bodies} no-confirms; purge $r; sleep 9000; drain $q");
+        RunResult run = RunCases(
+            Crash,
+            $"a: queue $q; queue $r; send $q 1,2; on b; send $r {bodies} no-confirms; purge $r; sleep 9000; drain $q"
+        );
 
         Assert.Equal(["2200", "1* 2*"], ResultsOf(run));
     }
@@ -86,7 +124,9 @@ public sealed class RabbitMqTests
     {
         const string Steps = "a: queue $q; send $q 1; get $q; sleep 65000; drain $q";
 
-        RunResult run = Run(ScenarioOf(RabbitClients.Current, ", consumer-timeout: 5s, service-time: 500ms", "", Steps));
+        RunResult run = Run(
+            ScenarioOf(RabbitClients.Current, ", consumer-timeout: 5s, service-time: 500ms", "", Steps)
+        );
 
         Assert.Equal("1*", ResultsOf(run)[^1]);
         Assert.InRange(TimeOfLine(run, "timed out"), 60.5, 60.6);
@@ -111,10 +151,16 @@ public sealed class RabbitMqTests
     [InlineData("{bus}", "{bus.hosts}", "did you mean 'bus.host'?")]
     [InlineData("workload: []", "workload: [{name: w, target: bus, rate: 1/s}]", "simlab explain rabbitmq")]
     [InlineData("  app:", "  # app:", "add a component of kind dotnet")]
-    [InlineData("workload: []", "workload: []\ntopology: {regions: {r: {nodes: [one, bus]}}}", "rename the node")]
+    [InlineData(
+        "workload: []",
+        "workload: []\ntopology: {regions: {r: {nodes: [one, bus]}}}",
+        "rename the node"
+    )]
     public void A_wrong_use_gets_a_suggestion(string valid, string invalid, string suggestion) =>
         Assert.Contains(
-            Load(ScenarioOf(ApplicationScenarios.App, "", "").Replace(valid, invalid, StringComparison.Ordinal)).Found,
+            Load(
+                ScenarioOf(ApplicationScenarios.App, "", "").Replace(valid, invalid, StringComparison.Ordinal)
+            ).Found,
             problem => problem.Suggestion?.Contains(suggestion, StringComparison.Ordinal) == true
         );
 
@@ -132,15 +178,19 @@ public sealed class RabbitMqTests
 
             """;
 
-    private static RunResult RunCases(string fault, params string[] cases) => Run(ScenarioOf(RabbitClients.Current, "", fault, cases));
+    private static RunResult RunCases(string fault, params string[] cases) =>
+        Run(ScenarioOf(RabbitClients.Current, "", fault, cases));
 
     private static IEnumerable<string> OutputOf(RunResult run) =>
         from line in run.Applications!.Log
         where line.Process == "app@app-1" && !line.Text.StartsWith("simlab ", StringComparison.Ordinal)
         select RabbitClients.OutcomeOf(line.Text);
 
-    private static string[] ResultsOf(RunResult run) => [.. OutputOf(run).Select(line => line.Split(" -> ")[^1])];
+    private static string[] ResultsOf(RunResult run) =>
+        [.. OutputOf(run).Select(line => line.Split(" -> ")[^1])];
 
     private static double TimeOfLine(RunResult run, string text) =>
-        run.Applications!.Log.First(line => line.Text.Contains(text, StringComparison.Ordinal)).Time.TotalSeconds;
+        run.Applications!.Log.First(line =>
+            line.Text.Contains(text, StringComparison.Ordinal)
+        ).Time.TotalSeconds;
 }

@@ -74,11 +74,7 @@ internal sealed class BrokerQueue : IQueueEffects
 
         bool wouldOverflow =
             ReadyCount >= _rules.MaxLength || _state.ReadyBytes + message.BodyBytes > _rules.MaxBytes;
-        if (
-            Definition.IsQuorum
-                ? _state.IsFull
-                : wouldOverflow && _rules.Overflow == OverflowRule.RejectPublish
-        )
+        if (Definition.IsQuorum ? _state.IsFull : wouldOverflow && _rules.RejectsOverflow)
         {
             if (Definition.DeadLettersOverflow)
             {
@@ -266,7 +262,8 @@ internal sealed class BrokerQueue : IQueueEffects
         _state.Find(new SubscriberId(QueueEntry.NoBroker, consumer.Id))?.Unacked.Count ?? 0;
 
     /// <summary>Stores a message. A classic queue records no deliveries, so after a crash all are redelivered.</summary>
-    private void StoreUndelivered(HeldMessage held) => Store(held with { IsRedelivered = !Definition.IsQuorum });
+    private void StoreUndelivered(HeldMessage held) =>
+        Store(held with { IsRedelivered = !Definition.IsQuorum });
 
     private void Store(HeldMessage held)
     {

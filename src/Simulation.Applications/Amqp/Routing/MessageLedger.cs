@@ -14,11 +14,16 @@ internal sealed class MessageLedger
 
     /// <summary>The lost messages whose confirms reached their publishers, each once.</summary>
     public IEnumerable<(SimTime Time, int Writes)> RolledBack =>
-        _lost.Where(one => one.Confirm?.IsAcknowledged == true).DistinctBy(one => one.Confirm).Select(one => (one.At, 1));
+        _lost
+            .Where(one => one.Confirm?.IsAcknowledged == true)
+            .DistinctBy(one => one.Confirm)
+            .Select(one => (one.At, 1));
 
     /// <summary>The restarts that lost messages, except those whose publishers still awaited a confirm.</summary>
     public IEnumerable<(SimTime At, int Count)> Losses =>
-        _lost.Where(one => one.Confirm?.IsAcknowledged != false).GroupBy(one => one.At, (at, all) => (at, all.Count()));
+        _lost
+            .Where(one => one.Confirm?.IsAcknowledged != false)
+            .GroupBy(one => one.At, (at, all) => (at, all.Count()));
 
     public bool HasLostWithoutConfirms => _lost.Exists(one => one.Confirm is null);
 

@@ -69,7 +69,9 @@ internal sealed record QueueDefinition(
     public SimDuration? ConsumerTimeout => DurationOf("x-consumer-timeout");
 
     protected override IEnumerable<(string Name, object? Value)> OwnSettings =>
-        Known.Where(one => one.Name != "x-consumer-timeout").Select(one => (one.Name, one.Name == "x-queue-type" ? Type : Arguments.Find(one.Name)));
+        Known
+            .Where(one => one.Name != "x-consumer-timeout")
+            .Select(one => (one.Name, one.Name == "x-queue-type" ? Type : Arguments.Find(one.Name)));
 
     private string Type => Arguments.Text("x-queue-type") ?? Classic;
 
@@ -88,7 +90,7 @@ internal sealed record QueueDefinition(
                 ? bytes
                 : null,
             MaxPriority = CountOf("x-max-priority") ?? 0,
-            Overflow = RejectsOverflow ? OverflowRule.RejectPublish : OverflowRule.DropHead,
+            RejectsOverflow = RejectsOverflow,
             MessageTtl = DurationOf("x-message-ttl"),
         };
     }

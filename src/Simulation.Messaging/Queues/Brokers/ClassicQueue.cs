@@ -51,8 +51,7 @@ internal sealed class ClassicQueue(QueueLayout layout, QueueTruth truth)
 
     /// <inheritdoc/>
     public bool IsFull =>
-        layout.Rules is { Overflow: OverflowRule.RejectPublish, MaxLength: { } most }
-        && _state.ReadyCount >= most;
+        layout.Rules is { RejectsOverflow: true, MaxLength: { } most } && _state.ReadyCount >= most;
 
     /// <inheritdoc/>
     public override string Describe() =>

@@ -386,7 +386,7 @@ internal sealed class QueueState(QueueRules rules, IQueueEffects effects)
             return;
         }
 
-        if (rules.Overflow == OverflowRule.DropHead)
+        if (!rules.RejectsOverflow)
         {
             while (_readyMessages.Count > rules.MaxLength || ReadyBytes > rules.MaxBytes)
             {

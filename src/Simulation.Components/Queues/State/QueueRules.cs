@@ -22,8 +22,8 @@ internal sealed record QueueRules
     /// <summary>The highest priority of a classic queue, up to 255. With zero, priorities are ignored.</summary>
     public int MaxPriority { get; init; }
 
-    /// <summary>The behaviour at the maximum length.</summary>
-    public OverflowRule Overflow { get; init; }
+    /// <summary>Whether a full queue rejects new messages instead of dropping its oldest.</summary>
+    public bool RejectsOverflow { get; init; }
 
     /// <summary>Whether dead letters are retained until the dead-letter queue confirms them.</summary>
     public bool RetainsDeadLetters { get; init; }
