@@ -196,7 +196,7 @@ internal sealed class ApplicationLoadContext : AssemblyLoadContext
                 $"The native library {Path.GetFileName(path)} opens its own sockets, which simlab cannot simulate."
                 + (
                     path.Contains("librdkafka", StringComparison.Ordinal)
-                        ? " Confluent.Kafka needs it, and so is not supported. For a model of Kafka, see 'simlab explain kafka'."
+                        ? " Confluent.Kafka is therefore not supported. For a model, see 'simlab explain kafka'."
                         : ""
                 );
             throw new PlatformNotSupportedException(Problem);

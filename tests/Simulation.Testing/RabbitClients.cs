@@ -24,7 +24,11 @@ public static class RabbitClients
     public static string[] RunDotnet(params string[] arguments)
     {
         using Process process = Process.Start(
-            new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true }
+            new ProcessStartInfo("dotnet", arguments)
+            {
+                RedirectStandardOutput = true,
+                UseShellExecute = false,
+            }
         )!;
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(5));
         using CancellationTokenRegistration _ = limit.Token.Register(process.Kill);

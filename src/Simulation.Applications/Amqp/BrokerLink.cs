@@ -64,13 +64,14 @@ internal sealed class BrokerLink
 
         if (Session.IsClosed)
         {
-            Close();
+            _socket.Close(isAbortive: false);
         }
 
         return count > 0 || IsClosed;
     }
 
-    public void Close() => _socket.Close(isAbortive: false);
+    /// <summary>Resets the connection, which is what the clients of a killed RabbitMQ see.</summary>
+    public void Abort() => _socket.Close(isAbortive: true);
 
     private void OnConfirmed(Commit confirm)
     {

@@ -13,7 +13,7 @@ using Simulation.Kernel.Time;
 
 namespace Simulation.Applications.Amqp;
 
-/// <summary>One incarnation of a broker. It is an ordinary process of the kernel, so every fault applies to it.</summary>
+/// <summary>One incarnation of a broker. It is a process of the kernel, so every fault applies to it.</summary>
 internal sealed class BrokerProcess(ApplicationHost host, RabbitMqOptions options, MessageLedger ledger)
     : Process,
         IBrokerNode,
@@ -76,7 +76,7 @@ internal sealed class BrokerProcess(ApplicationHost host, RabbitMqOptions option
     internal override void OnKilled()
     {
         StopListening();
-        _links.ForEach(link => link.Close());
+        _links.ForEach(link => link.Abort());
         _sockets.End();
     }
 
@@ -89,7 +89,7 @@ internal sealed class BrokerProcess(ApplicationHost host, RabbitMqOptions option
             () => Serve(() => _links.ForEach(link => link.Session.CheckTimers()))
         );
         _store = new BrokerStore(Disk);
-        _flushTimer = CreateTimer("flush", _store.Flush);
+        _flushTimer = CreateTimer("flush", () => Serve(_store.Flush));
         CreateDrainTimer(HandleDrain);
         foreach (int port in OtherPorts.Select(other => other.Port).Prepend(RabbitMqOptions.Port))
         {
@@ -160,6 +160,11 @@ internal sealed class BrokerProcess(ApplicationHost host, RabbitMqOptions option
         {
             handle();
             _broker.Expire();
+            if (_store.IsUrgent)
+            {
+                _store.Flush();
+            }
+
             for (bool hasChanged = true; hasChanged; _links.RemoveAll(link => link.IsClosed))
             {
                 hasChanged = _links.Aggregate(false, (any, link) => link.Send() || any);

@@ -13,6 +13,8 @@ internal sealed class BrokerStore
     private readonly DiskLog<(long Id, object? Value)> _log;
     private readonly SortedDictionary<long, object> _live = [];
     private readonly Queue<(long Ticket, Action Action)> _waiting = new();
+    private readonly List<(long Id, object? Value)> _buffer = [];
+    private readonly List<Action> _unflushed = [];
     private long _lastTicket;
 
     public BrokerStore(Disk disk)
@@ -32,33 +34,44 @@ internal sealed class BrokerStore
     public IReadOnlyList<object> Values => [.. _live.Values];
 
     /// <summary>Whether there are writes for which no sync has been started.</summary>
-    public bool IsDirty { get; private set; }
+    public bool IsDirty => _buffer.Count > 0;
+
+    /// <summary>Whether a reply or a quorum queue needs a <see cref="Flush"/> at the end of this event.</summary>
+    public bool IsUrgent { get; private set; }
 
     /// <inheritdoc cref="IBrokerNode.Store"/>
     public void Write(long id, object? value)
     {
+        IsUrgent |= (value ?? _live.GetValueOrDefault(id)) is StoredMessage { Queue.IsQuorum: true };
         if (Apply(id, value))
         {
-            _log.Append((id, value));
-            IsDirty = true;
+            _buffer.Add((id, value));
         }
     }
 
+    /// <summary>Appends the buffered writes to the log, and starts a sync.</summary>
     public void Flush()
     {
         if (IsDirty)
         {
+            // Deletions go last, so that a torn write cannot lose a message that moves between queues.
+            Array.ForEach([.. _buffer.OrderBy(record => record.Value is null)], _log.Append);
+            _buffer.Clear();
             Compact();
-            (_lastTicket, IsDirty) = (_disk.Sync(), false);
+            _lastTicket = _disk.Sync();
         }
+
+        _unflushed.ForEach(action => _waiting.Enqueue((_lastTicket, action)));
+        _unflushed.Clear();
+        IsUrgent = false;
+        RunSynced();
     }
 
     /// <inheritdoc cref="IBrokerNode.AfterSync"/>
     public void AfterSync(Action action)
     {
-        Flush();
-        _waiting.Enqueue((_lastTicket, action));
-        RunSynced();
+        _unflushed.Add(action);
+        IsUrgent = true;
     }
 
     /// <summary>Calls the actions whose writes have become durable.</summary>

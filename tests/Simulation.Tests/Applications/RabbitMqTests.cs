@@ -8,7 +8,7 @@ namespace Simulation.Tests.Applications;
 [Collection(Collection)]
 public sealed class RabbitMqTests
 {
-    private const string Crash = "for: 1s, inject: crash, nodes: [bus-1]";
+    private const string Crash = "for: 1s, inject: crash, lose-unsynced: false, nodes: [bus-1]";
     private const string Restart = "inject: restart, nodes: [bus-1]";
 
     [SlowFact]
@@ -86,13 +86,25 @@ public sealed class RabbitMqTests
     )]
     public void Lost_messages_never_pass(string fault, string steps, string remaining, Judgement expected)
     {
-        RunResult run = RunCases(fault, $"a: {steps}; sleep 15000; drain $q");
+        RunResult run = RunCases(fault, $"a: {steps}; sleep 15000; disconnect; drain $q");
 
         Assert.Equal((remaining, expected), (ResultsOf(run)[^1], run.Expectations[^1].Judgement));
         Assert.Equal(
             expected != Judgement.Held,
             run.Expectations.Any(one => one.That == "bus keeps its messages")
         );
+    }
+
+    [SlowFact]
+    public void A_message_that_expires_during_recovery_survives_a_second_crash()
+    {
+        RunResult run = RunCases(
+            Crash + "}, {id: again, at: 3100ms, " + Crash,
+            "a: queue $d; queue $q x-message-ttl=2500 x-dead-letter-exchange= x-dead-letter-routing-key=$d; "
+                + "send $q 1; sleep 9000; count $d"
+        );
+
+        Assert.Equal(["1 ready, 0 consumers"], ResultsOf(run));
     }
 
     [SlowFact]
@@ -133,7 +145,7 @@ public sealed class RabbitMqTests
     }
 
     [SlowTheory]
-    [InlineData("tx no-confirms", "tx.select")]
+    [InlineData("connect no-confirms; tx", "tx.select")]
     [InlineData("queue $q x-queue-type=stream", "streams")]
     [InlineData("exchange $x x-delayed-message", "x-delayed-message")]
     [InlineData("queue $q x-message-deduplication=true", "x-message-deduplication")]

@@ -27,6 +27,7 @@ public sealed partial class KindNameTests
     /// <summary>Literals that match a kind's name but mean something else, such as a metric or option.</summary>
     private static readonly string[] UnrelatedLiterals =
     [
+        "Simulation.Applications/Amqp/Routing/QueueDefinition.cs: quorum",
         "Simulation.Applications/Kinds/DotnetComponent.cs: rollout",
         "Simulation.Applications/Kinds/SettingReferences.cs: rollout",
         "Simulation.Applications/Kinds/DotnetComponent.cs: latency",

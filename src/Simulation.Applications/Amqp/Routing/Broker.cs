@@ -44,7 +44,7 @@ internal sealed class Broker(IBrokerNode node, MessageLedger ledger)
         RunDeferred();
     }
 
-    /// <summary>Restores the stored values, given in the order of their IDs. Returns the number of lost messages.</summary>
+    /// <summary>Restores the stored values, ordered by ID. Returns the number of lost messages.</summary>
     /// <param name="trueTime">The time at which losses are reported.</param>
     public int Recover(IReadOnlyList<object> stored, SimTime trueTime)
     {
@@ -71,6 +71,7 @@ internal sealed class Broker(IBrokerNode node, MessageLedger ledger)
             HostOf(binding.Source.Host).TryAdd(binding);
         }
 
+        RunDeferred();
         return lost;
     }
 }

@@ -261,7 +261,7 @@ internal sealed class BrokerQueue : IQueueEffects
     private int UnackedCountOf(Consumer consumer) =>
         _state.Find(new SubscriberId(QueueEntry.NoBroker, consumer.Id))?.Unacked.Count ?? 0;
 
-    /// <summary>Stores a message. A classic queue records no deliveries, so after a crash all are redelivered.</summary>
+    /// <summary>Stores a message. A classic queue records no deliveries, so a crash redelivers all.</summary>
     private void StoreUndelivered(HeldMessage held) =>
         Store(held with { IsRedelivered = !Definition.IsQuorum });
 

@@ -18,7 +18,7 @@ internal sealed record Exchange(
     /// <summary>The exchange for the messages that match no binding, or null.</summary>
     public string? Alternate => Arguments.Text("alternate-exchange");
 
-    /// <summary>Always true, because Khepri, the metadata store of RabbitMQ 4.2, also keeps transient exchanges.</summary>
+    /// <summary>Always true, because the metadata store of RabbitMQ 4.2 also keeps transient exchanges.</summary>
     public override bool IsStored => true;
 
     public override string Label => $"exchange '{Name}' in vhost '{Host}'";

@@ -5,7 +5,7 @@ using Simulation.Kernel.Time;
 
 namespace Simulation.Applications.Amqp.Sessions;
 
-/// <summary>The broker's end of one AMQP connection. It turns input bytes into output bytes, and has no socket.</summary>
+/// <summary>The broker's end of one AMQP connection. It turns input into output, and has no socket.</summary>
 /// <param name="consumerTimeout">The time within which a delivery must be acknowledged.</param>
 /// <param name="onConfirmed">Called when a confirm has been added to the output.</param>
 internal sealed class AmqpSession(Broker broker, SimDuration consumerTimeout, Action<Commit> onConfirmed)
