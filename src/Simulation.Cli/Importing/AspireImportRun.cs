@@ -31,7 +31,7 @@ internal sealed class AspireImportRun(Shell shell, ILaboratory laboratory, Aspir
     {
         try
         {
-            return AppHost.Find(path) is not null || AspireManifest.Recognizes(path);
+            return IsBuildFile(path) || AppHost.Find(path) is not null || AspireManifest.Recognizes(path);
         }
         catch (Exception failure) when (IsUnreadable(failure))
         {
@@ -81,6 +81,9 @@ internal sealed class AspireImportRun(Shell shell, ILaboratory laboratory, Aspir
         }
     }
 
+    private static bool IsBuildFile(string path) =>
+        File.Exists(path) && Path.GetExtension(path) is ".csproj" or ".sln" or ".slnx";
+
     private static bool IsUnreadable(Exception failure) =>
         failure
             is IOException
@@ -97,7 +100,9 @@ internal sealed class AspireImportRun(Shell shell, ILaboratory laboratory, Aspir
         };
         if (AppHost.Find(path) is not { } file)
         {
-            return AspireApplication.Import(path, checking);
+            return IsBuildFile(path)
+                ? throw new ImportException($"{path} is not an Aspire AppHost; pass the AppHost's folder")
+                : AspireApplication.Import(path, checking);
         }
 
         if (RefusesCode)

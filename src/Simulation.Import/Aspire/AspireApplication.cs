@@ -33,8 +33,8 @@ internal sealed record AspireApplication(
             throw first
                 .Json["path"]
                 .Error(
-                    $"found no build of {string.Join(", ", unbuilt.Select(one => $"'{one.Label}'"))}; run 'dotnet build', "
-                        + $"and check that {first.Json["path"].Text} is relative to the manifest"
+                    $"found no build of {string.Join(", ", unbuilt.Select(one => $"'{one.Label}'"))}; "
+                        + $"run 'dotnet build', and check that {first.Json["path"].Text} is relative to this file"
                 );
         }
 

@@ -14,10 +14,11 @@ internal sealed record Expansion(string Text, IReadOnlyList<Resource> Uses)
 internal sealed partial class Expressions(AspireManifest manifest)
 {
     private const int DepthMax = 32;
-    private const int LengthMax = 16_384;
+    private const int LengthMax = 2_000_000;
 
     private readonly Dictionary<string, Expansion> _expanded = new(StringComparer.Ordinal);
     private readonly List<string> _path = [];
+    private long _totalLength;
 
     /// <summary>Expands a value of the manifest.</summary>
     /// <param name="name">The name of its variable, flag or resource, which may show that it is a secret.</param>
@@ -36,9 +37,13 @@ internal sealed partial class Expressions(AspireManifest manifest)
                 : IsReference(part) ? Resolve(part, value)
                 : new(Literal($"{{{part}}}", name), []);
             uses.UnionWith(piece.Uses);
-            if (text.Append(piece.Text).Length > LengthMax)
+            text.Append(piece.Text);
+            _totalLength += piece.Text.Length;
+            if (_totalLength > LengthMax)
             {
-                throw value.Error($"this value expands to more than {LengthMax} characters; shorten it");
+                throw value.Error(
+                    $"the manifest expands to more than {LengthMax} characters; shorten its values"
+                );
             }
         }
 

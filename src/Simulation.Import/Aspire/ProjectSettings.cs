@@ -27,6 +27,7 @@ internal sealed partial class ProjectSettings(Resource project, Expressions expr
 
         string environment = project.Variables.GetValueOrDefault("ASPNETCORE_ENVIRONMENT", "Development");
         project.Variables.TryAdd("DOTNET_ENVIRONMENT", environment);
+        project.Variables.TryAdd("ASPNETCORE_ENVIRONMENT", project.Variables["DOTNET_ENVIRONMENT"]);
         if (project.WebBindings.Count > 1)
         {
             project.Variables["ASPNETCORE_URLS"] = string.Join(

@@ -27,7 +27,8 @@ internal static partial class Secrets
     }
 
     private const string Words =
-        "(pass(word|wd|phrase)?|pwd|secret|token|key|credential|auth(orization)?|sig(nature)?|salt|dsn|header|[_-](pat|pin|pw|sas))s?";
+        "(pass(word|wd|phrase)?|pwd|secret|token|key|credential|auth(orization)?|sig(nature)?"
+        + "|salt|dsn|header|[_-](pat|pin|pw|sas))s?";
     private const RegexOptions Options =
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant;
 
