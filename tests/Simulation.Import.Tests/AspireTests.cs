@@ -89,7 +89,7 @@ public sealed class AspireTests : ImportTestBase
 
         Assert.Equal(["a", "b"], application.Incomplete.Select(one => one.Name));
         Assert.StartsWith("x (", Assert.Single(application.Log.NotModelled));
-        Assert.Empty(ImportManifest(resources, Options with { Without = ["x"] }).Incomplete);
+        Assert.Empty(ImportManifest(resources, Options with { Omitted = ["x"] }).Incomplete);
     }
 
     [Fact]

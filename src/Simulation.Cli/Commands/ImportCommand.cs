@@ -97,8 +97,8 @@ internal sealed class ImportCommand : Command
         "Request this page of an Aspire project, such as web/items/1 or 'POST api/orders/{value}'. Can be repeated. "
             + "Default: the GET routes that need no argument or login."
     );
-    private readonly Option<string[]> _without = ListOption(
-        "--without",
+    private readonly Option<string[]> _omitted = ListOption(
+        "--omit",
         "RESOURCE",
         "Leave out an Aspire resource that the others do not need, such as a log server. Can be repeated."
     );
@@ -143,7 +143,7 @@ internal sealed class ImportCommand : Command
             _namespace,
             _against,
             _pages,
-            _without,
+            _omitted,
             _noExtensions,
             _force,
             _format,
@@ -221,7 +221,7 @@ internal sealed class ImportCommand : Command
         AspireOptions options = new(parsed.GetValue(_name)!, parsed.GetValue(_out) ?? "")
         {
             Pages = parsed.GetValue(_pages) ?? [],
-            Without = parsed.GetValue(_without) ?? [],
+            Omitted = parsed.GetValue(_omitted) ?? [],
             Rate = parsed.GetValue(_rate),
         };
         AspireImportRun run = new(shell, laboratory, options)
@@ -235,7 +235,7 @@ internal sealed class ImportCommand : Command
 
     private int Run(ParseResult parsed, Shell shell, ILaboratory laboratory)
     {
-        IgnoredOptions.Reject(parsed, "needs an Aspire AppHost or manifest", _pages.Name, _without.Name);
+        IgnoredOptions.Reject(parsed, "needs an Aspire AppHost or manifest", _pages.Name, _omitted.Name);
         bool isExample = parsed.GetValue(_example);
         string name =
             isExample && parsed.GetResult(_name)!.Implicit ? ExampleCapture.Name : parsed.GetValue(_name)!;

@@ -37,11 +37,10 @@ internal sealed partial class AspireManifest
             Add(key, json);
         }
 
-        foreach (string name in options.Without)
+        foreach (string name in options.Omitted)
         {
-            Resource resource =
-                Find(name) ?? throw new ImportException($"--without: {DescribeUnknown(name)}");
-            (resource.Kind, resource.Unsupported, resource.IsOptional) = (null, "--without", true);
+            Resource resource = Find(name) ?? throw new ImportException($"--omit: {DescribeUnknown(name)}");
+            (resource.Kind, resource.Unsupported, resource.IsOptional) = (null, "--omit", true);
         }
     }
 

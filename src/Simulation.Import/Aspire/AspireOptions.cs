@@ -9,7 +9,7 @@ internal sealed record AspireOptions(string Name, string Folder)
     public IReadOnlyList<string> Pages { get; init; } = [];
 
     /// <summary>The resources that the others do not need.</summary>
-    public IReadOnlyList<string> Without { get; init; } = [];
+    public IReadOnlyList<string> Omitted { get; init; } = [];
 
     /// <summary>The total number of requests per second, or null for the default.</summary>
     public double? Rate { get; init; }

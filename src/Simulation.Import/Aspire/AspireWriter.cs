@@ -138,9 +138,9 @@ internal sealed class AspireWriter(AspireApplication application, AspireOptions 
             );
         }
 
-        if (options.Without.Count > 0)
+        if (options.Omitted.Count > 0)
         {
-            yield return new(new("A3", $"No project needs {string.Join(" or ", options.Without)}."));
+            yield return new(new("A3", $"No project needs {string.Join(" or ", options.Omitted)}."));
         }
 
         foreach ((int index, Resource project) in application.Incomplete.Index())

@@ -42,6 +42,7 @@ public sealed class AspireImportTests : IDisposable
             {
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
+                UseShellExecute = false,
             }
         )!;
         string[] listed = (await Site.FinishAsync(real)).Output.Split(
@@ -50,9 +51,7 @@ public sealed class AspireImportTests : IDisposable
         );
 
         JsonNode result = JsonNode.Parse(
-            (
-                await _site.RunAsync("import", "m.json", "--no-extensions", "--without=admin", "-o", "json")
-            ).Output
+            (await _site.RunAsync("import", "m.json", "--no-extensions", "--omit=admin", "-o", "json")).Output
         )!;
         string[] PathsIn(string key) =>
             [

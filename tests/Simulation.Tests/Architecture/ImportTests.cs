@@ -92,7 +92,7 @@ public sealed class ImportTests
                 "Microsoft.Data.Sqlite",
             ]
         ),
-        ("Simulation.Import", ["Kernel"], ["YamlDotNet"]),
+        ("Simulation.Import", ["Kernel"], ["Mono.Cecil", "YamlDotNet"]),
         ("Simulation.Runtime", [], ["Mono.Cecil"]),
         (
             "Simulation.Applications",

@@ -33,6 +33,8 @@ public sealed class PageTests : IDisposable
         "lost-update.yaml",
         "lock.yaml",
         "stale-cache.yaml",
+        "dual-write.yaml",
+        "Shop.AppHost/aspire-manifest.json",
     ];
 
     private static readonly string[] FileEndings = [".yaml", ".edn", ".jsonl", ".json"];
