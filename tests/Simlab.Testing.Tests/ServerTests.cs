@@ -53,7 +53,8 @@ public sealed class ServerTests
                 );
                 await channel.BasicPublishAsync("", "jobs", new byte[1]);
 
-                await Task.Delay(TimeSpan.FromSeconds(15));
+                // The client notices the power failure at its next heartbeat, and then recovers.
+                await Task.Delay(TimeSpan.FromSeconds(50));
 
                 Assert.Equal(1u, await channel.MessageCountAsync("jobs"));
             }
