@@ -32,7 +32,14 @@ public sealed class InferenceTests : ImportTestBase
     [Fact]
     public void Interleaved_loops_are_repeats_and_not_parallel() =>
         Assert.Equal(
-            "a*2, b*2",
+            "a*2/3, b*2/3",
+            Steps(index => [.. Enumerable.Range(0, 4 + (index % 2 * 2)).Select(call => To(call % 2 == 0 ? "a" : "b", call * 5, (call * 5) + 5.5))])
+        );
+
+    [Fact]
+    public void A_fixed_number_of_interleaved_calls_keeps_its_order() =>
+        Assert.Equal(
+            "a, b, a, b",
             Steps(_ => [To("a", 0, 10), To("b", 9.5, 20), To("a", 20, 30), To("b", 30, 40)])
         );
 

@@ -117,7 +117,8 @@ public sealed class SharedInputTests : ImportTestBase
         );
         Assert.Equal([new Edge("loadgenerator", "frontend-proxy")], system.Model.ClientEdges);
         Assert.Equal(
-            "adservice>flagd frontend-proxy>frontend frontend>adservice frontend>cartservice "
+            "adservice>flagd checkoutservice>cartservice "
+                + "frontend-proxy>frontend frontend>adservice frontend>cartservice "
                 + "frontend>checkoutservice frontend>productcatalogservice frontend>recommendationservice "
                 + "recommendationservice>flagd recommendationservice>productcatalogservice",
             string.Join(' ', EdgesOf(system))

@@ -43,8 +43,8 @@ internal sealed class PeerNamer
             call => call.Key.Service
         );
         _servicesByRpc = EndpointNamer.MostCommon(
-            traced.Where(call => call.Span is { IsIncoming: true, Operation.RpcService: not null }),
-            call => call.Span.Operation.RpcService!,
+            traced.Where(call => call.Span.IsIncoming && RpcServiceOf(call) is not null),
+            call => RpcServiceOf(call)!,
             call => call.Key.Service
         );
         Peer[] qualified = Array.FindAll(peers, peer => peer is { Namespace: not null, Name: not null });
@@ -86,6 +86,9 @@ internal sealed class PeerNamer
             }
         }
     }
+
+    private static string? RpcServiceOf(Request call) =>
+        call.Span.Operation.RpcService ?? call.Client?.Operation.RpcService;
 
     /// <summary>Returns the keys that have more than one value other than null.</summary>
     private static HashSet<TKey> KeysWithSeveral<TKey>(
