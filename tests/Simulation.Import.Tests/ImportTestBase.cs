@@ -118,7 +118,8 @@ public abstract class ImportTestBase : IDisposable
                 + (
                     call.OnMiss is []
                         ? ""
-                        : $" hits {Numbers.Percent(call.HitRatio.Value)} else ({string.Join(", ", call.OnMiss.Select(Describe))})"
+                        : $" hits {Numbers.Percent(call.HitRatio.Value)} "
+                            + $"else ({string.Join(", ", call.OnMiss.Select(Describe))})"
                 ),
             GroupStep { Hold: { } hold, Steps: [var work] } => $"hold {hold.Value.Name} {Describe(work)}",
             GroupStep group => $"({string.Join(SeparatorOf(group.Kind), group.Steps.Select(Describe))})",

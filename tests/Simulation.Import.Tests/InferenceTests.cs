@@ -33,7 +33,13 @@ public sealed class InferenceTests : ImportTestBase
     public void Interleaved_loops_are_repeats_and_not_parallel() =>
         Assert.Equal(
             "a*2/3, b*2/3",
-            Steps(index => [.. Enumerable.Range(0, 4 + (index % 2 * 2)).Select(call => To(call % 2 == 0 ? "a" : "b", call * 5, (call * 5) + 5.5))])
+            Steps(index =>
+                [
+                    .. Enumerable
+                        .Range(0, 4 + (index % 2 * 2))
+                        .Select(call => To(call % 2 == 0 ? "a" : "b", call * 5, (call * 5) + 5.5)),
+                ]
+            )
         );
 
     [Fact]

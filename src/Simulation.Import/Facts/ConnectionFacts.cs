@@ -171,7 +171,8 @@ internal sealed class ConnectionFacts
             {
                 values.Report(
                     _call[OnMiss],
-                    $"no call to '{name}' follows a miss of {calls[0].Target.Service.Name} in the traces; remove it from 'on-miss'"
+                    $"no call to '{name}' follows a miss of {calls[0].Target.Service.Name} in the traces; "
+                        + "remove it from 'on-miss'"
                 );
             }
         }

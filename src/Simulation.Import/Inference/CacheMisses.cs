@@ -115,7 +115,9 @@ internal sealed class CacheMisses(CallSites sites)
         return HasSource(misses) ? misses : [];
     }
 
-    /// <summary>Returns the calls up to each write to the cache, without those that hits are also followed by.</summary>
+    /// <summary>
+    /// Returns the calls up to each write to the cache, without those that hits are also followed by.
+    /// </summary>
     private static Call[][] MissesThatFill(Lookup[] lookups, Predicate<Call> isFill)
     {
         Call[] UntilFill(Lookup lookup) =>
@@ -136,6 +138,7 @@ internal sealed class CacheMisses(CallSites sites)
             : Array.ConvertAll(lookups, one => Array.FindAll(UntilFill(one), IsCaused));
     }
 
+    /// <summary>One read of a cache.</summary>
     /// <param name="Position">The number of earlier lookups of the same target in the request.</param>
     /// <param name="Later">The calls between this lookup and the next.</param>
     private sealed record Lookup(Call Call, int Position, Call[] Later);

@@ -84,7 +84,9 @@ internal sealed class CallSites
                     )),
             ];
 
-    /// <summary>Returns the part of an interval that is not spent waiting for a call, a retry or a connection.</summary>
+    /// <summary>
+    /// Returns the part of an interval that is not spent waiting for a call, a retry or a connection.
+    /// </summary>
     public long OwnTime(Call[] calls, long start, long end)
     {
         (long waiting, long covered) = (0, start);

@@ -12,7 +12,9 @@ internal sealed class ConnectionPoolInference(Capture capture, ImportLog log)
 
     private readonly List<(PoolModel Pool, Use Use)> _uses = [];
 
-    /// <summary>Sets <see cref="Request.PoolWait"/> to the time by which an acquire span exceeds the quickest.</summary>
+    /// <summary>
+    /// Sets <see cref="Request.PoolWait"/> to the time by which an acquire span exceeds the quickest.
+    /// </summary>
     public void MarkWaiting()
     {
         foreach (
@@ -106,7 +108,9 @@ internal sealed class ConnectionPoolInference(Capture capture, ImportLog log)
             : null;
     }
 
-    /// <summary>Returns the first call to each service after a database call that no COMMIT or ROLLBACK ended.</summary>
+    /// <summary>
+    /// Returns the first call to each service after a database call that no COMMIT or ROLLBACK ended.
+    /// </summary>
     private static IEnumerable<(Call Call, ServiceModel Store)> CallsAfterOpenUse(
         CallSites sites,
         Call[] calls

@@ -188,7 +188,9 @@ internal static class EndpointSplitter
         return Math.Max(0, kinds.Count - 1);
     }
 
-    /// <summary>Groups calls by their statement if it is frequent, and by how many such calls succeeded before.</summary>
+    /// <summary>
+    /// Groups calls by their statement if it is frequent, and by how many such calls succeeded before.
+    /// </summary>
     private static IEnumerable<List<Request>> ByStatementAndPosition(List<Request> calls)
     {
         static uint StatementOf(Request call) => call.Database is null ? 0 : call.Span.ArgumentHash;

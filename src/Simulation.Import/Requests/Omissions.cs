@@ -33,7 +33,8 @@ internal static class Omissions
         )
         {
             log.NotModelled.Add(
-                $"{string.Join(", ", callers.Order(StringComparer.Ordinal))} -> {callers.Key}: called only outside the imported requests"
+                $"{string.Join(", ", callers.Order(StringComparer.Ordinal))} -> {callers.Key}: "
+                    + "called only outside the imported requests"
             );
         }
     }

@@ -3,7 +3,9 @@ using Simulation.Import.Traces;
 
 namespace Simulation.Import.Requests;
 
-/// <summary>Names the callee of each client span that has no server span, and reports the peers that it merges.</summary>
+/// <summary>
+/// Names the callee of each client span that has no server span, and reports the peers that it merges.
+/// </summary>
 internal sealed class PeerNamer
 {
     private const int ListedMax = 4;
@@ -162,7 +164,9 @@ internal sealed class PeerNamer
             _ => HostOf(peer),
         };
 
-    /// <summary>Returns whether a service of that name is traced, and is not known to be in another namespace.</summary>
+    /// <summary>
+    /// Returns whether a service of that name is traced, and is not known to be in another namespace.
+    /// </summary>
     private bool IsTraced(string name, string space) =>
         _traced[name]
             .Any(resource => (resource.Namespace ?? space) == space || resource.ServiceNamespace == space);
@@ -219,7 +223,9 @@ internal sealed class PeerNamer
         /// <summary>The peer service's name, or else the host, or null.</summary>
         public string? Name => Operation.IsPeerAProduct ? Operation.Host : Operation.Peer;
 
-        /// <summary>Returns a call's peer. Kubernetes resolves a host without a dot in the caller's namespace.</summary>
+        /// <summary>
+        /// Returns a call's peer. Kubernetes resolves a host without a dot in the caller's namespace.
+        /// </summary>
         public static Peer Of(Request call)
         {
             (Operation operation, Resource caller) = (call.Client!.Operation, call.Client.Resource);

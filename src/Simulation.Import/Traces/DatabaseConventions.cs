@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.RegularExpressions;
 
 namespace Simulation.Import.Traces;
@@ -20,6 +21,8 @@ internal enum Access : byte
 /// <summary>Finds the operation of a database span, and what it does.</summary>
 internal static partial class DatabaseConventions
 {
+    private static readonly SearchValues<char> WordEnds = SearchValues.Create(" \t\r\n;(*");
+
     private static readonly Dictionary<string, Access> Verbs = new (Access Access, string Verbs)[]
     {
         (Access.Begin, "BEGIN START"),
@@ -71,9 +74,7 @@ internal static partial class DatabaseConventions
             text = text.IndexOf(close) is >= 0 and var end ? text[(end + close.Length)..].TrimStart() : [];
         }
 
-        ReadOnlySpan<char> word = text.IndexOfAny(" \t\r\n;(*") is >= 0 and var length
-            ? text[..length]
-            : text;
+        ReadOnlySpan<char> word = text.IndexOfAny(WordEnds) is >= 0 and var length ? text[..length] : text;
         Verbs.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(word, out string? verb, out _);
         return verb switch
         {

@@ -2,7 +2,9 @@ using Simulation.Import.Input;
 
 namespace Simulation.Import.Traces;
 
-/// <summary>Decides which resources belong to the same service. A service name is unique only in its namespace.</summary>
+/// <summary>
+/// Decides which resources belong to the same service. A service name is unique only in its namespace.
+/// </summary>
 internal static class ServiceIdentity
 {
     /// <summary>The start of the name that an SDK uses if none is configured.</summary>

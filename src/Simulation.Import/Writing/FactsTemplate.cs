@@ -55,7 +55,8 @@ internal static class FactsTemplate
 
     private static string? PoolOf(Dependency call) =>
         call.Caller.Service.Pools.Find(pool => pool.Target == call.Target.Service) is { } pool
-            ? $"pool: {{size: {(pool.Size.Value is { } size ? $"{size}" : "unlimited")}, timeout: {Numbers.Timeout(pool.Timeout.Value)}}}"
+            ? $"pool: {{size: {(pool.Size.Value is { } size ? $"{size}" : "unlimited")}, "
+                + $"timeout: {Numbers.Timeout(pool.Timeout.Value)}}}"
             : null;
 
     private static void WriteCalls(SystemModel model, YamlText text)

@@ -8,7 +8,9 @@ internal sealed class PoolWriter(ScenarioDraft draft, long noTimeout)
 {
     private const int Unlimited = 1_000_000;
 
-    /// <summary>The size that a survey also tries if the traces show no peak. HikariCP's and node-postgres's default.</summary>
+    /// <summary>
+    /// The size that a survey also tries if the traces show no peak. HikariCP's and node-postgres's default.
+    /// </summary>
     private const int CommonSize = 10;
 
     public void Write(ServiceModel service, int indent, string path)

@@ -219,7 +219,9 @@ internal sealed class StepWriter(ScenarioDraft draft)
             Assume(assumption, call, $"{path}.{key}", Flag(mode.Value), Flag(!mode.Value));
         }
 
-        if (!call.IsAsync.Value && call.IsOptional.Value)
+        bool IsItsLookup(CallStep step) => step.OnMiss.Count > 0 && step.Dependency.Edge == call.Edge;
+        bool isFill = call.Target.Writes && Step.CallsIn(call.Caller.Steps).Any(IsItsLookup);
+        if (!call.IsAsync.Value && call.IsOptional.Value && !isFill)
         {
             draft.Assumed.Add(new(Assumption.NoFallback, call.Edge.ToString()));
         }

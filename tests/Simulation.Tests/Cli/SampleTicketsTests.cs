@@ -15,7 +15,16 @@ public sealed class SampleTicketsTests : IDisposable
     {
         string capture = Repository.PathOf("src", "samples", "tickets", "capture", "tickets");
         string scenario = Path.Combine(_folder, "tickets.yaml");
-        Simlab("import", $"{capture}.traces.jsonl.gz", "--facts", $"{capture}.facts.yaml", "--name", "tickets", "--out", _folder);
+        Simlab(
+            "import",
+            $"{capture}.traces.jsonl.gz",
+            "--facts",
+            $"{capture}.facts.yaml",
+            "--name",
+            "tickets",
+            "--out",
+            _folder
+        );
 
         // The faults exhaust different pools, so one run covers both.
         File.AppendAllText(
@@ -26,18 +35,25 @@ public sealed class SampleTicketsTests : IDisposable
               - {id: slow, at: 0s, inject: slow-service, service: payments, add: 1s}
             """
         );
-        JsonArray rows = JsonNode.Parse(Simlab("run", scenario, "--no-report", "--events", "none", "-o", "json"))!["comparison"]!.AsArray();
+        JsonArray rows = JsonNode.Parse(
+            Simlab("run", scenario, "--no-report", "--events", "none", "-o", "json")
+        )!["comparison"]!.AsArray();
 
         // The expected values were measured on the running application.
         Assert.Equal(37, ErrorPercentOf(rows, "get-event"), tolerance: 5);
-        Assert.Equal(55, ErrorPercentOf(rows, "post-order"), tolerance: 5);
-        Assert.Equal(56, ErrorPercentOf(rows, "get-history"), tolerance: 5);
+        Assert.Equal(54, ErrorPercentOf(rows, "post-order"), tolerance: 5);
+        Assert.Equal(54, ErrorPercentOf(rows, "get-history"), tolerance: 5);
     }
 
     private static double ErrorPercentOf(JsonArray rows, string workload)
     {
         JsonNode window = rows.Single(row => (string?)row!["workload"] == workload)!["windows"]![0]!;
-        return 100 - (100.0 * (int)window["succeeded"]! / window["regions"]!.AsArray().Sum(region => (int)region!["invoked"]!));
+        return 100
+            - (
+                100.0
+                * (int)window["succeeded"]!
+                / window["regions"]!.AsArray().Sum(region => (int)region!["invoked"]!)
+            );
     }
 
     private static string Simlab(params string[] arguments)

@@ -22,7 +22,9 @@ if (error is not null)
 }
 
 string? simlab = File.Exists(options["simlab"]) ? Path.GetFullPath(options["simlab"]!) : options["simlab"];
-string folder = Path.GetFullPath(options["keep"] ?? Directory.CreateTempSubdirectory("shop-experiment").FullName);
+string folder = Path.GetFullPath(
+    options["keep"] ?? Directory.CreateTempSubdirectory("shop-experiment").FullName
+);
 try
 {
     bool hasPassed = true;
