@@ -150,6 +150,20 @@ public sealed class ConnectionTests : ImportTestBase
                 .Contains("on-miss:", StringComparison.Ordinal)
         );
 
+    [Fact]
+    public void A_stated_fallback_stays_unknown_for_an_endpoint_that_never_missed()
+    {
+        ImportedSystem system = Import(
+            Repeat(
+                80,
+                index => index < 40 ? Request("GET SELECT?", index) : Request("GET", 0) with { Name = "view" }
+            ),
+            "calls: {web -> redis: {optional: true, on-miss: mysql}}"
+        );
+
+        Assert.Contains(DraftOf(system).Assumed, one => one.Assumption == Assumption.CacheFallback);
+    }
+
     private static EndpointModel Web(ImportedSystem system) => Service(system, "web").Endpoints[0];
 
     private static TestSpan Sql(string name, double start, double end) =>

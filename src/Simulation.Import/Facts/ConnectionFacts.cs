@@ -156,9 +156,20 @@ internal sealed class ConnectionFacts
 
     private void MergeMiss(List<Dependency> calls, Sourced<IReadOnlyList<string>> sources, FactValues values)
     {
-        calls
-            .FindAll(call => (call.OnMiss ?? sources) == sources && !call.Target.Writes)
-            .ForEach(call => MoveAddedCalls(call, sources));
+        foreach (
+            Dependency call in calls.FindAll(call =>
+                (call.OnMiss ?? sources) == sources && !call.Target.Writes
+            )
+        )
+        {
+            MoveAddedCalls(call, sources);
+
+            // The fallback of a lookup that never missed is still unknown.
+            bool hasMissed = Step.CallsIn(call.Caller.Steps)
+                .Any(step => step.Dependency == call && step.OnMiss.Count > 0);
+            call.OnMiss = hasMissed || sources.Value.Count == 0 ? sources : null;
+        }
+
         IEnumerable<CallStep> missed = calls
             .SelectMany(call => Step.CallsIn(call.Caller.Steps).Where(step => step.Dependency == call))
             .SelectMany(lookup => Step.CallsIn(lookup.OnMiss));
