@@ -62,6 +62,12 @@ internal sealed class PeerNamer
             peer => peer.Operation.Port
         );
         _sharedProducts = KeysWithSeveral(peers, peer => peer.Product, ServerOf);
+
+        // One caller may give the address of an interface that another calls without one.
+        foreach (Peer peer in peers.Where(peer => peer is { Name: not null, Operation.RpcService: not null }))
+        {
+            _servicesByRpc.TryAdd(peer.Operation.RpcService!, ServiceOf(peer)!);
+        }
     }
 
     /// <summary>Names the untraced callees among some requests.</summary>
