@@ -19,6 +19,7 @@ public sealed class PageTests : IDisposable
         "history.edn",
         "history.jsonl",
         "shop.yaml",
+        "tickets.yaml",
         "old.yaml",
         "baseline.json",
         "failover.yaml",
