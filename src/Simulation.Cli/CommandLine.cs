@@ -5,6 +5,7 @@ using Simulation.Cli.Commands;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Cli.Serving;
 using Simulation.Components.Extensions;
 using Simulation.Reports;
 using Simulation.Reports.Files;
@@ -70,7 +71,7 @@ public static class CommandLine
                 return (int)(words.Count == 0 ? ExitCode.WrongCommand : ExitCode.Held);
             }
 
-            ParseResult parsed = CreateRootCommand(shell, laboratory).Parse(FollowLatest(words));
+            ParseResult parsed = CreateRootCommand(shell, laboratory, words[0]).Parse(FollowLatest(words));
             if (parsed.Action is ParseErrorAction || (parsed.Action is null && parsed.Errors.Count > 0))
             {
                 shell.Say(UsageErrors.Explain(parsed));
@@ -144,48 +145,64 @@ public static class CommandLine
         return (int)ExitCode.LabBug;
     }
 
-    internal static RootCommand CreateRootCommand(Shell shell, ILaboratory laboratory)
+    /// <summary>
+    /// Creates the parser for one command, or for all if <paramref name="verb"/> names none. Some commands build
+    /// large catalogues for their help, which would slow down the start of the others.
+    /// </summary>
+    internal static RootCommand CreateRootCommand(Shell shell, ILaboratory laboratory, string verb = "")
     {
-        RootCommand root = CreateCommands(shell, laboratory);
+        OrderedDictionary<string, Func<Command>> factories = CommandFactories(shell, laboratory);
+        RootCommand root = new(Description);
+        foreach ((string name, Func<Command> create) in factories)
+        {
+            if (name == verb || !factories.ContainsKey(verb))
+            {
+                root.Add(create());
+            }
+        }
+
         GlobalFlags.AddTo(root.Subcommands);
         return root;
     }
 
-    private static RootCommand CreateCommands(Shell shell, ILaboratory laboratory) =>
-        new(Description)
+    private static OrderedDictionary<string, Func<Command>> CommandFactories(
+        Shell shell,
+        ILaboratory laboratory
+    ) =>
+        new(StringComparer.Ordinal)
         {
-            new RunCommand(shell, laboratory),
-            new CompareCommand(shell, laboratory),
-            new CapacityCommand(shell, laboratory),
-            new RealCommand(shell, laboratory),
-            new CalibrateCommand(shell, laboratory),
-            new GuardCommand(shell),
-            new ValidateCommand(shell, laboratory),
-            new ValidateModelsCommand(shell),
-            new ValidateRealCommand(shell, laboratory),
-            new ListCommand(shell, laboratory),
-            new ExplainCommand(shell, laboratory),
-            new CheckCommand(shell, laboratory),
-            new ReplayCommand(shell, laboratory),
-            new SweepCommand(shell, laboratory),
-            new SurveyCommand(shell, laboratory),
-            new ShrinkCommand(shell, laboratory),
-            new SlotCommand(shell, laboratory),
-            new TryCommand(shell, laboratory),
-            new ValidatorCommand(shell, laboratory),
-            new WorkerCommand(shell, laboratory),
-            new CoordinatorCommand(shell),
-            new ReportCommand(shell),
-            new ServeCommand(shell, laboratory),
-            new ExportCommand(shell, laboratory),
-            new FillCommand(shell, laboratory),
-            new BenchCommand(shell, laboratory),
-            new LearnCommand(shell),
-            new InitCommand(shell, laboratory),
-            new NewCommand(shell, laboratory),
-            new ImportCommand(shell, laboratory),
-            new SchemaCommand(shell, laboratory),
-            new CompletionCommand(shell),
-            new DoctorCommand(shell),
+            ["run"] = () => new RunCommand(shell, laboratory),
+            ["compare"] = () => new CompareCommand(shell, laboratory),
+            ["capacity"] = () => new CapacityCommand(shell, laboratory),
+            ["real"] = () => new RealCommand(shell, laboratory),
+            ["calibrate"] = () => new CalibrateCommand(shell, laboratory),
+            [GuardCommand.Verb] = () => new GuardCommand(shell),
+            ["validate"] = () => new ValidateCommand(shell, laboratory),
+            ["validate-models"] = () => new ValidateModelsCommand(shell),
+            ["validate-real"] = () => new ValidateRealCommand(shell, laboratory),
+            ["list"] = () => new ListCommand(shell, laboratory),
+            ["explain"] = () => new ExplainCommand(shell, laboratory),
+            ["check"] = () => new CheckCommand(shell, laboratory),
+            ["replay"] = () => new ReplayCommand(shell, laboratory),
+            ["sweep"] = () => new SweepCommand(shell, laboratory),
+            ["survey"] = () => new SurveyCommand(shell, laboratory),
+            ["shrink"] = () => new ShrinkCommand(shell, laboratory),
+            ["slot"] = () => new SlotCommand(shell, laboratory),
+            ["try"] = () => new TryCommand(shell, laboratory),
+            [ValidatorProcess.CommandName] = () => new ValidatorCommand(shell, laboratory),
+            ["worker"] = () => new WorkerCommand(shell, laboratory),
+            ["coordinator"] = () => new CoordinatorCommand(shell),
+            ["report"] = () => new ReportCommand(shell),
+            ["serve"] = () => new ServeCommand(shell, laboratory),
+            ["export"] = () => new ExportCommand(shell, laboratory),
+            ["fill"] = () => new FillCommand(shell, laboratory),
+            ["bench"] = () => new BenchCommand(shell, laboratory),
+            ["learn"] = () => new LearnCommand(shell),
+            ["init"] = () => new InitCommand(shell, laboratory),
+            ["new"] = () => new NewCommand(shell, laboratory),
+            ["import"] = () => new ImportCommand(shell, laboratory),
+            ["schema"] = () => new SchemaCommand(shell, laboratory),
+            ["completion"] = () => new CompletionCommand(shell),
+            ["doctor"] = () => new DoctorCommand(shell),
         };
 }

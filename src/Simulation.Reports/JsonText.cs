@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Encodings.Web;
-using System.Text.Json;
 
 namespace Simulation.Reports;
 
@@ -35,11 +34,6 @@ public static class JsonText
     /// <summary>The depth value that disables line breaks and indentation.</summary>
     private const int SingleLineDepth = -1;
 
-    private static readonly JsonSerializerOptions StringOptions = new()
-    {
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
-
     /// <summary>Returns the document with two-space indentation and a final line feed.</summary>
     public static string Write(JsonMap document)
     {
@@ -57,7 +51,8 @@ public static class JsonText
     }
 
     /// <summary>Returns a JSON string literal.</summary>
-    public static string Quote(string text) => JsonSerializer.Serialize(text, StringOptions);
+    public static string Quote(string text) =>
+        $"\"{JavaScriptEncoder.UnsafeRelaxedJsonEscaping.Encode(text)}\"";
 
     private static void Append(StringBuilder text, object? value, int depth)
     {

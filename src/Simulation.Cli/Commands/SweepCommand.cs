@@ -187,12 +187,12 @@ internal sealed class SweepCommand : Command
     )
     {
         bool hasThreads = !parsed.GetValue(_onlyCoordinate) && !parsed.GetValue(_isolate);
-        CampaignNode node;
-        using (hasThreads && TrialThread.IsDeterministic ? WarmUp.Begin(_laboratory) : null)
+        if (hasThreads && TrialThread.IsDeterministic)
         {
-            node = await OpenAsync(store, parsed).ConfigureAwait(false);
+            WarmUp.Begin(_laboratory);
         }
 
+        CampaignNode node = await OpenAsync(store, parsed).ConfigureAwait(false);
         _shell.Stop.DelayExit();
         await using (node.ConfigureAwait(false))
         {

@@ -4,13 +4,11 @@ using Simulation.Kernel;
 namespace Simulation.Cli.Sweeps;
 
 /// <summary>
-/// Runs a small scenario in the background while a sweep's cluster forms, to JIT-compile the simulator. It
+/// Runs a small scenario in the background while a sweep's cluster forms, to load the simulator's code. It
 /// never uses the user's scenario, whose crashes the campaign must record.
 /// </summary>
-internal sealed class WarmUp : IDisposable
+internal static class WarmUp
 {
-    private const int RunsMax = 30;
-
     private const string ScenarioYaml = """
         scenario: v1
         name: warm-up
@@ -35,36 +33,20 @@ internal sealed class WarmUp : IDisposable
           - that: availability > 50%
         """;
 
-    private readonly ILaboratory _laboratory;
-    private volatile bool _isStopped;
+    /// <summary>Starts the warm-up, and returns without waiting for it.</summary>
+    public static void Begin(ILaboratory laboratory) =>
+        new Thread(() => Run(laboratory)) { IsBackground = true, Name = "warm-up" }.Start();
 
-    private WarmUp(ILaboratory laboratory) => _laboratory = laboratory;
-
-    /// <summary>Starts the warm-up, which stops on disposal or after a fixed number of runs.</summary>
-    public static WarmUp Begin(ILaboratory laboratory)
+    private static void Run(ILaboratory laboratory)
     {
-        var warmUp = new WarmUp(laboratory);
-        new Thread(warmUp.RunWarmUpLoop) { IsBackground = true, Name = "warm-up" }.Start();
-        return warmUp;
-    }
-
-    /// <inheritdoc/>
-    public void Dispose() => _isStopped = true;
-
-    private void RunWarmUpLoop()
-    {
-        PlannedRun run = _laboratory
+        PlannedRun run = laboratory
             .Load(new ScenarioSource { Path = "warm-up.yaml", Text = ScenarioYaml })
             .Runs[0];
-        for (ulong seed = 1; seed <= RunsMax && !_isStopped; seed++)
-        {
-            TrialResults.Of(
-                0,
-                (run.Under(seed) ?? run).Run(new RunWishes { RecordsCauses = false, RecordsStates = true })!,
-                isGuided: false
-            );
-        }
-
+        TrialResults.Of(
+            0,
+            run.Run(new RunWishes { RecordsCauses = false, RecordsStates = true })!,
+            isGuided: false
+        );
         Simulator.Current.Dispose();
     }
 }
