@@ -389,6 +389,12 @@ internal sealed class ServiceCalls
                 attempt.TakeConnection()?.Invoke();
                 completion.SetResult(Outcome.FromException<KvReply?>(new OperationCanceledException(token)));
             }
+            else if (call.Work is not null && !completion.Task.IsCompleted)
+            {
+                // The store finishes its work on the connection, but the policy does not wait for it.
+                call.Job.MayHaveTakenEffect |= !KvFunctions.IsRead(call.Request.Function);
+                completion.SetResult(Outcome.FromException<KvReply?>(new OperationCanceledException(token)));
+            }
         });
         return await completion.Task.ConfigureAwait(false);
     }
@@ -443,7 +449,7 @@ internal sealed class ServiceCalls
     {
         if (completion is not null)
         {
-            completion.SetResult(Outcome.FromResult<KvReply?>(reply));
+            completion.TrySetResult(Outcome.FromResult<KvReply?>(reply));
         }
         else
         {

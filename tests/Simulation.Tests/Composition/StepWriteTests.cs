@@ -33,6 +33,13 @@ public sealed class StepWriteTests
         "p99(web.latency) < 20ms",
         "availability == 100%"
     )]
+    // A quarter of the attempts are slow, so all six are in one of 4,096 requests.
+    [InlineData(
+        "{call: b, store-time: {empirical: [1ms, 1ms, 1ms, 400ms]}, policy: {hedge: {after: 20ms, max: 5}}}",
+        "",
+        "p99(web.latency) < 120ms",
+        "availability == 100%"
+    )]
     public void A_step_has_the_expected_effect(string steps, string fault, string first, string second)
     {
         string scenario =
