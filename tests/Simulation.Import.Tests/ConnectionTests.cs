@@ -49,6 +49,21 @@ public sealed class ConnectionTests : ImportTestBase
     public void A_fact_overrides_the_inferred_steps(string calls, string fact, string steps) =>
         Assert.Equal(steps, StepsOf(Web(ImportCalls(calls, $"calls: {{web -> {fact}}}"))));
 
+    [Theory]
+    [InlineData("GET SELECT? SET?", null, false)]
+    [InlineData("SET GET SELECT?", null, true)]
+    [InlineData("SET GET SELECT?", "services: {redis: {kind: cache}}", false)]
+    public void A_cache_that_may_hold_data_of_its_own_gets_a_warning(
+        string calls,
+        string? facts,
+        bool warns
+    ) =>
+        Assert.Equal(
+            warns,
+            ImportCalls(calls, facts)
+                .Log.Warnings.Any(one => one.Contains("to be a cache", StringComparison.Ordinal))
+        );
+
     [Fact]
     public void Facts_can_add_a_fallback_that_no_trace_shows()
     {

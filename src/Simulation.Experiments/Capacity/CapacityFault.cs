@@ -10,9 +10,9 @@ namespace Simulation.Cli.Capacity;
 
 /// <summary>A fault under which a capacity can be measured.</summary>
 /// <param name="Id">The fault's id.</param>
-/// <param name="Entry">Returns its entry of <c>faults:</c>.</param>
+/// <param name="Entries">Returns its entries of <c>faults:</c>.</param>
 /// <param name="Length">Its usual duration, within which a failover is expected to finish.</param>
-internal sealed record CapacityFault(string Id, Func<YamlMap> Entry, SimDuration Length)
+internal sealed record CapacityFault(string Id, Func<YamlMap[]> Entries, SimDuration Length)
 {
     /// <summary>Returns the faults that a design declares, followed by those that a survey would try.</summary>
     /// <remarks>The survey's faults need a short run, which happens only if the enumeration reaches them.</remarks>
@@ -23,13 +23,13 @@ internal sealed record CapacityFault(string Id, Func<YamlMap> Entry, SimDuration
         StopRule stop
     )
     {
-        static YamlMap EntryOf(ScenarioDocument scenario, int index) =>
-            (YamlMap)((YamlList)scenario.Find("faults")!).Items[index];
+        static YamlMap[] EntriesOf(ScenarioDocument scenario) =>
+            [.. ((YamlList)scenario.Find("faults")!).Items.Cast<YamlMap>()];
         foreach (var (index, fault) in design.Scenario!.Faults.Index())
         {
             yield return new(
                 fault.Id,
-                () => EntryOf(ScenarioDocument.Parse(design.Resolved), index),
+                () => [EntriesOf(ScenarioDocument.Parse(design.Resolved))[index]],
                 fault.Length ?? design.Scenario.Options.Duration
             );
         }
@@ -43,7 +43,7 @@ internal sealed record CapacityFault(string Id, Func<YamlMap> Entry, SimDuration
         {
             yield return new(
                 fault.Id,
-                () => EntryOf(survey.ScenarioFor(fault, null), 0),
+                () => EntriesOf(survey.ScenarioFor(fault, null)),
                 survey.Schedule.Window
             );
         }

@@ -30,7 +30,7 @@ internal sealed class LoadScenario
 
     private readonly ScenarioCell _cell;
     private readonly ScenarioDocument _template;
-    private readonly ScenarioDocument? _fault;
+    private readonly YamlMap[] _faults = [];
     private readonly SimDuration _failoverTime;
     private readonly List<string> _notes = [];
 
@@ -56,7 +56,7 @@ internal sealed class LoadScenario
         );
         if (fault is not null)
         {
-            _fault = new(fault.Entry());
+            _faults = fault.Entries();
             _failoverTime = Clamp(fault.Length, StartTime, FailoverTimeMax);
         }
 
@@ -155,9 +155,12 @@ internal sealed class LoadScenario
             }
         }
 
-        return _fault is null
+        return _faults is []
             ? scenario
-            : scenario.With("faults", new YamlList(_fault.Root.Span, [Lasting(_fault, Ready)]));
+            : scenario.With(
+                "faults",
+                new YamlList(_faults[0].Span, [.. _faults.Select(fault => Lasting(new(fault), Ready))])
+            );
     }
 
     /// <summary>Returns the scenario for one load, with a stall and its deadline before the measurement.</summary>

@@ -36,7 +36,7 @@ internal sealed record FaultMeasurement(
     public static FaultMeasurement Of(RunResult run, SurveySchedule schedule, SingleFault fault) =>
         new(
             [.. run.Workloads.Select(workload => EffectOf(run, workload, schedule))],
-            run.Faults.Any(fault => fault.TouchedNothing),
+            run.Faults.Count(one => one.TouchedNothing) >= fault.Injected.Count,
             [.. run.Metrics.Where(IsDelay)],
             [
                 .. run

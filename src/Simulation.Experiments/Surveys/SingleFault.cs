@@ -1,4 +1,5 @@
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using static Simulation.Scenarios.Yaml.ScenarioDocument;
@@ -32,6 +33,13 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
     /// <summary>Whether the fault adds time to each request.</summary>
     public bool IsSlow { get; init; }
 
+    /// <summary>The faults to inject: this one, or one for each component on the failed servers.</summary>
+    public IReadOnlyList<SingleFault> Injected
+    {
+        get => field ?? [this];
+        private init;
+    }
+
     /// <summary>Returns the failure of all replicas of a component.</summary>
     public static SingleFault Down(string component) =>
         new(
@@ -58,9 +66,64 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
                         .Select(fault => fault.LimitedTo(component.Kind.FaultScopeOf(component.Options)))
                     : []
             ),
+            .. PartsByServer(cell, census).SelectMany(parts => OfShared(parts, census, slow)),
             .. PlaceFaults.OfNodes(cell, census),
             .. PlaceFaults.Of(cell, census),
         ];
+    }
+
+    /// <summary>Groups the running components that are marked as parts, under a name that no component has.</summary>
+    private static IEnumerable<IGrouping<string, string>> PartsByServer(
+        ScenarioCell cell,
+        ReplicaCensus census
+    ) =>
+        from assumption in cell.Options.Assumptions
+        where assumption.Marks == AssumptionMark.PartOf
+        let part = Assumptions.ComponentOf(assumption, cell)!
+        where census.Of(part) is not null
+        group part by census.Of(assumption.Value!) is null ? assumption.Value! : $"{assumption.Value}:parts";
+
+    /// <summary>Returns the failures of all servers that components share, and of the busiest one.</summary>
+    private static IEnumerable<SingleFault> OfShared(
+        IGrouping<string, string> parts,
+        ReplicaCensus census,
+        SimDuration slow
+    )
+    {
+        string[] names = [.. parts.Distinct(StringComparer.Ordinal)];
+        foreach ((int index, SingleFault whole) in OfWhole(parts.Key, slow).Index())
+        {
+            yield return whole with
+            {
+                Injected = [.. names.Select(part => OfWhole(part, slow).ElementAt(index))],
+            };
+        }
+
+        string[] nodes =
+        [
+            .. names
+                .SelectMany(part => census.Of(part)!)
+                .GroupBy(replica => replica.Node, StringComparer.Ordinal)
+                .OrderByDescending(replicas => replicas.Sum(replica => replica.ReceivedCount))
+                .Select(replicas => replicas.Key),
+        ];
+        if (nodes is [var node, _, ..])
+        {
+            SingleFault OnNode(string name) =>
+                Down(name) with
+                {
+                    Id = $"{name}:one-down",
+                    Description = $"1 of {nodes.Length} replicas of {name}, on {node}, crashes",
+                    Keys = $"{Down(name).Keys}, nodes: [{Quote(node)}]",
+                };
+            yield return OnNode(parts.Key) with
+            {
+                Injected =
+                [
+                    .. names.Where(part => census.Of(part)!.Any(one => one.Node == node)).Select(OnNode),
+                ],
+            };
+        }
     }
 
     private SingleFault LimitedTo(string? scope) =>

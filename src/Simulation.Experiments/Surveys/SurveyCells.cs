@@ -96,9 +96,11 @@ internal sealed class SurveyCells(SurveyPlan plan)
                 .Where(pool =>
                     fault.MakesCallersWait
                     && effects.Any(one => one.Failed < one.Requests)
-                    && WaitsFor(pool, fault)
+                    && fault.Injected.Any(one => WaitsFor(pool, one))
                 ),
-            .. FallbacksOf(fault).Where(_ => effects.Any(one => one.Failed < one.Requests)),
+            .. fault
+                .Injected.SelectMany(FallbacksOf)
+                .Where(_ => effects.Any(one => one.Failed < one.Requests)),
         ];
         Certainty certainty =
             marked.Contains(AssumptionMark.Suspect) ? Certainty.Suspect

@@ -65,10 +65,12 @@ internal static class SurveyNotes
 
     /// <summary>Returns a note if no request can reach the failed component, and null otherwise.</summary>
     public static string? UnreachedNote(SurveyPlan plan, SingleFault fault) =>
-        fault.Component is { } component
+        fault.Component is not null
         && plan.Cell.Workloads.Count > 0
         && plan.Cell.Programs.Count == 0
-        && !plan.Cell.Workloads.Any(workload => WorkloadReach.Includes(plan.Cell, workload, component))
+        && !plan.Cell.Workloads.Any(workload =>
+            fault.Injected.Any(one => WorkloadReach.Includes(plan.Cell, workload, one.Component!))
+        )
             ? "no request waits for it"
             : null;
 

@@ -128,9 +128,12 @@ internal sealed class SurveyPlan
 
         scenario = WithLoadUntil(scenario, Schedule.RecoveryPeriodOf(fault).End);
         string times = $"at: {Schedule.Start}" + (repair is { } end ? $", for: {end - Schedule.Start}" : "");
+        IEnumerable<string> entries = fault.Injected.Select(one =>
+            $"{{id: {ScenarioDocument.Quote(one.Id)}, {times}, {one.Keys}}}"
+        );
         return fault == SingleFault.None
             ? scenario
-            : scenario.With("faults", $"[{{id: {ScenarioDocument.Quote(fault.Id)}, {times}, {fault.Keys}}}]");
+            : scenario.With("faults", $"[{string.Join(", ", entries)}]");
     }
 
     /// <summary>Returns the autoscalers of deployments with endpoints, whose times are not CPU times.</summary>

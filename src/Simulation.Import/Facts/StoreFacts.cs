@@ -73,6 +73,7 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
         return store with
         {
             Kind = kind,
+            MayHoldOwnData = store.MayHoldOwnData && _kind is null,
             Product = _product ?? store.Product,
             SyncStandbys = store.SyncStandbys is { } declared
                 ? log.Choose(

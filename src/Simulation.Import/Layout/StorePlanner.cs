@@ -12,15 +12,23 @@ internal static class StorePlanner
     /// <summary>Marks the peers whose spans name a product, unless a manifest already has.</summary>
     public static void Recognize(SystemModel model)
     {
-        HashSet<ServiceModel> caches =
+        CallStep[] calls =
         [
             .. Step.CallsIn(
-                    model
-                        .Services.SelectMany(service => service.Endpoints)
-                        .SelectMany(endpoint => endpoint.Steps)
-                )
-                .Where(call => call.OnMiss.Count > 0)
-                .Select(call => call.Dependency.Target.Service),
+                model.Services.SelectMany(service => service.Endpoints).SelectMany(endpoint => endpoint.Steps)
+            ),
+        ];
+        HashSet<ServiceModel> caches =
+        [
+            .. calls.Where(call => call.OnMiss.Count > 0).Select(call => call.Dependency.Target.Service),
+        ];
+        HashSet<ServiceModel> writtenWithoutMiss =
+        [
+            .. calls
+                .Select(call => call.Dependency)
+                .Except(Step.CallsIn(calls.SelectMany(call => call.OnMiss)).Select(call => call.Dependency))
+                .Where(call => call.Target.Writes)
+                .Select(call => call.Target.Service),
         ];
         foreach (ServiceModel service in model.Services)
         {
@@ -29,7 +37,11 @@ internal static class StorePlanner
                 : null;
             if (service.Store is { Kind: StoreKind.Database } store && caches.Contains(service))
             {
-                service.Store = store with { Kind = StoreKind.Cache };
+                service.Store = store with
+                {
+                    Kind = StoreKind.Cache,
+                    MayHoldOwnData = writtenWithoutMiss.Contains(service),
+                };
             }
         }
     }
@@ -53,6 +65,14 @@ internal static class StorePlanner
             {
                 log.Warnings.Add(
                     $"no trace shows a write to {service.Name}, so a survey finds no lost writes there"
+                );
+            }
+
+            if (store.MayHoldOwnData)
+            {
+                log.Warnings.Add(
+                    $"{service.Name} is taken to be a cache, so its lost writes do not count, but some writes "
+                        + "follow no miss. State 'kind: database' or 'kind: cache'."
                 );
             }
 
@@ -102,7 +122,7 @@ internal static class StorePlanner
 
     private static string? WhyStateless(ServiceModel service, StoreModel store, SystemModel model) =>
         model.Entries.Exists(entry => entry.Endpoint.Service == service) ? "clients call it directly"
-        : store.Kind == StoreKind.MessageBroker ? WhyNoTopics(service)
+        : store.Kind == StoreKind.MessageBroker ? WhyNoTopics(service, model)
         : service.Dependencies.Any() ? "it calls other services"
         : store.Product.Value == StoreProduct.Memcached && service.Replicas.Value > 1
             ? "its replicas are shards"
@@ -122,8 +142,11 @@ internal static class StorePlanner
             || (replicas <= product.ReplicasMax && perRegion >= product.ReplicasPerRegionMin);
     }
 
-    private static string? WhyNoTopics(ServiceModel broker) =>
+    private static string? WhyNoTopics(ServiceModel broker, SystemModel model) =>
         HasLimits(broker) ? "a broker has no workers or queue limit"
+        : broker.Endpoints.Count > 1
+        && model.Services.SelectMany(caller => caller.Pools).Any(pool => pool.Target == broker)
+            ? "its topics share a connection pool"
         : broker.Dependencies.Any(call => !call.IsAsync.Value || call.Retry.Source == Source.Stated)
             ? "it waits for its consumers or limits their retries"
         : !broker.Endpoints.TrueForAll(topic =>

@@ -5,6 +5,9 @@ internal sealed record StoreModel(Sourced<StoreProduct> Product)
 {
     public StoreKind Kind { get; init; } = Product.Value.Kind;
 
+    /// <summary>Whether it is taken to be a cache, although some writes do not follow a miss.</summary>
+    public bool MayHoldOwnData { get; init; }
+
     /// <summary>The number of standbys that a commit waits for.</summary>
     public Sourced<int>? SyncStandbys { get; init; }
 

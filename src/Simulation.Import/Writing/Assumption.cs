@@ -101,6 +101,10 @@ internal sealed record Assumption(string Id, string Reason, string? Effect = nul
         "Calls go to replicas in all places, and only Kubernetes removes a lost one.",
         "better"
     );
+    public static readonly Assumption NoBalancer = new(
+        "L5",
+        "No load balancer is in front of an entry service, so clients notice a lost replica by a timeout."
+    );
     public static readonly Assumption Stores = new(
         "S1",
         "A store has one shard and its product's defaults. A cache's hit ratio survives a restart."
@@ -131,6 +135,11 @@ internal sealed record Assumption(string Id, string Reason, string? Effect = nul
         "S8",
         "No trace shows what a failed cache call leads to. State its 'on-miss'.",
         Marks: "fallback"
+    );
+    public static readonly Assumption SharedBroker = new(
+        "S9",
+        "The topics of a broker fail together, but do not compete for its capacity.",
+        Marks: "part-of"
     );
 
     /// <summary>Returns the comment for a value to which this assumption applies if no input gives it.</summary>

@@ -46,6 +46,16 @@ internal sealed class BrokerWriter(ScenarioDraft draft, TopologyWriter topology,
             }
 
             topic.Dependencies.ForEach(delivery => WriteConsumers(delivery, isLog));
+            if (name != broker.Name)
+            {
+                draft.Assumed.Add(
+                    new(Assumption.SharedBroker, broker.Name)
+                    {
+                        Path = $"components.{name}",
+                        Value = broker.Name,
+                    }
+                );
+            }
         }
 
         draft.Assumed.Add(new(Assumption.Brokers, broker.Name));

@@ -236,6 +236,14 @@ internal sealed class ScenarioWriter
                 .CandidateEdges.Where(_ => !_model.IsSkeleton)
                 .Select(edge => new AssumedValue(Assumption.Candidates, edge.ToString()))
         );
+        _draft.Assumed.AddRange(
+            _model
+                .Entries.Select(entry => entry.Endpoint.Service)
+                .Where(service =>
+                    service.Deployment is null && service.Locations.Value.Distinct().Count() > 1
+                )
+                .Select(service => new AssumedValue(Assumption.NoBalancer, service.Name))
+        );
         _draft.Assumed.AddRange(UnknownFallbacks());
         _draft.Assumed.AddRange(checks.Where(check => check.Finding is not null).Select(MarkOf));
         List<AssumedValue> sorted =

@@ -39,7 +39,8 @@ public sealed record AssumptionOptions : IValidatedOptions
             + "the model does not match measurements, unknown to hide the numbers, skeleton if only "
             + "the dependencies are known, or fallback if the failure of the component in 'path' causes load that "
             + "is not modelled. With location, the 'runs-on' or 'primary' in 'path' is also tried inside each failed "
-            + "place, and a region in 'path' never fails."
+            + "place, and a region in 'path' never fails. With part-of, the components with the same 'value' also "
+            + "fail together under that name."
     )]
     public AssumptionMark Marks { get; init; }
 
@@ -71,6 +72,11 @@ public sealed record AssumptionOptions : IValidatedOptions
                 "marks",
                 "'location' requires the path of a 'runs-on', a 'primary-backup.primary' or a region"
             );
+        }
+
+        if (Marks == AssumptionMark.PartOf && Path?.Split('.') is not ["components", _])
+        {
+            yield return ("marks", "'part-of' requires the path of a component, such as components.orders");
         }
 
         if (Path is null && Alternative is not null)
@@ -121,4 +127,7 @@ public enum AssumptionMark
 
     /// <summary>The location of a component or of its primary is not known.</summary>
     Location,
+
+    /// <summary>The component shares its servers with others, as the topics of one broker do.</summary>
+    PartOf,
 }

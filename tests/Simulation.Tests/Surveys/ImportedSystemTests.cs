@@ -3,7 +3,7 @@ using static Simulation.Tests.Surveys.SurveyScenarios;
 
 namespace Simulation.Tests.Surveys;
 
-/// <summary>Imports a system in two zones with two databases, a cache and a topic, and surveys it unedited.</summary>
+/// <summary>Imports a system in two zones with two databases, a cache and two topics, and surveys it.</summary>
 public sealed class ImportedSystemTests : IDisposable
 {
     private const int Buy = 0;
@@ -16,7 +16,10 @@ public sealed class ImportedSystemTests : IDisposable
     [Fact]
     public void The_loss_of_a_zone_fails_the_endpoint_whose_service_runs_only_there()
     {
-        JsonElement row = Row("zone:eu-west-1a:lost", "services: {redis: {zones: none}}");
+        JsonElement row = Row(
+            "zone:eu-west-1a:lost",
+            "services: {redis: {zones: none}, kafka: {zones: none}}"
+        );
 
         Assert.Equal(1, row.Result(Buy, "error_ratio"));
         Assert.All(Results(row, View, "error_ratio"), ratio => Assert.Equal(0, ratio));
@@ -63,6 +66,20 @@ public sealed class ImportedSystemTests : IDisposable
 
         Assert.Equal(0, row.Result(Buy, "error_ratio"));
         Assert.Equal(0, row.GetProperty("lost_work").GetProperty("count").GetInt32());
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData(", pool: {size: 5}")]
+    public void A_broker_that_is_down_fails_the_producers_of_all_its_topics(string pool)
+    {
+        const string Waits = "async: false, optional: false, timeout: 100ms";
+        JsonElement row = Row(
+            "kafka:down",
+            $"calls: {{web -> kafka: {{{Waits}{pool}}}, orders -> kafka: {{{Waits}}}}}"
+        );
+
+        Assert.All([Buy, View], page => Assert.InRange(row.Result(page, "error_ratio"), 0.9, 1));
     }
 
     [Fact]
@@ -133,6 +150,15 @@ public sealed class ImportedSystemTests : IDisposable
             [
                 Span((1, 0), "web", "GET /view", "SERVER", 0..9),
                 Span((2, 1), "web", "GET", "CLIENT", 1..3, "db.system=redis"),
+                Span(
+                    (3, 1),
+                    "web",
+                    "send seen",
+                    "PRODUCER",
+                    4..5,
+                    "messaging.system=kafka",
+                    "messaging.destination.name=seen"
+                ),
             ]
             :
             [
