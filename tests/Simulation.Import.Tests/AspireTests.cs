@@ -9,10 +9,13 @@ public sealed class AspireTests : ImportTestBase
     private const string Servers = """
         'pw': {'type': 'parameter.v0', 'inputs': {'value': {'secret': true, 'default': {'value': 'hunter2'}}}},
         'pw-uri': {'type': 'annotated.string', 'value': '{pw.value}', 'filter': 'uri'},
+        'login': {'type': 'parameter.v0'},
         'size': {'type': 'parameter.v0', 'inputs': {'value': {'type': 'string'}}},
         'PG': {'type': 'container.v1', 'image': 'docker.io/pgvector/pgvector:pg17', 'bindings': {'tcp': {}}},
         'orders': {'type': 'value.v0', 'connectionString': '{PG.connectionString};Database=orders'},
+        'auth': {'type': 'value.v0', 'connectionString': '{PG.connectionString};Database=auth'},
         'cache': {'type': 'container.v0', 'image': 'redis:8', 'bindings': {'tcp': {}},
+          'env': {'REDIS_PASSWORD': '{login.value}', 'REDIS_ARGS': '--appendonly yes'},
           'args': ['-c', 'redis-server --requirepass hunter2 --save 60 1 --masterauth hunter2']},
         'api': {'type': 'project.v1', 'path': 'A.csproj', 'bindings': {'https': {'scheme': 'https'}}}
         """;
@@ -24,10 +27,13 @@ public sealed class AspireTests : ImportTestBase
 
     [Theory]
     [InlineData("{orders.connectionString}", "Host={pg.host};Username=app;Database=orders")]
+    [InlineData("{auth.connectionString}", "Host={pg.host};Username=app;Database=auth")]
+    [InlineData("{cache.bindings.tcp.host},password={login.value},ssl=false", "{cache.host},ssl=false")]
     [InlineData("{cache.connectionString}", "{cache}")]
     [InlineData("redis://:{pw-uri.value}@{cache.bindings.tcp.host}", "redis://{cache.host}")]
     [InlineData("postgresql://postgres:{pw.value}@{PG.bindings.tcp.host}", "postgresql://app@{pg.host}")]
     [InlineData("{api.bindings.https.url}/a", "http://api-1:8080/a")]
+    [InlineData("--auth={api.bindings.https.url}", "--auth=http://api-1:8080")]
     [InlineData("{size.value} of {cache}", "12 of {{cache}}")]
     public void A_reference_becomes_an_address_in_the_simulation(string written, string expected)
     {
@@ -59,9 +65,14 @@ public sealed class AspireTests : ImportTestBase
     [InlineData("'env': {'X': 'Bearer hunter2', 'Y': 'sk_hunter2abcdefghijklm345'}")]
     [InlineData(@"'env': {'X': '{\'password\': \'hunter2\'}'}")]
     [InlineData("'args': ['--token', 'hunter2', '--password=hunter2']")]
+    [InlineData("'env': {'Stripe__ApiKey': '{size.value}'}")]
+    [InlineData("'env': {'X': 'User=me;Password={size.value}'}")]
+    [InlineData("'env': {'X': 'smtp://{pw.value}:hunter2@example.test'}")]
+    [InlineData("'env': {'X': 'Password=a{b.c}hunter2'}")]
+    [InlineData("'args': ['--token', '{size.value}']")]
     public void No_secret_is_copied(string keys)
     {
-        Write("appsettings.json", """{"Parameters": {"pw": "hunter2"}}""");
+        Write("appsettings.json", """{"Parameters": {"pw": "hunter2", "size": "hunter2"}}""");
 
         Assert.DoesNotContain("hunter2", ScenarioOf(keys));
     }
@@ -91,6 +102,57 @@ public sealed class AspireTests : ImportTestBase
         Assert.StartsWith("x (", Assert.Single(application.Log.NotModelled));
         Assert.Empty(ImportManifest(resources, Options with { Omitted = ["x"] }).Incomplete);
     }
+
+    [Fact]
+    public void A_project_needs_its_Dapr_sidecar() =>
+        Assert.Equal(
+            ["api"],
+            ImportManifest(Servers + ", 'side': {'type': 'dapr.v0', 'dapr': {'application': 'api'}}", Options)
+                .Incomplete.Select(one => one.Name)
+        );
+
+    [Theory]
+    [InlineData("'services__mail__https__0': 'https://example.test'")]
+    [InlineData("'X': '{mail.connectionString}'")]
+    public void A_resource_that_the_manifest_only_mentions_can_be_omitted(string variable) =>
+        Assert.Empty(
+            ImportManifest(
+                $"'a': {{'type': 'project.v0', 'path': 'a', 'env': {{{variable}}} }}",
+                Options with
+                {
+                    Omitted = ["mail"],
+                }
+            ).Incomplete
+        );
+
+    [Fact]
+    public void An_unknown_resource_cannot_be_omitted() =>
+        Assert.Contains(
+            "did you mean 'cache'?",
+            Assert
+                .Throws<ImportException>(() => ImportManifest(Servers, Options with { Omitted = ["cach"] }))
+                .Message
+        );
+
+    [Fact]
+    public void Dropped_settings_and_external_URLs_are_reported() =>
+        Assert.Equivalent(
+            (string[])
+                [
+                    "a: X has a URL that refers to no simulated resource",
+                    "cache: the setting REDIS_ARGS is left out",
+                    "cache: the setting masterauth is left out",
+                ],
+            ImportManifest(
+                Servers + ", 'a': {'type': 'project.v0', 'path': 'a', 'env': {'X': 'https://example.test'}}",
+                Options with
+                {
+                    Pages = ["api/"],
+                }
+            )
+                .Log.Warnings.ToArray(),
+            strict: true
+        );
 
     [Fact]
     public void A_parameter_without_a_value_is_not_invented() =>

@@ -25,9 +25,10 @@ internal sealed record AspireApplication(
         ImportLog log = new();
         foreach (Resource project in manifest.Projects)
         {
-            new ProjectSettings(project, expressions, log).Translate();
+            new ProjectSettings(project, manifest, expressions, log).Translate();
         }
 
+        manifest.CheckOmitted();
         if (unbuilt is [var first, ..])
         {
             throw first
@@ -51,9 +52,8 @@ internal sealed record AspireApplication(
         );
         log.Warnings.UnionWith(
             from server in components.Except(manifest.Projects)
-            from setting in ServerImage.SettingsOf(server)
-            where !setting.IsKept
-            select $"{server.Label}: the setting {setting.Name} is left out"
+            from setting in ServerImage.DroppedSettingsOf(server)
+            select $"{server.Label}: the setting {setting} is left out"
         );
         if (!manifest.Projects.Any())
         {

@@ -13,6 +13,9 @@ internal sealed partial class AspireManifest
     private const int BindingsMax = 100;
 
     private readonly OrderedDictionary<string, Resource> _resources = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>The omitted resources that the manifest does not list, such as external services.</summary>
+    private readonly OrderedDictionary<string, Resource> _unlisted = new(StringComparer.OrdinalIgnoreCase);
     private readonly AspireOptions _options;
     private readonly string _folder;
 
@@ -39,7 +42,7 @@ internal sealed partial class AspireManifest
 
         foreach (string name in options.Omitted)
         {
-            Resource resource = Find(name) ?? throw new ImportException($"--omit: {DescribeUnknown(name)}");
+            Resource resource = Find(name) ?? (_unlisted[name] = new(name, name, resources[name]));
             (resource.Kind, resource.Unsupported, resource.IsOptional) = (null, "--omit", true);
         }
     }
@@ -77,7 +80,17 @@ internal sealed partial class AspireManifest
             || Beginning().IsMatch(Encoding.UTF8.GetString(stream.Head));
     }
 
-    public Resource? Find(string name) => _resources.GetValueOrDefault(name);
+    public Resource? Find(string name) =>
+        _resources.GetValueOrDefault(name) ?? _unlisted.GetValueOrDefault(name);
+
+    /// <summary>Throws if an omitted resource is neither listed nor used by a translated project.</summary>
+    public void CheckOmitted()
+    {
+        if (_unlisted.Values.Except(Projects.SelectMany(one => one.Uses)).FirstOrDefault() is { } unknown)
+        {
+            throw new ImportException($"--omit: {DescribeUnknown(unknown.Label)}");
+        }
+    }
 
     /// <summary>Returns the error message for a name that no resource has.</summary>
     public string DescribeUnknown(string name) =>

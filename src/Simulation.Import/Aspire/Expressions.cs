@@ -8,6 +8,9 @@ namespace Simulation.Import.Aspire;
 internal sealed record Expansion(string Text, IReadOnlyList<Resource> Uses)
 {
     public bool IsAvailable => Uses.All(one => one.Unsupported is null);
+
+    /// <summary>Whether it refers to a simulated server or project.</summary>
+    public bool UsesComponent => Uses.Any(one => one.Kind is not null);
 }
 
 /// <summary>Expands references such as <c>{db.connectionString}</c>. The result has no secret.</summary>
@@ -33,9 +36,9 @@ internal sealed partial class Expressions(AspireManifest manifest)
         foreach ((int index, string part) in parts.Index())
         {
             Expansion piece =
-                index % 2 == 0 ? new(Literal(part, name), [])
+                index % 2 == 0 ? new(Literal(part), [])
                 : IsReference(part) ? Resolve(part, value)
-                : new(Literal($"{{{part}}}", name), []);
+                : new(Literal($"{{{part}}}"), []);
             uses.UnionWith(piece.Uses);
             text.Append(piece.Text);
             _totalLength += piece.Text.Length;
@@ -47,7 +50,9 @@ internal sealed partial class Expressions(AspireManifest manifest)
             }
         }
 
-        return new(text.ToString(), [.. uses]);
+        // A password and the key that reveals it can come from different pieces.
+        Expansion whole = new(Secrets.RedactCredentials(text.ToString()), [.. uses]);
+        return IsSecret(whole, name) ? whole with { Text = Secrets.Placeholder } : whole;
     }
 
     /// <summary>Tells a reference, even a misspelled one, from other text in braces, such as a log template.</summary>
@@ -65,16 +70,16 @@ internal sealed partial class Expressions(AspireManifest manifest)
                     or "secrets"
         );
 
-    private string Literal(string text, string name)
+    private static string Literal(string text) => Braces().Replace(Secrets.RedactTokens(text), "{$0}");
+
+    private bool IsSecret(Expansion value, string name)
     {
-        // Orleans selects a resource with a ServiceKey.
+        // A database or a project may be called auth, and Orleans selects a resource with a ServiceKey.
         bool isHarmless =
-            text.Length == 0
-            || bool.TryParse(text, out _)
-            || name.EndsWith("ServiceKey", StringComparison.Ordinal) && manifest.Find(text) is not null;
-        return Secrets.IsSecretName(name) && !isHarmless
-            ? Secrets.Placeholder
-            : Braces().Replace(Secrets.Redact(text), "{$0}");
+            value is { UsesComponent: true } or { Text: "" or ServerImage.Guest }
+            || bool.TryParse(value.Text, out _)
+            || name.EndsWith("ServiceKey", StringComparison.Ordinal) && manifest.Find(value.Text) is not null;
+        return Secrets.IsSecretName(name) && !isHarmless;
     }
 
     private Expansion Resolve(string reference, YamlValue at)
@@ -132,7 +137,7 @@ internal sealed partial class Expressions(AspireManifest manifest)
         }
 
         Expansion inner = Expand(resource.Json[key], resource.Label);
-        return resource.Json["filter"].Text == "uri" && inner.Uses.All(one => one.Kind is null)
+        return resource.Json["filter"].Text == "uri" && !inner.UsesComponent
             ? inner with
             {
                 Text = Uri.EscapeDataString(inner.Text),
@@ -185,7 +190,7 @@ internal sealed partial class Expressions(AspireManifest manifest)
 
         string? value = manifest.ConfiguredValueOf(parameter) ?? input["default"]["value"].Text;
         parameter.Unsupported = value is null ? "a parameter without a value in appsettings.json" : null;
-        return Literal(value ?? "", parameter.Label);
+        return Literal(value ?? "");
     }
 
     [GeneratedRegex(@"\{(?<reference>[\w-]+\.[\w.-]+)\}")]

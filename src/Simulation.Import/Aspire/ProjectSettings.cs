@@ -4,10 +4,19 @@ using Simulation.Import.Input;
 namespace Simulation.Import.Aspire;
 
 /// <summary>Translates a project's variables and arguments, and records the resources that they refer to.</summary>
-internal sealed partial class ProjectSettings(Resource project, Expressions expressions, ImportLog log)
+internal sealed partial class ProjectSettings(
+    Resource project,
+    AspireManifest manifest,
+    Expressions expressions,
+    ImportLog log
+)
 {
     public void Translate()
     {
+        // A Dapr sidecar names its project, which has no reference to it.
+        project.Uses.UnionWith(
+            manifest.Resources.Where(one => one.Json["dapr"]["application"].Text == project.Label)
+        );
         YamlValue variables = project.Json["env"];
         foreach (
             (YamlValue key, YamlValue value) in variables.Entries.Where(one =>
@@ -43,13 +52,16 @@ internal sealed partial class ProjectSettings(Resource project, Expressions expr
         if (
             AddressVariable().IsMatch(name)
             && expansion.IsAvailable
-            && expansion.Uses.All(one => one.Kind is null)
+            && !expansion.UsesComponent
             && !SqliteFile().IsMatch(expansion.Text)
         )
         {
             string label = name.Split("__")[1];
-            Resource external = expansion.Uses is [var named, ..] ? named : new(label, label, value);
-            external.Unsupported = "an external address";
+            Resource external =
+                manifest.Find(label) is { IsOptional: true } omitted ? omitted
+                : expansion.Uses is [var named, ..] ? named
+                : new(label, label, value);
+            external.Unsupported ??= "an external address";
             expansion = new("", [external]);
         }
 
@@ -103,6 +115,11 @@ internal sealed partial class ProjectSettings(Resource project, Expressions expr
         if (text.Contains(Secrets.Placeholder, StringComparison.Ordinal))
         {
             log.Warnings.Add($"{project.Label}: {subject} has a placeholder instead of a secret");
+        }
+
+        if (!expansion.UsesComponent && text.Contains("://", StringComparison.Ordinal))
+        {
+            log.Warnings.Add($"{project.Label}: {subject} has a URL that refers to no simulated resource");
         }
 
         if (text.Any(char.IsControl) || text.Contains("${", StringComparison.Ordinal))

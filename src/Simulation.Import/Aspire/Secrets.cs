@@ -11,12 +11,13 @@ internal static partial class Secrets
     /// <summary>Returns whether the name of a variable, parameter or flag suggests a secret.</summary>
     public static bool IsSecretName(string name) => SecretName().IsMatch(name);
 
-    /// <summary>Replaces the passwords in URLs, the values of secret keys, and anything like a token.</summary>
-    public static string Redact(string text)
-    {
-        text = UserInfo().Replace(text, Placeholder);
-        text = SecretPair().Replace(text, "${key}" + Placeholder);
-        return LongWord()
+    /// <summary>Replaces the passwords in URLs and the values of secret keys.</summary>
+    public static string RedactCredentials(string text) =>
+        SecretPair().Replace(UserInfo().Replace(text, Placeholder), "${key}" + Placeholder);
+
+    /// <summary>Replaces long words that mix letters and digits.</summary>
+    public static string RedactTokens(string text) =>
+        LongWord()
             .Replace(
                 text,
                 word =>
@@ -24,7 +25,6 @@ internal static partial class Secrets
                         ? Placeholder
                         : word.Value
             );
-    }
 
     private const string Words =
         "(pass(word|wd|phrase)?|pwd|secret|token|key|credential|auth(orization)?|sig(nature)?"
@@ -38,8 +38,10 @@ internal static partial class Secrets
     )]
     private static partial Regex SecretName();
 
+    // The lookahead keeps the empty password of Redis, that of the other servers, and the URL of a project.
     [GeneratedRegex(
-        $"""(?<key>{Words}("\s*:|\s*=|: )\s*["']?|\b(bearer|basic) )((?<=")[^"]+|(?<=')[^']+|[^;"'][^;]*)""",
+        $"""(?<key>{Words}("\s*:|\s*=|: )\s*["']?|\b(bearer|basic) )"""
+            + $"""(?!,\w+=|http://[\w-]+-1:|{ServerImage.Guest}(;|$))((?<=")[^"]+|(?<=')[^']+|[^;"'][^;]*)""",
         Options
     )]
     private static partial Regex SecretPair();

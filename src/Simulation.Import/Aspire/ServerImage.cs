@@ -6,6 +6,9 @@ namespace Simulation.Import.Aspire;
 /// <summary>Translates the containers of PostgreSQL, Redis and RabbitMQ.</summary>
 internal static partial class ServerImage
 {
+    /// <summary>The user name or password for a simulated server that accepts any.</summary>
+    public const string Guest = "guest";
+
     /// <summary>Returns the kind of a container, or else the reason why it is not simulated.</summary>
     public static (string? Kind, string? Unsupported) Classify(YamlValue container)
     {
@@ -48,12 +51,22 @@ internal static partial class ServerImage
                 && !value.ContainsAny('{', '$')
         );
 
+    /// <summary>Returns the names of the settings and variables that are not imported, except for logins.</summary>
+    public static IEnumerable<string> DroppedSettingsOf(Resource server) =>
+        [
+            .. SettingsOf(server).Where(one => !one.IsKept).Select(one => one.Name),
+            .. from variable in server.Json["env"].Entries
+            let name = variable.Key.Text!
+            where CredentialFor(name) is null && !LoginVariable().IsMatch($"{name}={variable.Value.Text}")
+            select name,
+        ];
+
     /// <summary>Returns the text that replaces a server's credential, or null for any other variable.</summary>
     public static string? CredentialFor(string variable) =>
         variable switch
         {
             "POSTGRES_USER" => "app",
-            "POSTGRES_PASSWORD" or "RABBITMQ_DEFAULT_USER" or "RABBITMQ_DEFAULT_PASS" => "guest",
+            "POSTGRES_PASSWORD" or "RABBITMQ_DEFAULT_USER" or "RABBITMQ_DEFAULT_PASS" => Guest,
             "REDIS_PASSWORD" or "VALKEY_PASSWORD" => "",
             _ => null,
         };
@@ -63,6 +76,9 @@ internal static partial class ServerImage
 
     [GeneratedRegex("^/(?:data|var/lib|bitnami)(?:/|$)")]
     private static partial Regex DataFolder();
+
+    [GeneratedRegex(@"^POSTGRES_(?:DB=|HOST_AUTH_METHOD=|INITDB_ARGS=(?:--auth\S*(?: |$))*$)")]
+    private static partial Regex LoginVariable();
 
     [GeneratedRegex(@" (?:--(?<name>[\w.-]+)=?|-c (?<name>[\w.]+)=)(?<value>.*?)(?= --| -c |$)")]
     private static partial Regex Setting();
