@@ -134,7 +134,7 @@ internal sealed class AspireWriter(AspireApplication application, AspireOptions 
         if (images.Length > 0)
         {
             yield return new(
-                new("A2", $"The servers that simlab starts behave like {string.Join(", ", images)}.")
+                new("A2", $"Your servers (see simlab doctor) behave like {string.Join(", ", images)}.")
             );
         }
 
