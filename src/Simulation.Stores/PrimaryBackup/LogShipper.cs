@@ -10,13 +10,20 @@ internal sealed class LogShipper
     private readonly PrimaryRole _role;
     private readonly ProcessTimer _lagTimer;
     private readonly ProcessTimer? _regionTimer;
+    private readonly ProcessTimer? _delayTimer;
+
+    /// <summary>The ends of the log that wait for the shipping delay, each with its true time.</summary>
+    private readonly Queue<(long End, SimTime AsOf)> _delayed = [];
 
     public LogShipper(GroupMember self, PrimaryRole role)
     {
         (_self, _role) = (self, role);
-        _lagTimer = self.Context.CreateTimer("shipping", ShipAll);
+        _lagTimer = self.Context.CreateTimer("shipping", ShipAfterDelay);
         _regionTimer = self.Options.Regions is { IsSynchronous: false }
             ? self.Context.CreateTimer("region-shipping", ShipToRegions)
+            : null;
+        _delayTimer = self.Options is { Mode: ReplicationMode.Async, ShippingDelay.Nanoseconds: > 0 }
+            ? self.Context.CreateTimer("delayed-shipping", ShipOldest)
             : null;
     }
 
@@ -58,6 +65,7 @@ internal sealed class LogShipper
     /// <summary>Ships the whole log now, except to the regions that replicate asynchronously.</summary>
     public void ShipAll()
     {
+        CancelDelayed();
         Term.Shippable = (_self.Journal.End, _self.TrueTime);
         ShipToTier(isDeferred: false);
     }
@@ -69,17 +77,50 @@ internal sealed class LogShipper
     {
         _lagTimer.Cancel();
         _regionTimer?.Cancel();
+        CancelDelayed();
+    }
+
+    private void CancelDelayed()
+    {
+        _delayTimer?.Cancel();
+        _delayed.Clear();
     }
 
     private void ShipAfterLag()
     {
         if (_self.Options.Lag is not { } lag)
         {
-            ShipAll();
+            ShipAfterDelay();
         }
         else if (!_lagTimer.IsSet)
         {
             _lagTimer.Set(new SimDuration(lag.Draw(_self.Context.Random)));
+        }
+    }
+
+    private void ShipAfterDelay()
+    {
+        if (_delayTimer is null)
+        {
+            ShipAll();
+            return;
+        }
+
+        _delayed.Enqueue((_self.Journal.End, _self.TrueTime));
+        if (!_delayTimer.IsSet)
+        {
+            _delayTimer.Set(_self.Options.ShippingDelay);
+        }
+    }
+
+    private void ShipOldest()
+    {
+        Term.Shippable = _delayed.Dequeue();
+        ShipToTier(isDeferred: false);
+        if (_delayed.TryPeek(out (long End, SimTime AsOf) next))
+        {
+            SimDuration left = _self.Options.ShippingDelay - (_self.TrueTime - next.AsOf);
+            _delayTimer!.Set(left > SimDuration.Zero ? left : SimDuration.Zero);
         }
     }
 

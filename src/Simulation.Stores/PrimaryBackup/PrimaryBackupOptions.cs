@@ -90,6 +90,12 @@ public sealed record PrimaryBackupOptions : IValidatedOptions
     )]
     public Distribution? Lag { get; init; }
 
+    [Option(
+        "How long each write takes to leave the primary in async mode, in addition to 'lag'. The backups are "
+            + "always this far behind, so a failover loses the writes of this period."
+    )]
+    public SimDuration ShippingDelay { get; init; }
+
     [Option("Which backup is promoted, and how long that takes in addition to the election.")]
     public PromotionOptions Promotion { get; init; } = new();
 

@@ -81,7 +81,12 @@ internal sealed class PrimaryBackupProtocol : ProtocolDefinition<PrimaryBackupOp
                 "primary-backup.sync-backups",
                 "primary-backup.go-alone-after"
             ),
-            Requires("'mode: async'", effective.Mode == ReplicationMode.Async, "replication.lag"),
+            Requires(
+                "'mode: async'",
+                effective.Mode == ReplicationMode.Async,
+                "replication.lag",
+                "primary-backup.shipping-delay"
+            ),
             Requires(
                 "'mode: sync'",
                 effective

@@ -62,6 +62,7 @@ internal static class RegionChecks
             { HasArbiter: true } => "'arbiter'",
             { Witnesses.Count: > 0 } => "witnesses",
             { Lag: not null, SharedStorage: false } => "'lag' within a region",
+            { ShippingDelay.Nanoseconds: > 0 } => "'shipping-delay'",
             { ResumesAfter: not null } => "'resumes-after'",
             { DemotedAfter.Nanoseconds: > 0 } => "'demoted-after'",
             { Persistence: Persistence.None } => "'persistence: none'",
