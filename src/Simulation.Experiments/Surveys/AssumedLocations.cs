@@ -1,3 +1,4 @@
+using System.Globalization;
 using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Yaml;
@@ -8,6 +9,7 @@ namespace Simulation.Cli.Surveys;
 internal sealed class AssumedLocations(ScenarioCell cell)
 {
     private const string RunsOn = ".runs-on";
+    private const string Replicas = ".replicas";
     private const string Primary = ".primary-backup.primary";
 
     /// <summary>The topology without the regions that only stand for an unknown location.</summary>
@@ -24,9 +26,9 @@ internal sealed class AssumedLocations(ScenarioCell cell)
 
     /// <summary>Returns the assumptions that the most or least favourable case changes.</summary>
     public IEnumerable<AssumptionOptions> In(AlternativeEffect set) =>
-        set == AlternativeEffect.Worse ? EndingIn(RunsOn).Concat(EndingIn(Primary)) : EndingIn(Primary);
+        EndingIn(set == AlternativeEffect.Worse ? RunsOn : Replicas).Concat(EndingIn(Primary));
 
-    /// <summary>Moves components and primaries into the failed place, or in the better case primaries out.</summary>
+    /// <summary>Moves components and primaries into the failed place, or in the better case avoids it.</summary>
     public ScenarioDocument Apply(ScenarioDocument scenario, string place, AlternativeEffect set)
     {
         string inside = ScenarioDocument.Quote(place);
@@ -36,6 +38,12 @@ internal sealed class AssumedLocations(ScenarioCell cell)
             if (path.EndsWith(RunsOn, StringComparison.Ordinal))
             {
                 scenario = scenario.With(path, $"[{inside}]");
+                continue;
+            }
+
+            if (path.EndsWith(Replicas, StringComparison.Ordinal))
+            {
+                scenario = WithSurvivorsOnly(scenario, path[..^Replicas.Length], failed);
                 continue;
             }
 
@@ -51,6 +59,31 @@ internal sealed class AssumedLocations(ScenarioCell cell)
         }
 
         return scenario;
+    }
+
+    /// <summary>Removes the replicas that will fail, as an ideal load balancer does, if others remain.</summary>
+    private ScenarioDocument WithSurvivorsOnly(
+        ScenarioDocument scenario,
+        string component,
+        HashSet<string> failed
+    )
+    {
+        IReadOnlyList<YamlNode> places = (scenario.Find(component + RunsOn) as YamlList)?.Items ?? [];
+        YamlScalar[] kept =
+        [
+            .. places.OfType<YamlScalar>().Where(one => !failed.IsSupersetOf(NodesIn(one.Text))),
+        ];
+        return
+            kept.Length > 0
+            && int.TryParse(
+                scenario.TextAt(component + Replicas),
+                CultureInfo.InvariantCulture,
+                out int count
+            )
+            ? scenario
+                .With(component + RunsOn, new YamlList(scenario.Root.Span, [.. kept]))
+                .With(component + Replicas, $"{Math.Max(1, count * kept.Length / places.Count)}")
+            : scenario;
     }
 
     private IEnumerable<AssumptionOptions> EndingIn(string keys) =>

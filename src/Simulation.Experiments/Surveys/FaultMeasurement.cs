@@ -26,6 +26,9 @@ internal sealed record FaultMeasurement(
     /// <summary>The recovery period of each workload.</summary>
     private IReadOnlyList<RecoveryTimeline> Timelines { get; init; } = [];
 
+    /// <summary>The measured window of each workload, in which a failover can end the outage.</summary>
+    private IReadOnlyList<RecoveryTimeline> Windows { get; init; } = [];
+
     /// <summary>The number of messages that still waited for delivery at the end of the run.</summary>
     private int PendingCount { get; init; }
 
@@ -54,6 +57,13 @@ internal sealed record FaultMeasurement(
                 .. run.Workloads.Select(one => new RecoveryTimeline(
                     one.History,
                     schedule.RecoveryPeriodOf(fault)
+                )),
+            ],
+            Windows =
+            [
+                .. run.Workloads.Select(one => new RecoveryTimeline(
+                    one.History,
+                    (schedule.Start, schedule.End)
                 )),
             ],
             PendingCount = run.Writes.Sum(one => one.Pending ?? 0),
@@ -88,6 +98,9 @@ internal sealed record FaultMeasurement(
                     Violated = [.. one.Item.Violated.Except(ignored, StringComparer.Ordinal)],
                     Undecided = [.. one.Item.Undecided.Except(ignored, StringComparer.Ordinal)],
                     Recovery = Timelines[one.Index].RelativeTo(baseline.Timelines[one.Index]),
+                    EarlyRecovery = SurveyCell.ErrorsDiffer(one.Item, baseline.Workloads[one.Index])
+                        ? Windows[one.Index].RelativeTo(baseline.Windows[one.Index])
+                        : null,
                 },
             ],
             LostWork =

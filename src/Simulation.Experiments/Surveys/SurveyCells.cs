@@ -164,8 +164,8 @@ internal sealed class SurveyCells(SurveyPlan plan)
         || (
             assumption.Alternative is not null
             && (
-                assumption.Path!.Split('.') is not [.., "election-timeout" or "by-hand"]
-                || fault.Component == Assumptions.ComponentOf(assumption, plan.Cell)
+                assumption.Path!.Split('.') is not [.., "election-timeout" or "by-hand" or "flush"]
+                || fault.Injected.Any(one => one.Component == Assumptions.ComponentOf(assumption, plan.Cell))
             )
         );
 
@@ -173,7 +173,8 @@ internal sealed class SurveyCells(SurveyPlan plan)
         SurveyCell.ErrorsDiffer(one, other)
         || SurveyCell.LatenciesDiffer(one, other)
         || one.LostWrites != other.LostWrites
-        || one.Recovery?.IsComplete != other.Recovery?.IsComplete
+        || one.AreAllLossesKnown != other.AreAllLossesKnown
+        || SurveyCell.RecoveriesDiffer(one.Recovery, other.Recovery)
         || one.Violated.Count != other.Violated.Count;
 
     private static string[] IdsOf(IEnumerable<AssumptionOptions> assumptions) =>

@@ -74,15 +74,37 @@ internal static class SurveyNotes
             ? "no request waits for it"
             : null;
 
-    /// <summary>Explains the notation for lower bounds if any cell uses it.</summary>
-    public static IEnumerable<string> LegendOf(IEnumerable<SurveyRow> rows) =>
-        rows.SelectMany(row => row.Cells).Any(cell => cell.Certainty == Certainty.LowerBound)
-            ?
-            [
+    /// <summary>Explains each notation that a cell uses.</summary>
+    public static IEnumerable<string> LegendOf(IReadOnlyList<SurveyRow> rows, SurveySchedule schedule)
+    {
+        (Func<SurveyCell, bool> IsUsedBy, string Text)[] legend =
+        [
+            (
+                cell => cell.Certainty == Certainty.LowerBound,
                 "'>=' marks a lower bound. '>=0%' means that no request failed with the assumed worker pools, "
-                    + "but some may fail with the real ones.",
-            ]
-            : [];
+                    + "but some may fail with the real ones."
+            ),
+            (
+                cell => cell.Errors.EndsWith('+') || cell.P99.EndsWith('+'),
+                "'+' marks a range whose upper end may be higher."
+            ),
+            (
+                cell => cell.NeverRecovers,
+                $"'never' means no lasting recovery within {schedule.Recovery} of the repair, or within "
+                    + $"{schedule.Window + schedule.Recovery} of a permanent loss. Use --recover-for to wait longer."
+            ),
+            (
+                cell => cell.EarlyRecovery.Length > 0,
+                "'*' marks a recovery before the repair, timed from the start of the fault."
+            ),
+            (
+                cell => cell.Effects.Any(one => !one.AreAllLossesKnown),
+                "Lost writes are unknown, or a lower bound, if any run of a row cannot account for every write, "
+                    + "for example because a backlog of requests is still writing at its end."
+            ),
+        ];
+        return legend.Where(one => rows.Any(row => row.Cells.Any(one.IsUsedBy))).Select(one => one.Text);
+    }
 
     /// <summary>Explains the cells of a skeleton that do not say "may affect".</summary>
     public static IEnumerable<string> SkeletonLegendOf(IEnumerable<SurveyRow> rows) =>
@@ -91,19 +113,6 @@ internal static class SurveyNotes
             [
                 "'unknown' means that no known call leads to the component, and '-' that only other workloads are "
                     + "known to reach it.",
-            ]
-            : [];
-
-    /// <summary>Explains a recovery of <c>never</c> if any cell has it.</summary>
-    public static IEnumerable<string> RecoveryLegendOf(
-        IEnumerable<SurveyRow> rows,
-        SurveySchedule schedule
-    ) =>
-        rows.SelectMany(row => row.Cells).Any(cell => cell.NeverRecovers)
-            ?
-            [
-                $"'never' means no lasting recovery within {schedule.Recovery} of the repair, or within "
-                    + $"{schedule.Window + schedule.Recovery} of a permanent loss. Use --recover-for to wait longer.",
             ]
             : [];
 

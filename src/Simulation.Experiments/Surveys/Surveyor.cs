@@ -129,8 +129,7 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
             Notes = target.Census is { } census
                 ?
                 [
-                    .. SurveyNotes.LegendOf(ranked),
-                    .. SurveyNotes.RecoveryLegendOf(ranked, plan.Schedule),
+                    .. SurveyNotes.LegendOf(ranked, plan.Schedule),
                     .. SurveyNotes.CaveatsOf(plan, census, baseline),
                 ]
                 : [],

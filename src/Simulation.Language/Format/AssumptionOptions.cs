@@ -39,7 +39,8 @@ public sealed record AssumptionOptions : IValidatedOptions
             + "the model does not match measurements, unknown to hide the numbers, skeleton if only "
             + "the dependencies are known, or fallback if the failure of the component in 'path' causes load that "
             + "is not modelled. With location, the 'runs-on' or 'primary' in 'path' is also tried inside each failed "
-            + "place, and a region in 'path' never fails. With part-of, the components with the same 'value' also "
+            + "place, the 'replicas' in 'path' are also tried without those in it, "
+            + "and a region in 'path' never fails. With part-of, the components with the same 'value' also "
             + "fail together under that name."
     )]
     public AssumptionMark Marks { get; init; }
@@ -65,12 +66,13 @@ public sealed record AssumptionOptions : IValidatedOptions
 
         if (
             Marks == AssumptionMark.Location
-            && Path?.Split('.') is not ([.., "runs-on" or "primary"] or ["topology", "regions", _])
+            && Path?.Split('.')
+                is not ([.., "runs-on" or "replicas" or "primary"] or ["topology", "regions", _])
         )
         {
             yield return (
                 "marks",
-                "'location' requires the path of a 'runs-on', a 'primary-backup.primary' or a region"
+                "'location' requires the path of a 'runs-on', 'replicas', a 'primary-backup.primary' or a region"
             );
         }
 

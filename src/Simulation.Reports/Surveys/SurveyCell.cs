@@ -24,6 +24,9 @@ internal sealed record WorkloadEffect(int Requests, int Failed, SimDuration? P99
     /// <summary>The recovery from the fault, or null if it could not be measured.</summary>
     public SurveyRecovery? Recovery { get; init; }
 
+    /// <summary>The recovery while the fault lasts, measured from its start, or null without an outage.</summary>
+    public SurveyRecovery? EarlyRecovery { get; init; }
+
     /// <summary>The number of clients that were down, and so sent fewer requests.</summary>
     public int SilentClients { get; init; }
 
@@ -106,7 +109,11 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
             string least = Percent(Effects.MinBy(effect => effect.ErrorRatio)!);
             string most = Percent(Effects.MaxBy(effect => effect.ErrorRatio)!);
             bool isBound = Certainty == Certainty.LowerBound && Effects.All(one => one.Failed < one.Requests);
-            return Qualify(IsErrorRange ? $"{least.TrimEnd('%')}-{most}" : Percent(Effects[0]), isBound);
+            return Qualify(
+                IsErrorRange ? $"{least.TrimEnd('%')}-{most}" : Percent(Effects[0]),
+                isBound,
+                IsErrorRange
+            );
         }
     }
 
@@ -127,11 +134,11 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
                 return Effects.Count == 0 ? "" : Figures.Nothing;
             }
 
-            string text =
-                IsLatencyRange && known.Min() != known.Max()
-                    ? $"{Figures.Length(known.Min())}-{Figures.Length(known.Max())}"
-                    : Figures.Length(known[0]);
-            return Qualify(text, Certainty == Certainty.LowerBound);
+            bool isRange = IsLatencyRange && known.Min() != known.Max();
+            string text = isRange
+                ? $"{Figures.Length(known.Min())}-{Figures.Length(known.Max())}"
+                : Figures.Length(known[0]);
+            return Qualify(text, Certainty == Certainty.LowerBound, isRange);
         }
     }
 
@@ -142,12 +149,21 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
     /// <summary>Whether any of the runs ended without a recovery.</summary>
     public bool NeverRecovers => Effects.Any(effect => effect.Recovery is { IsComplete: false });
 
-    /// <summary>The longest time to recover, or an empty string if the workload recovered immediately.</summary>
+    /// <summary>The time to recover as a value or range, or an empty string if the recovery was immediate.</summary>
     public string Recovery =>
-        NeverRecovers ? "never"
-        : Effects.Any(effect => effect.Recovery is null) ? "unknown"
-        : Effects.Max(effect => effect.Recovery?.Time) is { Nanoseconds: > 0 } time ? Figures.Length(time)
-        : "";
+        !NeverRecovers && Effects.Any(effect => effect.Recovery is null)
+            ? "unknown"
+            : FormatRecoveries(Effects.Select(effect => effect.Recovery));
+
+    /// <summary>The duration of an outage that ended before the repair, as <c>30 s*</c>, or an empty string.</summary>
+    public string EarlyRecovery =>
+        Recovery.Length == 0
+        && Effects.Any(effect => effect.EarlyRecovery is { IsComplete: true, Time.Nanoseconds: > 0 })
+            ? FormatRecoveries(
+                Effects.Select(effect => effect.EarlyRecovery ?? effect.Recovery),
+                "until repair"
+            ) + "*"
+            : "";
 
     /// <summary>The models that any of the runs violates.</summary>
     public IReadOnlyList<string> Violated =>
@@ -171,6 +187,11 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
         one.P99 is { Nanoseconds: var first }
         && other.P99 is { Nanoseconds: var second }
         && Math.Max(first, second) > Math.Min(first, second) * 1.25;
+
+    /// <summary>Returns whether only one recovery is complete, or their times differ by over a second.</summary>
+    public static bool RecoveriesDiffer(SurveyRecovery? one, SurveyRecovery? other) =>
+        one?.IsComplete != other?.IsComplete
+        || (one is { IsComplete: true } && Math.Abs(one.Time.TotalSeconds - other!.Time.TotalSeconds) > 1);
 
     /// <summary>Formats an error rate. <c>0%</c> and <c>100%</c> are always exact.</summary>
     public static string Percent(WorkloadEffect effect)
@@ -198,8 +219,21 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
             : ">=" + count;
     }
 
-    private string Qualify(string value, bool isBound) =>
-        isBound ? ">=" + value.Replace("<0.1", "0", StringComparison.Ordinal)
+    private static string FormatRecoveries(IEnumerable<SurveyRecovery?> runs, string incomplete = "never")
+    {
+        string Format(SurveyRecovery one) => one.IsComplete ? Figures.Length(one.Time) : incomplete;
+
+        return runs.OfType<SurveyRecovery>().OrderBy(one => (!one.IsComplete, one.Time)).ToList() switch
+        {
+            [] or [.., { IsComplete: true, Time.Nanoseconds: 0 }] => "",
+            [var least, .., var most] when RecoveriesDiffer(least, most) => $"{Format(least)}-{Format(most)}",
+            [.., var most] => Format(most),
+        };
+    }
+
+    private string Qualify(string value, bool isBound, bool isRange) =>
+        isBound && isRange ? value + "+"
+        : isBound ? ">=" + value.Replace("<0.1", "0", StringComparison.Ordinal)
         : Certainty == Certainty.Suspect ? value + "?"
         : value;
 }

@@ -1,5 +1,7 @@
 using System.Text.Json;
+using Simulation.Kernel.Time;
 using Simulation.Reports.Files;
+using Simulation.Reports.Surveys;
 using static Simulation.Tests.Surveys.SurveyScenarios;
 
 namespace Simulation.Tests.Surveys;
@@ -155,6 +157,35 @@ public sealed class AssumptionTests
             output
         );
         Assert.DoesNotContain("%", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_range_shows_its_favourable_end_and_is_not_called_a_lower_bound()
+    {
+        WorkloadEffect good = new(100, 5, null) { Recovery = new(12.Seconds, IsComplete: true) };
+        WorkloadEffect bad = new(100, 98, null) { Recovery = new(60.Seconds, IsComplete: false) };
+
+        SurveyCell cell = new("users", [bad, good], Certainty.LowerBound);
+
+        Assert.Equal(("5-98%+", "12 s-never"), (cell.Errors, cell.Recovery));
+    }
+
+    [Fact]
+    public void A_failover_before_the_repair_shows_how_long_it_took()
+    {
+        const string Scenario = """
+            scenario: v1
+            name: failover
+            duration: 30s
+            topology: {regions: {eu: {nodes: 3}}}
+            components:
+              db: {kind: kv-store, protocol: primary-backup, primary-backup: {election-timeout: 5s}}
+            workload: [{name: users, target: db, rate: 40/s, timeout: 100ms}]
+            """;
+
+        string output = Simlab(Scenario, "survey", "-", "--fault", "db:primary-down", "--no-report").Output;
+
+        Assert.Matches(@"db:primary-down .* [4-9](\.\d)? s\*", output);
     }
 
     private static string With(string entry) => $"{Shop}assumptions: [{entry}]\n";
