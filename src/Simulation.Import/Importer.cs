@@ -97,7 +97,8 @@ internal static class Importer
         options.Progress?.Invoke(InputReader.ProgressFraction + LinkingFraction, "inferring the model");
         int? StatedWorkers(ServiceModel service) =>
             facts
-                .Services.Find(one => one.Name.Text == service.Name || one.Name.Text == service.Label)
+                .Services.Where(one => one.Workers is not null && service.IsAnyOf([one.Name.Text ?? ""]))
+                .MinBy(one => service.ShortNames.Contains(one.Name.Text!))
                 ?.Workers?.Value;
         SystemModel model = capture is null
             ? new() { IsSkeleton = true }

@@ -164,5 +164,90 @@ public sealed class IdentityTests : ImportTestBase
         Assert.Equal(["a", "c"], Service(system, "web").Locations.Value.Select(location => location.Zone));
     }
 
+    [Theory]
+    [InlineData("calls: {web -> mysql: {timeout: 1s}}", 4)]
+    [InlineData("calls: {web/buy -> mysql/shop: {timeout: 1s}}", 4)]
+    [InlineData("calls: {web -> mysql-db/insert: {timeout: 1s}}", 2)]
+    [InlineData("calls: {web.n0 -> mysql: {timeout: 2s}, web -> mysql: {timeout: 1s}}", 2)]
+    [InlineData("{aliases: {mysql: sql, web: app}, calls: {app -> sql: {timeout: 1s}}}", 4)]
+    public void A_fact_with_a_short_name_applies_to_every_call_that_shares_it(string facts, int calls) =>
+        Assert.Equal(
+            calls,
+            ImportNamesakes(facts).Dependencies.Count(call => call.Timeout.Value == 1000 * Millisecond)
+        );
+
+    [Fact]
+    public void A_fact_about_one_service_overrides_one_about_its_namesakes() =>
+        Assert.Equal(
+            [3, 3, 7, 5],
+            ImportNamesakes("services: {web.n0: {workers: 7}, web: {workers: 5}, mysql: {workers: 3}}")
+                .Services.Select(service => service.Workers.Value ?? 0)
+        );
+
+    [Theory]
+    [InlineData("CALL book(1)", true)]
+    [InlineData("{? = call book(?)}", true)]
+    [InlineData("exec book", true)]
+    [InlineData("EXECUTE book", true)]
+    [InlineData("SELECT 1", false)]
+    public void A_procedure_counts_as_a_write(string statement, bool writes) =>
+        Assert.Equal(
+            writes,
+            OutputOf(Import(Repeat(30, _ => Web(Sql(statement, 1)))))
+                .Contains("write: true", StringComparison.Ordinal)
+        );
+
+    [Theory]
+    [InlineData("INSERT", "COMMIT", 0)]
+    [InlineData("SELECT", "COMMIT", 1)]
+    [InlineData("SELECT", "INSERT", 3)]
+    public void The_calls_that_a_commit_needs_are_not_tried_as_optional(string first, string last, int tried)
+    {
+        TestSpan call = Client("POST", 1, 50, Server("orders", "add", 2, 49, Sql(first, 5), Sql(last, 20)));
+
+        Assert.Equal(
+            tried,
+            DraftOf(Import(Repeat(30, _ => Web(call)))).Assumed.Count(one => one.Alternative == "true")
+        );
+    }
+
+    [Fact]
+    public void A_call_without_an_address_does_not_take_the_name_of_another_endpoint()
+    {
+        TestSpan bare = Client("a.Cart/Get", 1, 5).With("rpc.service", "a.Cart");
+        TestSpan addressed = Client("grpc.a.Cart/Get", 6, 9)
+            .With("rpc.service", "a.Cart")
+            .With("server.address", "cart");
+
+        ServiceModel cart = Service(Import(Repeat(30, _ => Web(bare, addressed))), "cart");
+
+        Assert.Equal("grpc.a.Cart/Get", cart.Endpoints.Single(one => one.Name == "get").Route);
+    }
+
+    [Fact]
+    public void A_fact_may_state_a_call_that_is_traced_without_an_address()
+    {
+        TestSpan web = Web(Client("Get", 1, 5).With("rpc.service", "cart"));
+
+        Assert.Single(
+            Import(Repeat(30, _ => web), "calls: {web -> cart: {probability: 100%}}").Model.Dependencies
+        );
+    }
+
+    private SystemModel ImportNamesakes(string facts)
+    {
+        TestSpan web = Web(Sql("SELECT 1", 1), Sql("INSERT INTO t", 10));
+        return Import(
+            Repeat(60, index => web with { Resource = [("k8s.namespace.name", $"n{index % 2}")] }),
+            facts
+        ).Model;
+    }
+
+    private static TestSpan Sql(string statement, double start) =>
+        Client("shop", start, start + 5)
+            .With("db.system", "mysql")
+            .With("server.address", "db")
+            .With("db.statement", statement);
+
     private static TestSpan Web(params TestSpan[] calls) => Server("web", "buy", 0, 60, calls);
 }

@@ -38,7 +38,7 @@ internal sealed class ConnectionFacts
             || (
                 name.Split('/', 2) is [var service, var part]
                 && endpoint.Service.IsAnyOf([service])
-                && (part == endpoint.Name || part == endpoint.Route)
+                && endpoint.IsNamed(part)
             );
 
         // A fact about one endpoint overrides a fact about its whole service.
@@ -72,16 +72,17 @@ internal sealed class ConnectionFacts
         {
             values.Report(_call[Pool], $"all endpoints share a pool; state it for '{first.Edge}'");
         }
-        else if (_call.Has(Pool))
+
+        foreach (Dependency call in _call.Has(Pool) ? calls.DistinctBy(one => one.Edge) : [])
         {
-            PoolModel pool = first.Caller.Service.PoolFor(first.Target.Service);
+            PoolModel pool = call.Caller.Service.PoolFor(call.Target.Service);
             pool.Size = log.Choose(
-                $"{first.Edge} pool size",
+                $"{call.Edge} pool size",
                 pool.Size,
                 _size,
                 size => size is null ? "unlimited" : $"{size}"
             );
-            pool.Timeout = log.Choose($"{first.Edge} pool timeout", pool.Timeout, _timeout, Numbers.Timeout);
+            pool.Timeout = log.Choose($"{call.Edge} pool timeout", pool.Timeout, _timeout, Numbers.Timeout);
         }
 
         if (_heldDuring is not null)

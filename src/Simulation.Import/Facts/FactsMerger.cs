@@ -33,7 +33,16 @@ internal sealed class FactsMerger(FactsFile facts, SystemModel model, ImportLog 
 
             foreach (EndpointModel caller in callers)
             {
-                if (caller.Dependencies.Exists(known => known.Target.Service == callee.Service))
+                List<Dependency> known = caller.Dependencies.FindAll(one =>
+                    one.Target.Service == callee.Service
+                );
+                if (known.Count > 0 && known.TrueForAll(one => one.IsByInterface))
+                {
+                    log.Warnings.Add(
+                        $"{call.Key.Text}: the traces show this call, so its traced probability is used"
+                    );
+                }
+                else if (known.Count > 0)
                 {
                     _values.Report(
                         call.Key,
@@ -66,13 +75,26 @@ internal sealed class FactsMerger(FactsFile facts, SystemModel model, ImportLog 
     /// <exception cref="ImportException">A fact names something that the model does not have.</exception>
     public void Merge()
     {
-        facts.Services.ForEach(MergeService);
+        // A fact about one service overrides a fact about all that share a short name.
+        foreach (
+            ServiceFacts stated in facts.Services.OrderByDescending(one =>
+                ServicesNamed(one.Name.Text ?? "").Count
+            )
+        )
+        {
+            List<ServiceModel> services = ServicesNamed(stated.Name.Text ?? "");
+            services.ForEach(service => MergeService(stated, service));
+            if (services.Count == 0)
+            {
+                ReportUnknown(stated.Name.Text ?? "", stated.Name);
+            }
+        }
 
         // A fact about one endpoint overrides a fact about its whole service.
         foreach (
-            CallFacts call in facts.Calls.OrderBy(call =>
-                new[] { call.From, call.To }.Count(name => model.FindService(name) is null)
-            )
+            CallFacts call in facts
+                .Calls.OrderBy(call => new[] { call.From, call.To }.Count(name => ServicesNamed(name) is []))
+                .ThenBy(call => new[] { call.From, call.To }.Count(IsFullName))
         )
         {
             MergeCall(call);
@@ -87,14 +109,8 @@ internal sealed class FactsMerger(FactsFile facts, SystemModel model, ImportLog 
 
     private static string Flag(bool value) => value ? "true" : "false";
 
-    private void MergeService(ServiceFacts stated)
+    private void MergeService(ServiceFacts stated, ServiceModel service)
     {
-        if (model.FindService(stated.Name.Text ?? "") is not { } service)
-        {
-            ReportUnknown(stated.Name.Text ?? "", stated.Name);
-            return;
-        }
-
         service.Workers = log.Choose($"{service.Name} workers", service.Workers, stated.Workers, Limit);
         service.QueueLimit = stated.QueueLimit ?? service.QueueLimit;
         service.Replicas = log.Choose(
@@ -172,8 +188,7 @@ internal sealed class FactsMerger(FactsFile facts, SystemModel model, ImportLog 
             call.Redraws = stated.Redraws?.Value ?? call.Redraws;
         }
 
-        bool isWholeEdge =
-            model.FindService(stated.From) is not null && model.FindService(stated.To) is not null;
+        bool isWholeEdge = ServicesNamed(stated.From).Count > 0 && ServicesNamed(stated.To).Count > 0;
         stated.Connections.Merge(calls, isWholeEdge, _values, log);
         if (
             stated.IsOptional is not null
@@ -194,35 +209,41 @@ internal sealed class FactsMerger(FactsFile facts, SystemModel model, ImportLog 
     /// </summary>
     private List<EndpointModel>? Find(string name, YamlValue position)
     {
-        if (model.FindService(name) is { } whole)
+        string[] parts = ServicesNamed(name) is [] ? name.Split('/', 2) : [name];
+        if (ServicesNamed(parts[0]) is not [var first, ..] services)
         {
-            return whole.Endpoints;
-        }
-
-        if (
-            name.Split('/', 2) is not [var serviceName, var endpointName]
-            || model.FindService(serviceName) is not { } service
-        )
-        {
-            ReportUnknown(name.Split('/')[0], position);
+            ReportUnknown(parts[0], position);
             return null;
         }
 
-        if (
-            service.Endpoints.Find(one => one.Name == endpointName || one.Route == endpointName) is
-            { } endpoint
-        )
+        List<EndpointModel> endpoints = [.. services.SelectMany(service => service.Endpoints)];
+        if (parts is not [_, var endpointName])
         {
-            return [endpoint];
+            return endpoints;
+        }
+
+        if (endpoints.FindAll(one => one.IsNamed(endpointName)) is [_, ..] named)
+        {
+            return named;
         }
 
         _values.Report(
             position,
-            $"{service.Name} has no endpoint '{endpointName}'; "
-                + $"{FactValues.Suggest(endpointName, service.Endpoints.Select(one => one.Name))}"
+            $"{first.Name} has no endpoint '{endpointName}'; "
+                + $"{FactValues.Suggest(endpointName, endpoints.Select(one => one.Name))}"
         );
         return null;
     }
+
+    private List<ServiceModel> ServicesNamed(string name) =>
+        model.FindService(name) is { } service
+            ? [service]
+            : model.Services.FindAll(one => one.ShortNames.Contains(name));
+
+    private bool IsFullName(string name) =>
+        name.Split('/', 2) is var parts
+        && model.FindService(parts[0]) is { } service
+        && (parts is [_] || !service.Endpoints.Exists(one => one.ShortNames.Contains(parts[1])));
 
     private void ReportUnknown(string name, YamlValue position) =>
         _values.Report(

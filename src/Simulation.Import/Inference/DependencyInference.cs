@@ -29,6 +29,7 @@ internal static class DependencyInference
         bool isCache = DatabaseConventions.IsCache(attempts[0].Database ?? dependency.Target.Service.Label);
         dependency.IsLookup = isCache && !dependency.Target.Writes;
         dependency.UsesPool = !isCache && attempts[0].Database is not null;
+        dependency.IsByInterface = attempts.TrueForAll(call => call.IsByInterface);
         int outliving = attempts.Count(call =>
             call.CallEnd > call.Parent!.End + Request.RoundingNanoseconds || call.CallStart > call.Parent.End
         );

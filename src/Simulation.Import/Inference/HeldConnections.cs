@@ -87,24 +87,13 @@ internal sealed class HeldConnections(EndpointModel endpoint, CallSites sites)
         {
             Access access = calls[own[index]].Request.Access;
             bool ends = access is Access.Commit or Access.Rollback;
-            open = Math.Max(
-                0,
-                open
-                    + (
-                        access == Access.Begin ? 1
-                        : ends ? -1
-                        : 0
-                    )
-            );
+            open += access == Access.Begin ? 1 : 0;
+            open -= ends && open > 0 ? 1 : 0;
             bool isAcquired = calls[own[first]].Request.Acquire is not null;
             Request? next = index + 1 < own.Length ? calls[own[index + 1]].Request : null;
-            if (
-                next is null
-                || (
-                    open == 0
-                    && (next.Acquire is not null || (!isAcquired && (ends || next.Access == Access.Begin)))
-                )
-            )
+            bool isReleased =
+                next?.Acquire is not null || (!isAcquired && (ends || next?.Access == Access.Begin));
+            if (next is null || (open == 0 && isReleased))
             {
                 if (isAcquired || ends || open > 0)
                 {

@@ -16,6 +16,7 @@ internal sealed class ModelBuilder(Capture capture, Action<Dependency> prepare, 
     private readonly ConnectionPoolInference _pools = new(capture, log);
     private readonly Dictionary<EndpointKey, EndpointModel> _endpoints = [];
     private readonly List<(Dependency Dependency, List<Request> Attempts)> _dependencies = [];
+    private readonly HashSet<string> _serviceNames = new(StringComparer.Ordinal);
 
     /// <summary>Infers the services, their endpoints and the load.</summary>
     /// <param name="statedWorkers">Returns a service's pool size from the facts file, or null.</param>
@@ -27,17 +28,20 @@ internal sealed class ModelBuilder(Capture capture, Action<Dependency> prepare, 
         [
             .. capture.Requests.GroupBy(request => request.Key).Select(group => group.ToList()),
         ];
+        _serviceNames.UnionWith(ShortNames.WithSlugs(byEndpoint.Select(requests => requests[0].Key.Service)));
         foreach (
             var service in byEndpoint
                 .GroupBy(requests => requests[0].Key.Service, StringComparer.Ordinal)
                 .OrderBy(service => service.Key, StringComparer.Ordinal)
         )
         {
+            // Of two endpoints with the same name, one that is called without an address gets the number.
             AddService(
                 service.Key,
                 [
                     .. service
-                        .OrderByDescending(requests => requests.Count)
+                        .OrderBy(requests => requests.TrueForAll(call => call.IsByInterface))
+                        .ThenByDescending(requests => requests.Count)
                         .ThenBy(requests => requests[0].Key),
                 ],
                 statedWorkers
@@ -97,9 +101,12 @@ internal sealed class ModelBuilder(Capture capture, Action<Dependency> prepare, 
         foreach (List<Request> requests in endpoints)
         {
             EndpointModel endpoint = _endpoints[requests[0].Key] = service.AddEndpoint(requests[0].Key.Name);
+            endpoint.ShortNames.UnionWith(ShortNames.OfEndpoint(requests));
             if (requests[0].Visibility == Visibility.Untraced)
             {
                 endpoint.Writes = requests.Exists(call => call.Access is Access.Write or Access.Commit);
+                endpoint.IsProcedure = requests.Exists(call => call.Access == Access.Procedure);
+                endpoint.IsCommit = requests.TrueForAll(call => call.Access == Access.Commit);
                 endpoint.Queue = requests[0].Span.Operation.Topic;
             }
         }
@@ -109,6 +116,9 @@ internal sealed class ModelBuilder(Capture capture, Action<Dependency> prepare, 
             request => request.Visibility == Visibility.Traced
         );
         service.IsTraced = handled[0].Visibility == Visibility.Traced;
+        service.ShortNames.UnionWith(
+            ShortNames.OfService(handled).Where(name => !_serviceNames.Contains(name))
+        );
         DescribeAsPeer(service, handled);
         if (service.IsTraced)
         {

@@ -60,7 +60,7 @@ internal static class StorePlanner
                 !model.IsSkeleton
                 && store.Kind == StoreKind.Database
                 && service.Replicas.Value > 1
-                && !service.Endpoints.Exists(one => one.Writes)
+                && !service.Endpoints.Exists(one => one.MayWrite)
             )
             {
                 log.Warnings.Add(
@@ -116,7 +116,7 @@ internal static class StorePlanner
         || store.OtherAddresses.Count > 0
         || (
             store.Kind == StoreKind.Database
-            && service.Endpoints.Exists(one => one.Writes)
+            && service.Endpoints.Exists(one => one.MayWrite)
             && (model.Locations.Count > 0 || store.Product.Value.System == StoreProduct.Sentinel.System)
         );
 
@@ -195,6 +195,7 @@ internal static class StorePlanner
         {
             EndpointModel operation = data.AddEndpoint(endpoint.Route);
             (operation.Writes, operation.ServiceTime) = (endpoint.Writes, Implied<long[]>([0]));
+            operation.IsProcedure = endpoint.IsProcedure;
             Dependency call = new(endpoint, operation)
             {
                 Exists = Implied(true),

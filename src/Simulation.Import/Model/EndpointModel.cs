@@ -11,6 +11,9 @@ internal sealed class EndpointModel(ServiceModel service, string name, string ro
 
     public string Route => route;
 
+    /// <summary>Other names for use in facts, which several endpoints can share.</summary>
+    public HashSet<string> ShortNames { get; } = new(StringComparer.Ordinal);
+
     /// <summary>The quantiles of the time that a request spends outside its calls, in ascending order.</summary>
     public Sourced<long[]> ServiceTime { get; set; } = new([1_000_000]);
 
@@ -20,6 +23,13 @@ internal sealed class EndpointModel(ServiceModel service, string name, string ro
     /// <summary>Whether the operation changes the data of a database or cache.</summary>
     public bool Writes { get; set; }
 
+    /// <summary>Whether the operation runs a procedure or script, whose statements the traces do not show.</summary>
+    public bool IsProcedure { get; set; }
+
+    public bool MayWrite => Writes || IsProcedure;
+
+    public bool IsCommit { get; set; }
+
     /// <summary>The topic or queue that a broker's operation publishes to, or null.</summary>
     public string? Queue { get; set; }
 
@@ -27,6 +37,22 @@ internal sealed class EndpointModel(ServiceModel service, string name, string ro
     public List<Dependency> Dependencies { get; } = [];
 
     public List<Step> Steps { get; } = [];
+
+    /// <summary>Returns the part of a route from which its name in the scenario is made.</summary>
+    public static string StemOf(string route)
+    {
+        // The package and service of an RPC method, as in "shop.Cart/AddItem", would only repeat the service's name.
+        string[] words = route.Split(" (");
+        string stem =
+            words[0].TrimStart('/').Split('/') is [var type, var method]
+            && type.Contains('.', StringComparison.Ordinal)
+            && !type.Contains(' ', StringComparison.Ordinal)
+                ? method
+                : words[0];
+        return string.Join(' ', words[1..].Prepend(stem));
+    }
+
+    public bool IsNamed(string text) => text == Name || text == Route || ShortNames.Contains(text);
 
     /// <summary>Returns whether this endpoint is the other one or calls it, directly or not.</summary>
     public bool Reaches(EndpointModel other) => ReachedFrom([this]).Contains(other);
@@ -59,6 +85,9 @@ internal sealed class Dependency(EndpointModel caller, EndpointModel target)
 
     /// <summary>The evidence that the call is made. It is assumed for a candidate edge in a skeleton.</summary>
     public Sourced<bool> Exists { get; set; } = new(true, Source.Observed);
+
+    /// <summary>Whether only its RPC interface identifies the callee, so a fact may also state the call.</summary>
+    public bool IsByInterface { get; set; }
 
     /// <summary>The quantiles of the time that a call spends outside the callee.</summary>
     public long[] Delay { get; set; } = [];

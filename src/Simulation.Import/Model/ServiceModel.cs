@@ -9,6 +9,9 @@ internal sealed class ServiceModel(string name, string label)
 
     public string Label => label;
 
+    /// <summary>Other names for use in facts, which several services can share.</summary>
+    public HashSet<string> ShortNames { get; } = new(StringComparer.Ordinal);
+
     /// <summary>Whether the service emits spans. Otherwise only its callers or a manifest show it.</summary>
     public bool IsTraced { get; set; }
 
@@ -66,8 +69,9 @@ internal sealed class ServiceModel(string name, string label)
 
     public IEnumerable<Dependency> Dependencies => Endpoints.SelectMany(endpoint => endpoint.Dependencies);
 
-    /// <summary>Returns whether a list has the service's name in the input or in the scenario.</summary>
-    public bool IsAnyOf(IEnumerable<string> names) => names.Any(one => one == Name || one == Label);
+    /// <summary>Returns whether a list has any of the service's names.</summary>
+    public bool IsAnyOf(IEnumerable<string> names) =>
+        names.Any(one => one == Name || one == Label || ShortNames.Contains(one));
 
     /// <summary>Returns the pool of connections to a service, and adds it if there is none.</summary>
     public PoolModel PoolFor(ServiceModel target)
@@ -83,20 +87,9 @@ internal sealed class ServiceModel(string name, string label)
     /// <summary>Adds an endpoint, with a scenario name that no other endpoint of the service has.</summary>
     public EndpointModel AddEndpoint(string route)
     {
-        // The package and service of an RPC method, as in "shop.Cart/AddItem", would only repeat the service's name.
-        string[] words = route.Split(" (");
-        string stem =
-            words[0].TrimStart('/').Split('/') is [var type, var method]
-            && type.Contains('.', StringComparison.Ordinal)
-            && !type.Contains(' ', StringComparison.Ordinal)
-                ? method
-                : words[0];
         EndpointModel endpoint = new(
             this,
-            Slug.Unique(
-                string.Join(' ', words[1..].Prepend(stem)),
-                slug => Endpoints.Exists(other => other.Name == slug)
-            ),
+            Slug.Unique(EndpointModel.StemOf(route), slug => Endpoints.Exists(other => other.Name == slug)),
             route
         );
         Endpoints.Add(endpoint);

@@ -35,7 +35,7 @@ internal static class Slug
         return name;
     }
 
-    private static string Of(string text)
+    public static string Of(string text)
     {
         StringBuilder letters = new();
         foreach (char letter in text)

@@ -75,14 +75,22 @@ internal sealed class PeerNamer
     public static void Name(List<Request> all, Func<string, string> rename, ImportLog log)
     {
         PeerNamer namer = new(all);
-        foreach (
-            var service in namer._unanswered.GroupBy(
-                calls => namer.ServiceOf(calls.Key) ?? calls.First().Key.Service,
-                StringComparer.Ordinal
-            )
-        )
+        var services = namer._unanswered.ToLookup(
+            calls => namer.ServiceOf(calls.Key) ?? calls.First().Key.Service,
+            StringComparer.Ordinal
+        );
+        foreach (var service in services)
         {
-            string name = rename(service.Key);
+            // An alias may use a short name, unless that is the name of another service.
+            string[] aliased =
+            [
+                .. service
+                    .SelectMany(calls => calls.Key.Operation.ShortPeerNames)
+                    .Where(one => !services.Contains(one) && !namer._traced.Contains(one))
+                    .Prepend(service.Key)
+                    .Where(one => rename(one) != one),
+            ];
+            string name = rename(aliased.FirstOrDefault(service.Key));
             foreach (Request call in service.SelectMany(calls => calls))
             {
                 call.Key = call.Key.WithService(name);
@@ -152,10 +160,7 @@ internal sealed class PeerNamer
     private string? ServiceOf(Peer peer) =>
         peer.Operation switch
         {
-            _ when peer.Product is { } product => _sharedProducts.Contains(product)
-            && ServerOf(peer) is { } server
-                ? $"{product}-{server}"
-                : product,
+            _ when peer.Product is { } product => NameOfServer(peer, product),
             { Peer: null, Host: { } host }
                 when _servicesByHost.TryGetValue((host, peer.Namespace), out string? known) => known,
             { Peer: null, Host: { } host }
@@ -163,12 +168,13 @@ internal sealed class PeerNamer
             { Peer: null, Host: null, RpcService: { } rpc } => _servicesByRpc.GetValueOrDefault(rpc, rpc),
             _ when peer is { Name: { } name, Namespace: { } space } && _traced.Contains($"{name}.{space}") =>
                 $"{name}.{space}",
-            _ when peer.Name is { } name && _traced.Contains(name) => peer.Operation.Namespace is { } space
-            && !IsTraced(name, space)
-                ? $"{name}.{space}"
-                : name,
-            _ => HostOf(peer),
+            _ when peer.Name is null || !_traced.Contains(peer.Name) => HostOf(peer),
+            { Namespace: { } space } when !IsTraced(peer.Name, space) => $"{peer.Name}.{space}",
+            _ => peer.Name,
         };
+
+    private string NameOfServer(Peer peer, string product) =>
+        _sharedProducts.Contains(product) && ServerOf(peer) is { } server ? $"{product}-{server}" : product;
 
     /// <summary>
     /// Returns whether a service of that name is traced, and is not known to be in another namespace.

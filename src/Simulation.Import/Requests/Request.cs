@@ -117,6 +117,11 @@ internal sealed class Request
     /// <summary>The called database system, or null.</summary>
     public string? Database => (Client ?? Span).Operation.Database;
 
+    /// <summary>Whether only its RPC interface identifies the callee.</summary>
+    public bool IsByInterface =>
+        Visibility == Visibility.Untraced
+        && Span.Operation is { Peer: null, Host: null, RpcService: not null };
+
     /// <summary>A Bloom filter of the services that the request reaches.</summary>
     public ulong ReachMask { get; set; }
 
@@ -159,7 +164,7 @@ internal sealed class Request
             Access.Read when DatabaseConventions.IsCache(Database) => 0,
             Access.Write when DatabaseConventions.IsCache(Database) => -1,
             Access.Begin => 1,
-            Access.Read or Access.Write => 2,
+            Access.Read or Access.Write or Access.Procedure => 2,
             Access.Commit or Access.Rollback => 3,
             _ => 4,
         };

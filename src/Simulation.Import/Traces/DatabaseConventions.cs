@@ -14,6 +14,9 @@ internal enum Access : byte
     Begin,
     Read,
     Write,
+
+    /// <summary>A stored procedure, prepared statement or script, which may write.</summary>
+    Procedure,
     Commit,
     Rollback,
 }
@@ -36,7 +39,8 @@ internal static partial class DatabaseConventions
         (Access.Write, "BULKWRITE PUTITEM UPDATEITEM DELETEITEM BATCHWRITEITEM TRANSACTWRITEITEMS"),
         (Access.Write, "SET SETEX PSETEX SETNX MSET HSET HMSET HDEL DEL UNLINK EXPIRE PEXPIRE ADD CAS"),
         (Access.Write, "INCR INCRBY DECR DECRBY HINCRBY LPUSH RPUSH LPOP RPOP SADD SREM ZADD ZREM XADD"),
-        (Access.Unknown, "CALL EXEC SAVEPOINT"),
+        (Access.Procedure, "CALL EXEC EXECUTE DO EVAL EVALSHA FCALL"),
+        (Access.Unknown, "SAVEPOINT"),
     }
         .SelectMany(row => row.Verbs.Split(' ').Select(verb => (verb, row.Access)))
         .ToDictionary(StringComparer.OrdinalIgnoreCase);
@@ -67,7 +71,7 @@ internal static partial class DatabaseConventions
 
     private static string? VerbOfStatement(string statement)
     {
-        ReadOnlySpan<char> text = statement.AsSpan().TrimStart(" \t\r\n(");
+        ReadOnlySpan<char> text = statement.AsSpan().TrimStart(" \t\r\n({?=");
         while (text is ['/', '*', ..] or ['-', '-', ..])
         {
             string close = text[0] == '/' ? "*/" : "\n";

@@ -55,6 +55,17 @@ internal sealed record Operation(
 
     public Access Access { get; init; }
 
+    /// <summary>The first word of a database span's name, or null. Facts may use it for the operation.</summary>
+    public string? SpanWord { get; init; }
+
+    /// <summary>The peer's names without a namespace or port, the most specific first.</summary>
+    public string[] ShortPeerNames =>
+        this switch
+        {
+            { IsPeerAProduct: true, Peer: not null, Host: not null } => [$"{Peer}-{Host}", Peer],
+            _ => (Peer ?? Host) is { } name ? [name] : [],
+        };
+
     /// <summary>Hashes only the parts that usually differ, because every call's operation is looked up.</summary>
     public override int GetHashCode() => HashCode.Combine(Name, Peer, Host, Namespace, Port, DatabaseHash);
 }
@@ -139,6 +150,7 @@ internal sealed class OperationTable
             Namespace =
                 Safe(key.PeerNamespace) ?? space ?? SafeNames.RestOfHost(key.Peer ?? "", null).Namespace,
             Port = port,
+            SpanWord = key.IsQuery ? SafeNames.VerbOf(key.SpanName) : null,
             RpcService = Safe(key.RpcService),
             Database = Safe(key.Database)?.ToLowerInvariant(),
             DatabaseHash = key.DatabaseName is null ? null : StableHash.Of(key.DatabaseName),

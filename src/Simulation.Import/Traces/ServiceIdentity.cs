@@ -19,13 +19,17 @@ internal static class ServiceIdentity
             IGrouping<string, Resource> namesakes in spans
                 .Select(span => span.Resource)
                 .Distinct<Resource>(ReferenceEqualityComparer.Instance)
-                .GroupBy(NameOf, StringComparer.Ordinal)
+                .GroupBy(resource => NameOf(resource, rename), StringComparer.Ordinal)
         )
         {
             Func<Resource, string> nameOf = NamesOf(namesakes, rename);
             foreach (Resource resource in namesakes)
             {
-                named[resource] = resource with { Service = nameOf(resource) };
+                named[resource] = resource with
+                {
+                    Service = nameOf(resource),
+                    ShortName = rename(SafeNames.OfService(resource.Service)),
+                };
             }
 
             if (ValuesOf(namesakes, nameOf) is { Length: > 1 } names)
@@ -44,10 +48,13 @@ internal static class ServiceIdentity
         }
     }
 
-    private static string NameOf(Resource resource) =>
-        SafeNames.OfService(
-            IsUnnamed(resource.Service) ? resource.Deployment ?? resource.Service : resource.Service
-        );
+    private static string NameOf(Resource resource, Func<string, string> rename)
+    {
+        string name = SafeNames.OfService(resource.Service);
+        return IsUnnamed(rename(name)) && resource.Deployment is { } workload
+            ? SafeNames.OfService(workload)
+            : name;
+    }
 
     private static bool IsUnnamed(string name) =>
         name.StartsWith(Unnamed, StringComparison.Ordinal) || name == Resource.Unknown.Service;

@@ -77,6 +77,10 @@ internal sealed record Assumption(string Id, string Reason, string? Effect = nul
         "A connection is not held during later calls, unless the traces show a transaction.",
         "worse"
     );
+    public static readonly Assumption Committed = new(
+        "A18",
+        "A transaction is required, and so are the calls that lead to one that writes."
+    );
 
     /// <summary>The number in the id of the first assumption that the self-check adds.</summary>
     public const int FirstCheckNumber = 20;
@@ -103,13 +107,14 @@ internal sealed record Assumption(string Id, string Reason, string? Effect = nul
     );
     public static readonly Assumption NoBalancer = new(
         "L5",
-        "No load balancer is in front of an entry service, so clients notice a lost replica by a timeout."
+        "No load balancer is in front of an entry service, so clients notice a lost replica by a timeout.",
+        Marks: "location"
     );
     public static readonly Assumption Stores = new(
         "S1",
         "A store has one shard and its product's defaults. A cache's hit ratio survives a restart."
     );
-    public static readonly Assumption Lag = new("S2", "Standbys are asynchronous, and up to 100 ms behind.");
+    public static readonly Assumption Lag = new("S2", "Standbys are asynchronous, and 100 ms behind.");
     public static readonly Assumption NoFailover = new(
         "S3",
         "Nothing promotes a standby. State the 'product' or the 'failover' time."
@@ -141,6 +146,12 @@ internal sealed record Assumption(string Id, string Reason, string? Effect = nul
         "The topics of a broker fail together, but do not compete for its capacity.",
         Marks: "part-of"
     );
+    public static readonly Assumption PowerLoss = new(
+        "S10",
+        "A crash is a power loss, so Kafka loses what no copy has flushed. A killed process would not.",
+        "better"
+    );
+    public static readonly Assumption Procedures = new("S11", "Stored procedures and scripts write.");
 
     /// <summary>Returns the comment for a value to which this assumption applies if no input gives it.</summary>
     public string OriginOf<T>(Sourced<T> value) => value.IsAssumed ? $"assumed: {Id}" : value.Origin;

@@ -108,7 +108,17 @@ internal sealed class BrokerWriter(ScenarioDraft draft, TopologyWriter topology,
         if (store.Product.Value != StoreProduct.Kafka)
         {
             _text.Line(4, "flush: always");
+            return;
         }
+
+        draft.Assumed.Add(
+            new(Assumption.PowerLoss, topic.Service.Name)
+            {
+                Path = $"components.{ScenarioDraft.AddressOf(topic)}.flush",
+                Value = "in the background",
+                Alternative = "always",
+            }
+        );
     }
 
     private void WriteQueue(EndpointModel queue, TopicModel settings)

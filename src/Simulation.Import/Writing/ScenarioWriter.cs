@@ -237,12 +237,13 @@ internal sealed class ScenarioWriter
                 .Select(edge => new AssumedValue(Assumption.Candidates, edge.ToString()))
         );
         _draft.Assumed.AddRange(
-            _model
-                .Entries.Select(entry => entry.Endpoint.Service)
-                .Where(service =>
-                    service.Deployment is null && service.Locations.Value.Distinct().Count() > 1
-                )
-                .Select(service => new AssumedValue(Assumption.NoBalancer, service.Name))
+            from service in _model.Entries.Select(entry => entry.Endpoint.Service).Distinct()
+            where service.Deployment is null && service.Locations.Value.Distinct().Count() > 1
+            select new AssumedValue(Assumption.NoBalancer, service.Name)
+            {
+                Path = $"{ScenarioDraft.PathOf(service)}.replicas",
+                Value = $"{service.Replicas.Value}",
+            }
         );
         _draft.Assumed.AddRange(UnknownFallbacks());
         _draft.Assumed.AddRange(checks.Where(check => check.Finding is not null).Select(MarkOf));

@@ -11,6 +11,7 @@ internal sealed class StepWriter(ScenarioDraft draft)
 
     /// <summary>The service to which each enclosing step holds a connection, or null if it holds none.</summary>
     private readonly Stack<ServiceModel?> _held = [];
+    private readonly Transactions _transactions = new();
 
     /// <summary>Writes a list of steps, whose key has already been written.</summary>
     public void Write(IReadOnlyList<Step> steps, int indent, string path, bool isChoice = false)
@@ -213,10 +214,15 @@ internal sealed class StepWriter(ScenarioDraft draft)
 
         (string key, Sourced<bool> mode, Assumption assumption) = call.IsAsync.Value
             ? ("async", call.IsAsync, Assumption.AsyncPublish)
-            : ("optional", call.IsOptional, Assumption.Required);
+            : (
+                "optional",
+                call.IsOptional,
+                _transactions.Need(call) ? Assumption.Committed : Assumption.Required
+            );
         if (mode.IsAssumed)
         {
-            Assume(assumption, call, $"{path}.{key}", Flag(mode.Value), Flag(!mode.Value));
+            string? alternative = assumption == Assumption.Committed ? null : Flag(!mode.Value);
+            Assume(assumption, call, $"{path}.{key}", Flag(mode.Value), alternative);
         }
 
         bool IsItsLookup(CallStep step) => step.OnMiss.Count > 0 && step.Dependency.Edge == call.Edge;
@@ -250,7 +256,8 @@ internal sealed class StepWriter(ScenarioDraft draft)
         }
 
         // A retry can hide the failure of one replica. If the call may be optional, that alternative covers it.
-        if (call.Retry.IsAssumed && isAwaited && call.IsOptional is { IsAssumed: false, Value: false })
+        bool isRequired = call.IsOptional.IsAssumed ? _transactions.Need(call) : !call.IsOptional.Value;
+        if (call.Retry.IsAssumed && isAwaited && isRequired)
         {
             draft.Assumed.Add(
                 new(Assumption.NoTimeout, call.Edge.ToString())

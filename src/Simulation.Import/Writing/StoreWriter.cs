@@ -38,7 +38,12 @@ internal sealed class StoreWriter(
         bool isBroker = store.Kind == StoreKind.MessageBroker;
         long[] times = isBroker ? BrokerWriter.PublishTimeOf(target) : target.ServiceTime.Value;
         bool isLookup = call.OnMiss.Count > 0;
-        bool writes = isBroker || (target.Writes && store.Kind == StoreKind.Database && !isLookup);
+        bool changesData = store.StandbyReads.Contains(target) ? target.Writes : target.MayWrite;
+        bool writes = isBroker || (changesData && store.Kind == StoreKind.Database && !isLookup);
+        if (writes && target.IsProcedure)
+        {
+            draft.Assumed.Add(new(Assumption.Procedures, target.Service.Name));
+        }
 
         // The drivers of MongoDB and of majority-based stores wait for an election.
         bool waits =
@@ -143,12 +148,12 @@ internal sealed class StoreWriter(
         }
         else if (store.Lag is { } lag)
         {
-            _text.Line(6, $"lag: {Numbers.Timeout(lag.Value)}", lag.Origin);
+            _text.Line(6, $"shipping-delay: {Numbers.Timeout(lag.Value)}", lag.Origin);
         }
         else
         {
             // Only a failover loses writes, so the long lag must also be tried with the fastest one.
-            Assume(Assumption.Lag, "lag", "100ms", better: "2s", worse: "2s");
+            Assume(Assumption.Lag, "shipping-delay", "100ms", better: "2s", worse: "2s");
         }
     }
 

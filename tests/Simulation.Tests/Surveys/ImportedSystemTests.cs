@@ -37,11 +37,13 @@ public sealed class ImportedSystemTests : IDisposable
         Assert.Equal((0, 1), (errors.Min(), errors.Max()));
     }
 
-    // An asynchronous standby misses at most the 5 writes a second of its lag. A synchronous one misses none.
+    // An asynchronous standby misses 5 writes for each second of lag, within 2.5 standard deviations.
     [Theory]
-    [InlineData("postgresql", "lag: 3s", 1, 25)]
-    [InlineData("mysql", "lag: 3s", 1, 25)]
-    [InlineData("postgresql", "lag: 3s, workers: 8", 1, 25)]
+    [InlineData("postgresql", "lag: 3s", 6, 25)]
+    [InlineData("postgresql", "lag: 5s", 13, 37)]
+    [InlineData("postgresql", "lag: 10s", 33, 67)]
+    [InlineData("mysql", "lag: 3s", 6, 25)]
+    [InlineData("postgresql", "lag: 3s, workers: 8", 6, 25)]
     [InlineData("postgresql", "replication: sync", 0, 0)]
     public void A_failover_loses_the_writes_that_no_standby_has(
         string store,
@@ -57,6 +59,29 @@ public sealed class ImportedSystemTests : IDisposable
 
         Assert.InRange(row.Result(Buy, "lost_writes"), least, most);
         Assert.InRange(row.Result(Buy, "error_ratio"), 0.1, 0.6);
+    }
+
+    [Fact]
+    public void A_load_balancer_may_hide_the_loss_of_an_entry_replica_but_not_of_a_required_service()
+    {
+        JsonElement row = Row(
+            "zone:eu-west-1a:lost",
+            "services: {web: {zones: [eu-west-1a, eu-west-1b]}}\ncalls: {web -> orders: {optional: false}}"
+        );
+
+        Assert.InRange(row.Result(View, "error_ratio"), 0.3, 0.7);
+        Assert.Equal(0, Results(row, View, "error_ratio").Min());
+        Assert.All(Results(row, Buy, "error_ratio"), ratio => Assert.Equal(1, ratio));
+    }
+
+    [Fact]
+    public void Kafka_loses_unflushed_writes_only_if_its_crash_is_a_power_loss()
+    {
+        JsonElement row = Row("kafka:down", "calls: {web -> kafka: {async: false, optional: false}}");
+
+        Assert.True(row.Result(View, "lost_writes") > 0);
+        Assert.Equal(0, Results(row, View, "lost_writes").Min());
+        Assert.Contains("S10", row.Cell(View).GetRawText(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -166,7 +191,7 @@ public sealed class ImportedSystemTests : IDisposable
                 Span((2, 1), "web", "POST", "CLIENT", 1..29),
                 Span((3, 2), "orders", "POST /order", "SERVER", 2..28),
                 Span((4, 3), "orders", "INSERT", "CLIENT", 3..9, "db.system=postgresql"),
-                Span((5, 3), "orders", "UPDATE", "CLIENT", 10..20, "db.system=mysql"),
+                Span((5, 3), "orders", "CALL", "CLIENT", 10..20, "db.system=mysql"),
                 Span((6, 3), "orders", "send sold", "PRODUCER", 21..22, "messaging.system=kafka"),
                 Span((7, 6), "mail", "process sold", "CONSUMER", 40..50, "messaging.system=kafka"),
             ];
