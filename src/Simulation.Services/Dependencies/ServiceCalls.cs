@@ -10,6 +10,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Services;
 
@@ -413,7 +414,8 @@ internal sealed class ServiceCalls
             attempt.MarkUnanswered();
         }
 
-        MarkIfDuplicated(attempt, reply);
+        SimDuration? sinceDuplicate = _context.World.Loop.Now - _context.Self.LastDuplicatedAt;
+        attempt.MarkIfDuplicated(reply, sinceDuplicate, _options.CallTimeout);
         _writes[call.Dependency]?.Completed(call.Request, reply);
         if (call.Work is not null && reply is { Status: KvStatus.Done })
         {
@@ -454,24 +456,6 @@ internal sealed class ServiceCalls
         else
         {
             _onCallEnded(call, reply);
-        }
-    }
-
-    /// <summary>
-    /// Marks a refused write as indeterminate if messages were recently duplicated. Another copy of the write
-    /// may take effect, or the refusal may belong to an earlier attempt.
-    /// </summary>
-    private void MarkIfDuplicated(Attempt attempt, KvReply? reply)
-    {
-        if (
-            _context.World.Loop.Now - _context.Self.LastDuplicatedAt
-                <= (attempt.Call!.Timeout ?? _options.CallTimeout) * 2
-            && reply?.Status == KvStatus.Refused
-            && attempt.LastTarget is not null
-            && !KvFunctions.IsRead(attempt.Request!.Function)
-        )
-        {
-            attempt.Call!.Job.MayHaveTakenEffect = true;
         }
     }
 }

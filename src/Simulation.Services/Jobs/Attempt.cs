@@ -104,6 +104,23 @@ internal sealed class Attempt(ProcessTimer timer) : RoutedCall, IRpcCall
         timer.Set(SimDuration.Zero);
     }
 
+    /// <summary>
+    /// Marks a refused write as indeterminate if messages were recently duplicated. Another copy of the write
+    /// may take effect, or the refusal may belong to an earlier attempt.
+    /// </summary>
+    public void MarkIfDuplicated(KvReply? reply, SimDuration? sinceDuplicate, SimDuration defaultTimeout)
+    {
+        if (
+            sinceDuplicate <= (Call!.Timeout ?? defaultTimeout) * 2
+            && reply?.Status == KvStatus.Refused
+            && LastTarget is not null
+            && !KvFunctions.IsRead(Request!.Function)
+        )
+        {
+            Call.Job.MayHaveTakenEffect = true;
+        }
+    }
+
     /// <summary>Tells the request that a write without a reply may have taken effect.</summary>
     public void MarkUnanswered() =>
         Call!.Job.MayHaveTakenEffect |= MayHaveTakenEffect || (IsWaiting && !IsRead);
