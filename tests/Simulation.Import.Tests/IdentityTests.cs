@@ -234,6 +234,20 @@ public sealed class IdentityTests : ImportTestBase
         );
     }
 
+    [Fact]
+    public void A_fact_that_misses_a_namesake_gives_a_warning()
+    {
+        TestSpan bare = Client("SELECT", 10, 20).With("db.system", "mysql");
+        TestSpan other = Client("SELECT", 30, 40).With("db.system", "mysql").With("server.address", "logs");
+        TestSpan web = Web(Sql("SELECT 1", 1), bare, other);
+
+        Assert.Contains(
+            "the facts about mysql do not apply to mysql-db; state its facts separately",
+            Import(Repeat(30, _ => web), "services: {mysql: {workers: 3}}").Log.Warnings,
+            StringComparer.Ordinal
+        );
+    }
+
     private SystemModel ImportNamesakes(string facts)
     {
         TestSpan web = Web(Sql("SELECT 1", 1), Sql("INSERT INTO t", 10));

@@ -75,6 +75,8 @@ internal sealed class FactsMerger(FactsFile facts, SystemModel model, ImportLog 
     /// <exception cref="ImportException">A fact names something that the model does not have.</exception>
     public void Merge()
     {
+        WarnOfNamesakes();
+
         // A fact about one service overrides a fact about all that share a short name.
         foreach (
             ServiceFacts stated in facts.Services.OrderByDescending(one =>
@@ -233,6 +235,28 @@ internal sealed class FactsMerger(FactsFile facts, SystemModel model, ImportLog 
                 + $"{FactValues.Suggest(endpointName, endpoints.Select(one => one.Name))}"
         );
         return null;
+    }
+
+    /// <summary>Warns if a fact's name is the full name of one service and the short name of an unmentioned one.</summary>
+    private void WarnOfNamesakes()
+    {
+        List<string> names =
+        [
+            .. facts.Services.Select(one => one.Name.Text ?? ""),
+            .. facts
+                .Calls.SelectMany(call => new[] { call.From, call.To })
+                .Select(name => name.Split('/')[0]),
+        ];
+        HashSet<ServiceModel> mentioned = [.. names.SelectMany(ServicesNamed)];
+        foreach (ServiceModel other in model.Services.Except(mentioned))
+        {
+            if (names.Find(other.ShortNames.Contains) is { } name)
+            {
+                log.Warnings.Add(
+                    $"the facts about {name} do not apply to {other.Name}; state its facts separately"
+                );
+            }
+        }
     }
 
     private List<ServiceModel> ServicesNamed(string name) =>
