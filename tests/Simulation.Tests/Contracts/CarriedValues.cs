@@ -26,11 +26,12 @@ internal sealed class CarriedValues : PacketRule
     /// <summary>The message types whose size was smaller than the values they carried.</summary>
     public SortedSet<string> Undersized { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Returns all message types and nested types that can carry values.</summary>
+    /// <summary>Returns the message types and nested types that can carry a store's values.</summary>
     public static IEnumerable<Type> Carriers() =>
         Components
             .GetTypes()
             .Where(type => typeof(ISized).IsAssignableFrom(type) && !type.IsAbstract && MayHold(type))
+            .Where(type => type.Namespace != "Simulation.Components.Queues.State")
             .Except([typeof(BaseImage)]);
 
     /// <inheritdoc/>
