@@ -237,7 +237,7 @@ internal sealed class FactsMerger(FactsFile facts, SystemModel model, ImportLog 
         return null;
     }
 
-    /// <summary>Warns if a fact's name is the full name of one service and the short name of an unmentioned one.</summary>
+    /// <summary>Warns if facts name a service, but not another that has the same short name.</summary>
     private void WarnOfNamesakes()
     {
         List<string> names =
@@ -250,7 +250,7 @@ internal sealed class FactsMerger(FactsFile facts, SystemModel model, ImportLog 
         HashSet<ServiceModel> mentioned = [.. names.SelectMany(ServicesNamed)];
         foreach (ServiceModel other in model.Services.Except(mentioned))
         {
-            if (names.Find(other.ShortNames.Contains) is { } name)
+            if (names.Find(other.TakenNames.Contains) is { } name)
             {
                 log.Warnings.Add(
                     $"the facts about {name} do not apply to {other.Name}; state its facts separately"

@@ -116,9 +116,11 @@ internal sealed class ModelBuilder(Capture capture, Action<Dependency> prepare, 
             request => request.Visibility == Visibility.Traced
         );
         service.IsTraced = handled[0].Visibility == Visibility.Traced;
-        service.ShortNames.UnionWith(
-            ShortNames.OfService(handled).Where(name => !_serviceNames.Contains(name))
-        );
+        foreach (string name in ShortNames.OfService(handled))
+        {
+            (_serviceNames.Contains(name) ? service.TakenNames : service.ShortNames).Add(name);
+        }
+
         DescribeAsPeer(service, handled);
         if (service.IsTraced)
         {

@@ -12,6 +12,9 @@ internal sealed class ServiceModel(string name, string label)
     /// <summary>Other names for use in facts, which several services can share.</summary>
     public HashSet<string> ShortNames { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The names that would be short names if they were not the full name of a service.</summary>
+    public HashSet<string> TakenNames { get; } = new(StringComparer.Ordinal);
+
     /// <summary>Whether the service emits spans. Otherwise only its callers or a manifest show it.</summary>
     public bool IsTraced { get; set; }
 
