@@ -24,8 +24,8 @@ public sealed class PrintedCommandTests(PrintedCommandTests.UsersFolder folder)
     /// <summary>A process that uses less CPU time than this in a second waits for input, as a server does.</summary>
     private static readonly TimeSpan IdleCpuMax = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>Marks commands that are skipped because they need other machines or a repository clone.</summary>
-    private static readonly string[] SkippedCommands = ["10.0.0.", "bench --", "bench models"];
+    /// <summary>Marks commands that are skipped because they need other machines, a clone or Aspire's packages.</summary>
+    private static readonly string[] SkippedCommands = ["10.0.0.", "bench --", "bench models", ".AppHost"];
 
     public static TheoryData<string> Printed
     {
