@@ -12,7 +12,7 @@ internal sealed class AssumedLocations(ScenarioCell cell)
     private const string Replicas = ".replicas";
     private const string Primary = ".primary-backup.primary";
 
-    /// <summary>The topology without the regions that only stand for an unknown location.</summary>
+    /// <summary>The topology without the regions that only represent an unknown location.</summary>
     public TopologyOptions KnownTopology =>
         cell.Options.Topology with
         {

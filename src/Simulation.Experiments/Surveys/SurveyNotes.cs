@@ -106,7 +106,7 @@ internal static class SurveyNotes
         return legend.Where(one => rows.Any(row => row.Cells.Any(one.IsUsedBy))).Select(one => one.Text);
     }
 
-    /// <summary>Explains the cells of a skeleton that do not say "may affect".</summary>
+    /// <summary>Explains the cells of a skeleton that do not show "may affect".</summary>
     public static IEnumerable<string> SkeletonLegendOf(IEnumerable<SurveyRow> rows) =>
         rows.SelectMany(row => row.Cells).Any(cell => cell.Certainty != Certainty.MayAffect)
             ?

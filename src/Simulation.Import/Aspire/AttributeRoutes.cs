@@ -11,7 +11,7 @@ internal static partial class AttributeRoutes
     private static readonly string[] Methods = ["Get", "Post", "Put", "Delete", "Patch"];
 
     /// <summary>Returns the routes of an assembly.</summary>
-    /// <param name="controllerPattern">The route of the actions that have none of their own, or null.</param>
+    /// <param name="controllerPattern">The route of the actions that specify none, or null.</param>
     public static IEnumerable<Route> Of(ModuleDefinition module, string? controllerPattern) =>
         module
             .Types.Where(type => !type.IsAbstract)

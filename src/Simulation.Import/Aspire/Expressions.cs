@@ -55,7 +55,7 @@ internal sealed partial class Expressions(AspireManifest manifest)
         return IsSecret(whole, name) ? whole with { Text = Secrets.Placeholder } : whole;
     }
 
-    /// <summary>Tells a reference, even a misspelled one, from other text in braces, such as a log template.</summary>
+    /// <summary>Distinguishes a reference, even if misspelled, from other text in braces, such as a log template.</summary>
     private bool IsReference(string text) =>
         text.Split('.') is [var name, var key, ..]
         && (

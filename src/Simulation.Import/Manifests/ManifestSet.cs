@@ -119,7 +119,7 @@ internal sealed class ManifestSet(string? onlyNamespace, ImportLog log)
             ? FormatAdvice.Helm
         : FormatAdvice.Unknown;
 
-    /// <summary>Tells a Knative Service from a core one, and CloudNativePG's Cluster from others.</summary>
+    /// <summary>Distinguishes a Knative Service from a core one, and CloudNativePG's Cluster from others.</summary>
     private static string KindOf(YamlValue root) =>
         root["kind"].Text is "Service" or "Cluster" or "Node" or "Kafka" or "Pooler"
         && root["apiVersion"].Text?.Split('/') is [var group, _]

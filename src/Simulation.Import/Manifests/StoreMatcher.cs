@@ -2,7 +2,7 @@ using Simulation.Import.Model;
 
 namespace Simulation.Import.Manifests;
 
-/// <summary>Recognizes the workloads that run a store, and finds the peers that stand for them in traces.</summary>
+/// <summary>Recognizes the workloads that run a store, and finds the peers that represent them in traces.</summary>
 internal static class StoreMatcher
 {
     /// <summary>Returns the store that an operator or the image of the first container shows, or null.</summary>

@@ -8,7 +8,7 @@ internal enum ZoneSpread
     Required,
 }
 
-/// <summary>What a manifest says about the zones and regions of a workload's pods.</summary>
+/// <summary>A manifest's rule for the zones and regions of a workload's pods.</summary>
 /// <param name="Replicas">The number of pods.</param>
 /// <param name="Named">The locations that the rule names.</param>
 /// <param name="Allows">Returns whether a pod may run in a location.</param>

@@ -26,7 +26,7 @@ internal sealed record StoreModel(Sourced<StoreProduct> Product)
     /// <summary>The time after which an isolated primary stops, or null if it keeps committing.</summary>
     public int? IsolationSeconds { get; init; }
 
-    /// <summary>The settings of the topics that have none of their own.</summary>
+    /// <summary>The settings of the topics that specify none.</summary>
     public TopicModel TopicDefaults { get; init; } = new(null, null, null);
 
     public IReadOnlyDictionary<string, TopicModel> Topics { get; init; } =

@@ -183,7 +183,7 @@ internal sealed class PeerNamer
         _traced[name]
             .Any(resource => (resource.Namespace ?? space) == space || resource.ServiceNamespace == space);
 
-    /// <summary>Returns the peer's name or host, with its namespace only if that tells two peers apart.</summary>
+    /// <summary>Returns the peer's name or host, with its namespace only if that separates two peers.</summary>
     private string? HostOf(Peer peer) =>
         peer.Name is not { } name ? null
         : peer.Namespace is not null && _ambiguousNames.Contains(name) ? $"{name}.{peer.Namespace}"
@@ -191,7 +191,7 @@ internal sealed class PeerNamer
         : name;
 
     /// <summary>
-    /// Returns what tells the servers of one product apart, or null. The brokers of one cluster have different hosts,
+    /// Returns what separates the servers of one product, or null. The brokers of one cluster have different hosts,
     /// so only a namespace separates brokers.
     /// </summary>
     private string? ServerOf(Peer peer) =>

@@ -33,7 +33,7 @@ internal sealed record Resource(string Service, string Instance, string? Deploym
     /// <summary>The value of <c>service.namespace</c>, or null.</summary>
     public string? ServiceNamespace { get; init; }
 
-    /// <summary>The service's name before a namespace or workload told it apart from others, or null.</summary>
+    /// <summary>The service's name before a namespace or workload separated it from others, or null.</summary>
     public string? ShortName { get; init; }
 
     /// <summary>The deployment environment, such as staging, or null.</summary>

@@ -121,7 +121,7 @@ internal sealed class Attempt(ProcessTimer timer) : RoutedCall, IRpcCall
         }
     }
 
-    /// <summary>Tells the request that a write without a reply may have taken effect.</summary>
+    /// <summary>Records that a write without a reply may have taken effect.</summary>
     public void MarkUnanswered() =>
         Call!.Job.MayHaveTakenEffect |= MayHaveTakenEffect || (IsWaiting && !IsRead);
 

@@ -101,7 +101,7 @@ public sealed record StepOptions : IValidatedOptions
     public bool? Forward { get; init; }
 
     [Option(
-        "Whether the call inserts a record of its own into the store, or publishes its own message, even if the "
+        "Whether the call inserts a separate record into the store, or publishes its own message, even if the "
             + "client only reads. If the store loses it, the client's request counts as a lost write."
     )]
     public bool Write { get; init; }

@@ -3,7 +3,7 @@ using RabbitMQ.Client;
 using RabbitMQ.Client.Events;
 using RabbitMQ.Client.Exceptions;
 
-// RabbitMQ.Client 6 blocks its callers, and reads the socket on a thread of its own.
+// RabbitMQ.Client 6 blocks its callers, and reads the socket on a dedicated thread.
 using IConnection connection = new ConnectionFactory { Uri = new Uri(args[0]) }.CreateConnection();
 using IModel channel = connection.CreateModel();
 BlockingCollection<string> events = [];
