@@ -55,7 +55,7 @@ internal sealed partial class Expressions(AspireManifest manifest)
         return IsSecret(whole, name) ? whole with { Text = Secrets.Placeholder } : whole;
     }
 
-    /// <summary>Distinguishes a reference, even if misspelled, from other text in braces, such as a log template.</summary>
+    /// <summary>Distinguishes a reference, even if misspelled, from other braced text such as a log template.</summary>
     private bool IsReference(string text) =>
         text.Split('.') is [var name, var key, ..]
         && (
