@@ -33,9 +33,6 @@ public sealed record CalledComponent(
     /// <summary>Returns whether the component with a given name is called through its own client library.</summary>
     public Func<string, bool> HasOwnClientByName { get; init; } = _ => false;
 
-    /// <summary>Whether it is called through its own client library instead of with key-value requests.</summary>
-    internal bool HasOwnClient => HasOwnClientByName(Name);
-
     /// <summary>Whether it supports at least one read operation.</summary>
     internal bool ServesReads => Enum.GetValues<KvFunction>().Where(KvFunctions.IsRead).Any(Serves);
 

@@ -116,10 +116,6 @@ internal sealed class ApplicationHost
     public Process CreateProcess(ApplicationOptions options) => new ApplicationProcess(this, options);
 #pragma warning restore AK1000
 
-    /// <summary>Returns the application that is running at an address, or null if there is none.</summary>
-    public ApplicationProcess? ProcessAt(ProcessRef address) =>
-        _running.Find(process => process.Ref == address);
-
     public bool IsListening(Node node, int port) => Network.PortsOf(node).IsListening(port);
 
     /// <summary>Returns whether a process of a node has listened on a port at any time in the run.</summary>

@@ -16,9 +16,6 @@ internal sealed class PerKeyWriteQueue(ComponentCaller caller, SimDuration timeo
     /// <summary>The number of queued and in-flight writes.</summary>
     public int Count { get; private set; }
 
-    /// <summary>Returns whether a key has a queued or in-flight write.</summary>
-    public bool HasPendingWrite(string key) => _queuesByKey.ContainsKey(key);
-
     /// <summary>Queues a write, unless it is a retry of a pending one.</summary>
     /// <param name="client">The client to reply to, or null if the write is already acknowledged.</param>
     /// <param name="request">The write.</param>
