@@ -25,7 +25,7 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
             TestContext.Current.CancellationToken
         );
 
-        await ReplaceAsync(text, scenario.Replace("\nseed: 7", "\nsead: 7", StringComparison.Ordinal));
+        await ReplaceAsync(text, scenario.MustReplace("\nseed: 7", "\nsead: 7"));
         await Expect(problems).ToHaveCountAsync(1);
         await Expect(problems).ToContainTextAsync("did you mean 'seed'?");
         await Expect(run).ToBeDisabledAsync();
@@ -42,9 +42,7 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
         // Make the run long enough for its progress to be displayed.
         await ReplaceAsync(
             text,
-            scenario
-                .Replace("\nseed: 7", "\nseed: 8", StringComparison.Ordinal)
-                .Replace("\nduration: 30s", "\nduration: 5m", StringComparison.Ordinal)
+            scenario.MustReplace("\nseed: 7", "\nseed: 8").MustReplace("\nduration: 30s", "\nduration: 5m")
         );
         await Expect(problems).ToHaveCountAsync(0);
         await run.ClickAsync();

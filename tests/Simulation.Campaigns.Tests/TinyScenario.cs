@@ -35,7 +35,8 @@ internal static class TinyScenario
         string path = Path.Combine(folder, "tiny.yaml");
         File.WriteAllText(
             path,
-            Text.Replace("duration: 5s", $"duration: {duration}").Replace("rate: 60/s", $"rate: {rate}")
+            Text.MustReplace("duration: 5s", $"duration: {duration}")
+                .MustReplace("rate: 60/s", $"rate: {rate}")
         );
         return path;
     }
@@ -47,7 +48,7 @@ internal static class TinyScenario
         File.WriteAllText(
             path,
             File.ReadAllText(path)
-                .Replace(
+                .MustReplace(
                     "  store: {kind: kv-store, consistency: eventual}\n",
                     """
                       store: {kind: kv-store, consistency: eventual}
@@ -55,7 +56,7 @@ internal static class TinyScenario
 
                     """
                 )
-                .Replace("target: store", "target: front")
+                .MustReplace("target: store", "target: front")
         );
         return path;
     }

@@ -131,10 +131,7 @@ public sealed class IdentityTests : ImportTestBase
         TestSpan Pay(double end) => Client("GET", 0, end).With("server.address", "pay");
         string traces = Otlp([.. Repeat(30, _ => Web(Pay(5))), Web(Pay(50).Failing())]);
 
-        ImportedSystem system = Import(
-            "t.json",
-            traces.Replace("links\":[]", events, StringComparison.Ordinal)
-        );
+        ImportedSystem system = Import("t.json", traces.MustReplace("links\":[]", events));
 
         Assert.Equal(isTimeout ? 50 * Millisecond : null, CallTo(system, "pay").Timeout.Value);
     }

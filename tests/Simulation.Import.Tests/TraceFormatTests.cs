@@ -66,9 +66,7 @@ public sealed class TraceFormatTests : ImportTestBase
     public void A_span_kind_may_be_written_as_a_float() =>
         Assert.Equal(
             OutputOf(Import(Traces)),
-            OutputOf(
-                Import("t.json", Otlp(Traces).Replace("\"kind\":3", "\"kind\":3.0", StringComparison.Ordinal))
-            )
+            OutputOf(Import("t.json", Otlp(Traces).MustReplace("\"kind\":3", "\"kind\":3.0")))
         );
 
     [Fact]

@@ -32,7 +32,7 @@ public sealed class ContainerTests
         engine.RunCommand("start");
 
         using RealRunProcess lab = RealRunProcess.Start(
-            isLabKilled ? Scenario.Replace("container:", "compose:") : Scenario,
+            isLabKilled ? Scenario.MustReplace("container:", "compose:") : Scenario,
             folder
         );
         if (isLabKilled)
@@ -66,7 +66,11 @@ public sealed class ContainerTests
     {
         using TestFolder folder = new(hasPrograms: true);
         using CountingListener listener = new();
-        using FakeDocker engine = new(folder, listener.Port, script => script.Replace(original, replacement));
+        using FakeDocker engine = new(
+            folder,
+            listener.Port,
+            script => script.MustReplace(original, replacement)
+        );
 
         using RealRunProcess lab = RealRunProcess.Start(Scenario, folder);
         RealReport report = lab.Finish();

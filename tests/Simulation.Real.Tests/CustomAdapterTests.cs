@@ -96,7 +96,7 @@ public sealed class CustomAdapterTests
         using CountingListener listener = new();
 
         RealReport report = RealRunProcess.Run(
-            Scenario.Replace(original, other).Replace(Start, $"at: '127.0.0.1:{listener.Port}'")
+            Scenario.MustReplace(original, other).MustReplace(Start, $"at: '127.0.0.1:{listener.Port}'")
         );
 
         Assert.Contains(problem, report.Stderr);

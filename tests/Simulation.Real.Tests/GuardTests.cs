@@ -68,9 +68,9 @@ public sealed class GuardTests
         using TestFolder home = new();
         string text = Scenario
             .Replace("SPEAKS", "redis")
-            .Replace("{start: PROGRAM}", $"{{at: \"localhost:{server.Port}\"}}")
-            .Replace("inject: pause", "inject: latency, add: 50ms")
-            .Replace("inject: crash", "inject: blackhole");
+            .MustReplace("{start: PROGRAM}", $"{{at: \"localhost:{server.Port}\"}}")
+            .MustReplace("inject: pause", "inject: latency, add: 50ms")
+            .MustReplace("inject: crash", "inject: blackhole");
         using RealRunProcess lab = RealRunProcess.Start(text, home);
         Assert.True(SpinWait.SpinUntil(() => Keys(owner) > 2, Patience), "the lab writes nothing");
 

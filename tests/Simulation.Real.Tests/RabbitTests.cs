@@ -12,12 +12,12 @@ public sealed class RabbitTests
     {
         Server.Program(RealLanguage.Rabbitmq);
         string text = File.ReadAllText(Testing.Repository.PathOf("scenarios", "real", "real-rabbitmq.yaml"))
-            .Replace("duration: 80s", "duration: 10s")
-            .Replace(
+            .MustReplace("duration: 80s", "duration: 10s")
+            .MustReplace(
                 "  - {id: server-dies, at: 9s, for: 1s, inject: crash, nodes: [q1], lose-unsynced: false}\n",
                 ""
             )
-            .Replace("redeliveries == 40", "redeliveries == 20");
+            .MustReplace("redeliveries == 40", "redeliveries == 20");
 
         RealReport report = RealRunProcess.Run(text);
 
@@ -41,12 +41,12 @@ public sealed class RabbitTests
         string text = File.ReadAllText(
                 Testing.Repository.PathOf("scenarios", "real", "real-rabbitmq-leader.yaml")
             )
-            .Replace("matrix: {machine-dies: [false, true]}\n", "")
-            .Replace("machine-dies: false", "machine-dies: true")
-            .Replace("duration: 16s", "duration: 22s")
-            .Replace("warmup: 1s", "warmup: 0s")
-            .Replace("at: 3s", "at: 200ms")
-            .Replace("{that: lost_writes == 0}", "{that: p50(latency) < 2s, during: 15s..17s}");
+            .MustReplace("matrix: {machine-dies: [false, true]}\n", "")
+            .MustReplace("machine-dies: false", "machine-dies: true")
+            .MustReplace("duration: 16s", "duration: 22s")
+            .MustReplace("warmup: 1s", "warmup: 0s")
+            .MustReplace("at: 3s", "at: 200ms")
+            .MustReplace("{that: lost_writes == 0}", "{that: p50(latency) < 2s, during: 15s..17s}");
 
         RealReport report = RealRunProcess.Run(text);
 

@@ -52,10 +52,10 @@ public sealed class RealSystemTests
               - {id: slow, at: 1s, for: 1s, inject: latency, add: 80ms, nodes: [n1]}
             expect:
             """;
-        string counter = Text(RealLanguage.Redis, "counter").Replace("is linearizable", "is counter");
+        string counter = Text(RealLanguage.Redis, "counter").MustReplace("is linearizable", "is counter");
 
         RealReport report = RealRunProcess.Run(
-            MergeScenarios([counter, counter, counter]).Replace("expect:", Faults)
+            MergeScenarios([counter, counter, counter]).MustReplace("expect:", Faults)
         );
 
         Assert.Equal(
@@ -68,8 +68,11 @@ public sealed class RealSystemTests
     public void Killed_server_restarts_and_stays_linearizable()
     {
         string text = Text(RealLanguage.Postgres, "cas-register")
-            .Replace("duration: 4s", "duration: 8s")
-            .Replace("expect:", "faults: [{id: kill, at: 2s, for: 1s, inject: crash, nodes: [n1]}]\nexpect:");
+            .MustReplace("duration: 4s", "duration: 8s")
+            .MustReplace(
+                "expect:",
+                "faults: [{id: kill, at: 2s, for: 1s, inject: crash, nodes: [n1]}]\nexpect:"
+            );
 
         RealReport report = RealRunProcess.Run(text);
 
@@ -83,8 +86,8 @@ public sealed class RealSystemTests
     public void Wiped_server_restarts_and_fails_linearizability(RealLanguage speaks)
     {
         string text = Text(speaks, "cas-register")
-            .Replace("duration: 4s", "duration: 9s")
-            .Replace(
+            .MustReplace("duration: 4s", "duration: 9s")
+            .MustReplace(
                 "expect:",
                 "faults: [{id: gone, at: 2s, inject: wipe, restart-after: 1s, nodes: [n1]}]\nexpect:"
             );
@@ -108,7 +111,7 @@ public sealed class RealSystemTests
               - {id: rot, at: 2s, inject: bit-rot, nodes: [n1], share: 1%}
             expect:
             """;
-        string text = Text(RealLanguage.Redis, "cas-register").Replace("expect:", Faults);
+        string text = Text(RealLanguage.Redis, "cas-register").MustReplace("expect:", Faults);
 
         RealReport report = RealRunProcess.Run(text, "--skip-impossible");
 
@@ -123,12 +126,12 @@ public sealed class RealSystemTests
     public void Workloads_on_one_system_share_a_history()
     {
         string text = Text(RealLanguage.Redis, "cas-register")
-            .Replace(
+            .MustReplace(
                 "workload: [",
                 "workload: [{name: readers, target: store, clients: {here: 3}, rate: 50/s, keys: {count: 5}, "
                     + "mix: {read: 100%}}, "
             )
-            .Replace("expect: [", "expect: [{that: history(readers) is linearizable}, ");
+            .MustReplace("expect: [", "expect: [{that: history(readers) is linearizable}, ");
 
         RealReport report = RealRunProcess.Run(text);
 
@@ -141,8 +144,8 @@ public sealed class RealSystemTests
     {
         static string Database(string kind, string isolation) =>
             Text(RealLanguage.Postgres, kind)
-                .Replace(Store, $"kind: database, isolation: {isolation}, runs-on: [n1]")
-                .Replace("is linearizable", "is " + isolation);
+                .MustReplace(Store, $"kind: database, isolation: {isolation}, runs-on: [n1]")
+                .MustReplace("is linearizable", "is " + isolation);
         string text = MergeScenarios([
             Database("list-append", "serializable"),
             Database("rw-register", "snapshot-isolation"),
@@ -180,9 +183,9 @@ public sealed class RealSystemTests
         [
             .. texts.Select(
                 (text, index) =>
-                    text.Replace("users", $"users{index}")
-                        .Replace("{store:", $"{{store{index}:")
-                        .Replace("target: store", $"target: store{index}")
+                    text.MustReplace("users", $"users{index}")
+                        .MustReplace("{store:", $"{{store{index}:")
+                        .MustReplace("target: store", $"target: store{index}")
                         .Split('\n')
             ),
         ];
@@ -202,8 +205,8 @@ public sealed class RealSystemTests
         Scenario
             .Replace("COMPONENT", Store)
             .Replace("KIND", kind)
-            .Replace("is linearizable", kind == "unique-ids" ? "is unique-ids" : "is linearizable")
-            .Replace("keys: {count: 5}", kind == "unique-ids" ? "keys: {count: 1}" : "keys: {count: 5}")
+            .MustReplace("is linearizable", kind == "unique-ids" ? "is unique-ids" : "is linearizable")
+            .MustReplace("keys: {count: 5}", kind == "unique-ids" ? "keys: {count: 1}" : "keys: {count: 5}")
             .Replace("SPEAKS", Kernel.Options.KebabCase.Of(speaks.ToString()))
             .Replace("PROGRAM", Server.Program(speaks));
 

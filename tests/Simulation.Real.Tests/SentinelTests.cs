@@ -22,12 +22,12 @@ public sealed class SentinelTests
         string text = File.ReadAllText(
                 Testing.Repository.PathOf("scenarios", "real", "real-redis-sentinel.yaml")
             )
-            .Replace("duration: 40s", "duration: 14s")
-            .Replace("at: 8s, for: 15s", "at: 3s, for: 8s")
-            .Replace("election-timeout: 5s", "election-timeout: 2s")
-            .Replace("milliseconds=5000", "milliseconds=2000")
-            .Replace("count: 20000", "count: 2000")
-            .Replace(Cut, fault);
+            .MustReplace("duration: 40s", "duration: 14s")
+            .MustReplace("at: 8s, for: 15s", "at: 3s, for: 8s")
+            .MustReplace("election-timeout: 5s", "election-timeout: 2s")
+            .MustReplace("milliseconds=5000", "milliseconds=2000")
+            .MustReplace("count: 20000", "count: 2000")
+            .MustReplace(Cut, fault);
 
         RealReport report = RealRunProcess.Run(text);
 

@@ -164,15 +164,10 @@ public sealed class DerivedStoreTests
     [InlineData("change-data-capture")]
     public void Changes_in_flight_during_a_relay_crash_are_not_lost(string by) =>
         Expect(
-            Healthy.Replace(
-                "    sink: index\n",
-                "    sink: index\n    checkpoint: 0ms\n",
-                StringComparison.Ordinal
-            )
-                + PartitionFault.Replace(
+            Healthy.MustReplace("    sink: index\n", "    sink: index\n    checkpoint: 0ms\n")
+                + PartitionFault.MustReplace(
                     "faults:\n",
-                    "faults:\n  - id: crash\n    at: 7s\n    for: 300ms\n    inject: crash\n    nodes: [n3]\n",
-                    StringComparison.Ordinal
+                    "faults:\n  - id: crash\n    at: 7s\n    for: 300ms\n    inject: crash\n    nodes: [n3]\n"
                 )
                 + "  - that: divergent_keys == 0\n  - that: max(shop.backlog) >= 40\n",
             $"by={by}"
@@ -204,9 +199,9 @@ public sealed class DerivedStoreTests
     {
         string[] problems = TestScenario.Problems(
             Healthy
-                .Replace("    change-log: ${log}\n", "", StringComparison.Ordinal)
-                .Replace("  log: 10000\n", "", StringComparison.Ordinal)
-                .Replace("by: outbox", "by: change-data-capture", StringComparison.Ordinal)
+                .MustReplace("    change-log: ${log}\n", "")
+                .MustReplace("  log: 10000\n", "")
+                .MustReplace("by: outbox", "by: change-data-capture")
         );
         Assert.Equal(
             ["change-data-capture requires a change log, but 'books' has none: set its 'change-log'"],
@@ -215,8 +210,8 @@ public sealed class DerivedStoreTests
 
         problems = TestScenario.Problems(
             Healthy
-                .Replace("source: books\n", "source: index\n", StringComparison.Ordinal)
-                .Replace("sink: index\n", "sink: books\n", StringComparison.Ordinal)
+                .MustReplace("source: books\n", "source: index\n")
+                .MustReplace("sink: index\n", "sink: books\n")
         );
         Assert.Equal(
             ["'index' accepts operations on single keys, but a derived-store sends transactions"],

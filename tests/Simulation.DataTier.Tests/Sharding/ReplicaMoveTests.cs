@@ -96,12 +96,11 @@ public sealed class ReplicaMoveTests
     public void Hot_ranges_are_split_and_cold_ranges_are_merged_automatically()
     {
         string text = Scenario
-            .Replace(
+            .MustReplace(
                 "split-at: [k2, k4]",
-                "split-at: [k2, k4], automatic: {split-load: 90/s, join-load: 25/s, cool-down: 500ms}",
-                StringComparison.Ordinal
+                "split-at: [k2, k4], automatic: {split-load: 90/s, join-load: 25/s, cool-down: 500ms}"
             )
-            .Replace("pick: uniform", "pick: \"hot(9, 90%)\"", StringComparison.Ordinal);
+            .MustReplace("pick: uniform", "pick: \"hot(9, 90%)\"");
 
         RunResult result = TestScenario.Run(TestScenario.Load(text)[0]);
 
@@ -114,10 +113,9 @@ public sealed class ReplicaMoveTests
     [Fact]
     public void Large_range_is_split_automatically()
     {
-        string text = Scenario.Replace(
+        string text = Scenario.MustReplace(
             "split-at: [k2, k4]",
-            "automatic: {split-keys: 25, cool-down: 500ms}",
-            StringComparison.Ordinal
+            "automatic: {split-keys: 25, cool-down: 500ms}"
         );
 
         RunResult result = TestScenario.Run(TestScenario.Load(text)[0]);
@@ -129,10 +127,7 @@ public sealed class ReplicaMoveTests
 
     private static RunResult Run(string faults, params string[] sets) =>
         TestScenario.Run(
-            TestScenario.Load(
-                Scenario.Replace("check:", "faults:\n" + faults + "\ncheck:", StringComparison.Ordinal),
-                sets
-            )[0]
+            TestScenario.Load(Scenario.MustReplace("check:", "faults:\n" + faults + "\ncheck:"), sets)[0]
         );
 
     private static void AssertNoDataLoss(RunResult result)

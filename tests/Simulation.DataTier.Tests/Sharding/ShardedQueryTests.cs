@@ -149,12 +149,8 @@ public sealed class ShardedQueryTests
     [Fact]
     public void Queries_against_a_protocol_without_query_support_are_rejected()
     {
-        string text = Text(Local, "hash").Replace(Local, "", StringComparison.Ordinal);
-        string quorum = text.Replace(
-            "{factor: 3}",
-            "{factor: 3, protocol: quorum}",
-            StringComparison.Ordinal
-        );
+        string text = Text(Local, "hash").MustReplace(Local, "");
+        string quorum = text.MustReplace("{factor: 3}", "{factor: 3, protocol: quorum}");
 
         Assert.Contains(
             "does not support queries",
@@ -175,17 +171,13 @@ public sealed class ShardedQueryTests
         result.Workloads[0].StaleQueries.Select(stale => stale.Age.Nanoseconds).DefaultIfEmpty(0).Max() / 1e9;
 
     private static string Text(string index, string by) =>
-        Scenario
-            .Replace("INDEX", index, StringComparison.Ordinal)
-            .Replace("by: range\n", $"by: {by}\n", StringComparison.Ordinal);
+        Scenario.Replace("INDEX", index, StringComparison.Ordinal).MustReplace("by: range\n", $"by: {by}\n");
 
     private static RunResult Run(string index, string by, string replaced = "", string with = "")
     {
         string text = Text(index, by);
         return TestScenario.Run(
-            TestScenario.Load(
-                replaced.Length == 0 ? text : text.Replace(replaced, with, StringComparison.Ordinal)
-            )[0]
+            TestScenario.Load(replaced.Length == 0 ? text : text.MustReplace(replaced, with))[0]
         );
     }
 

@@ -133,16 +133,8 @@ public sealed class ShardedStoreTests
     [Fact]
     public void Queued_reads_of_the_same_key_are_coalesced()
     {
-        string each = Scenario.Replace(
-            "replication:",
-            "capacity: 20/s\n    replication:",
-            StringComparison.Ordinal
-        );
-        string together = each.Replace(
-            "capacity:",
-            "coalesce: true\n    capacity:",
-            StringComparison.Ordinal
-        );
+        string each = Scenario.MustReplace("replication:", "capacity: 20/s\n    replication:");
+        string together = each.MustReplace("capacity:", "coalesce: true\n    capacity:");
 
         RunResult alone = TestScenario.Run(TestScenario.Load(each + LinearizabilityCheck)[0]);
         RunResult shared = TestScenario.Run(TestScenario.Load(together + LinearizabilityCheck)[0]);

@@ -55,9 +55,7 @@ public sealed class ShardedTransactionTests
     public void Range_reads_are_complete_with_range_partitioning()
     {
         RunResult result = TestScenario.Run(
-            TestScenario.Load(
-                Text("bank", "", "range").Replace("strict-serializable]", "bank]", StringComparison.Ordinal)
-            )[0]
+            TestScenario.Load(Text("bank", "", "range").MustReplace("strict-serializable]", "bank]"))[0]
         );
 
         Assert.Equal(Judgement.Held, Assert.Single(result.Models).Judgement);
@@ -87,7 +85,7 @@ public sealed class ShardedTransactionTests
                 capacity.Length == 0 ? "" : $"    {capacity}\n",
                 StringComparison.Ordinal
             )
-            .Replace("by: range\n", $"by: {by}\n", StringComparison.Ordinal);
+            .MustReplace("by: range\n", $"by: {by}\n");
 
     private static double Total(RunResult result, string metric) =>
         result

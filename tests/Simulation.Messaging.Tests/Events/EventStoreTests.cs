@@ -83,9 +83,7 @@ public sealed class EventStoreTests
         const string Slow = "faults: [{id: f, at: 2s, for: 12s, inject: latency, add: 100ms, jitter: 90ms}]";
         string text = Text("retry: 0", "kind: commands", Slow, "history(tellers) is strict-serializable");
 
-        RunResult result = TestScenario.Run(
-            TestScenario.Load(text.Replace("count: 3", "count: 40", StringComparison.Ordinal))[0]
-        );
+        RunResult result = TestScenario.Run(TestScenario.Load(text.MustReplace("count: 3", "count: 40"))[0]);
 
         Assert.Equal(Judgement.Held, result.Expectations.Single().Judgement);
     }

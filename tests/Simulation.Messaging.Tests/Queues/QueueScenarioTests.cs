@@ -62,8 +62,8 @@ public sealed class QueueScenarioTests
     public void Dead_lettered_messages_do_not_count_as_lost()
     {
         string text = Text("mode: quorum-queue, delivery-limit: 2, dead-letter: aside")
-            .Replace("topic: {kind: message-broker}", "aside: {kind: message-broker, mode: quorum-queue}")
-            .Replace("work: 1ms", "work: 1ms, poison: 5%");
+            .MustReplace("topic: {kind: message-broker}", "aside: {kind: message-broker, mode: quorum-queue}")
+            .MustReplace("work: 1ms", "work: 1ms, poison: 5%");
 
         RunResult result = TestScenario.Run(
             TestScenario.Load(
@@ -82,11 +82,13 @@ public sealed class QueueScenarioTests
     {
         string text =
             Text("mode: quorum-queue", "clients: {lab: 3}, arrival: constant")
-                .Replace("topic: {kind: message-broker}", "")
+                .MustReplace("topic: {kind: message-broker}", "")
             + $"\nfaults: [{{id: kill, at: 1s, inject: leader-kill, lose-unsynced: {isSilent}}}]";
         double Outage(int seed)
         {
-            RunResult run = TestScenario.Run(TestScenario.Load(text.Replace("seed: 3", $"seed: {seed}"))[0]);
+            RunResult run = TestScenario.Run(
+                TestScenario.Load(text.MustReplace("seed: 3", $"seed: {seed}"))[0]
+            );
             double[] times =
             [
                 .. run.Workloads[0]

@@ -116,8 +116,7 @@ public sealed class ChoreographyTests
     public void Orchestration_rejects_broker_and_outbox_options(string options, string problem) =>
         Assert.Contains(
             TestScenario.Problems(
-                Text($"{options}, {Steps}")
-                    .Replace("by: choreography", "by: orchestration", StringComparison.Ordinal)
+                Text($"{options}, {Steps}").MustReplace("by: choreography", "by: orchestration")
             ),
             found => found.EndsWith(problem, StringComparison.Ordinal)
         );

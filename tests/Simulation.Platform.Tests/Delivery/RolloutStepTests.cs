@@ -42,7 +42,7 @@ public sealed class RolloutStepTests
     public void Pause_does_not_count_against_the_progress_deadline()
     {
         RunResult run = PlatformRun.AssertHeld(
-            Text(NewWeb + Half.Replace("20s", "1m"), web: "rollout: {deadline: 30s}"),
+            Text(NewWeb + Half.MustReplace("20s", "1m"), web: "rollout: {deadline: 30s}"),
             "cd.promotions == 1"
         );
 
@@ -114,7 +114,7 @@ public sealed class RolloutStepTests
                         + Checked
                         + Analysis("count(up offset 12m)", "== 4")
                 )
-                .Replace("duration: 3m", "duration: 15m"),
+                .MustReplace("duration: 3m", "duration: 15m"),
             "cd.promotions == 1"
         );
 
@@ -151,8 +151,8 @@ public sealed class RolloutStepTests
                     "{id: git, at: 30s, for: 1m, inject: crash, nodes: [ops-2]}, "
                         + "{id: restart, at: 35s, for: 1s, inject: crash, nodes: [ops-1]}"
                 )
-                .Replace("eu: {nodes: 4}", "eu: {nodes: 4}, ops: {nodes: 2}")
-                .Replace("kind: cluster,", "kind: cluster, runs-on: [eu],"),
+                .MustReplace("eu: {nodes: 4}", "eu: {nodes: 4}, ops: {nodes: 2}")
+                .MustReplace("kind: cluster,", "kind: cluster, runs-on: [eu],"),
             "cd.heals == 0",
             "cd.syncs == 1"
         );
@@ -161,7 +161,7 @@ public sealed class RolloutStepTests
     public void Repository_does_not_heal_a_deployment_that_another_one_names() =>
         PlatformRun.AssertHeld(
             Text("self-heal: true")
-                .Replace(
+                .MustReplace(
                     "  watch:",
                     "  other: {kind: gitops, cluster: shop, poll: 5s, jitter: 0s, " + NewWeb + "}\n  watch:"
                 ),

@@ -133,7 +133,7 @@ public sealed class SyncTests
                     NewWeb
                         + "versions: {v2: {}}, canary: {web: {routing: true, steps: [{weight: 5%}, {pause: 1h}]}}"
                 )
-                .Replace("target: shop.web", "target: " + target),
+                .MustReplace("target: shop.web", "target: " + target),
             // Expect 5% of 3,000 requests, within three standard deviations. Without routing, one pod in five
             // would get 600.
             "cd.exposed > 113 @ 30s..180s",

@@ -70,7 +70,7 @@ public sealed class LabelValueTests
     {
         foreach (string use in Uses($"busy{{version={version}}}"))
         {
-            string text = use.Replace("version: v3", "version: '${next}'", StringComparison.Ordinal);
+            string text = use.MustReplace("version: v3", "version: '${next}'");
 
             LoadResult loaded = Load(text + "\nparams: {next: v4}\nmatrix: {next: [v4, v5]}", sets);
 

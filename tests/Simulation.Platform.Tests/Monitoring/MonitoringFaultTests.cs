@@ -37,7 +37,7 @@ public sealed class MonitoringFaultTests
     [InlineData("30s", 0)]
     public void Query_range_is_limited_by_retention(string retention, int pages) =>
         PlatformRun.AssertHeld(
-            Text("retention: " + retention, Labels).Replace("up == 0", "increase(requests[3m]) > 500"),
+            Text("retention: " + retention, Labels).MustReplace("up == 0", "increase(requests[3m]) > 500"),
             $"watch.pages == {pages}"
         );
 

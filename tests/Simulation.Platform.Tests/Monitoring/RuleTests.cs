@@ -26,7 +26,7 @@ public sealed class RuleTests
                             annotations: {summary: "Errors on {{ $labels.instance }}"}
                     """
                 )
-                .Replace("workload: []", "workload: [{name: users, target: web, rate: 1/s}]"),
+                .MustReplace("workload: []", "workload: [{name: users, target: web, rate: 1/s}]"),
             "watch.pages == 1"
         );
 
@@ -80,7 +80,7 @@ public sealed class RuleTests
                     $"alerts: [{{name: down, expr: up == 0, for: {pending}m}}]",
                     $"{Down}, {{id: restart, at: {crashAt}m, for: {outage}m, inject: crash, nodes: [m1]}}"
                 )
-                .Replace("duration: 40m", "duration: 95m"),
+                .MustReplace("duration: 40m", "duration: 95m"),
             "watch.pages > 0"
         );
 

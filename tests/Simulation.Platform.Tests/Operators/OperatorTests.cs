@@ -48,7 +48,7 @@ public sealed class OperatorTests
     public void Class_that_does_not_implement_IReconciler_is_rejected() =>
         Assert.Contains(
             TestScenario.Problems(
-                Text("runs: shop.db, " + CustomReconciler.Replace(nameof(SparePod), "OperatorTests"), "")
+                Text("runs: shop.db, " + CustomReconciler.MustReplace(nameof(SparePod), "OperatorTests"), "")
             ),
             problem =>
                 problem.Contains("is not a class that implements IReconciler", StringComparison.Ordinal)

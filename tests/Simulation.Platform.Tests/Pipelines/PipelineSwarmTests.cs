@@ -13,8 +13,8 @@ public sealed class PipelineSwarmTests
     public void Pipelines_recover_from_rare_fault_combinations(string seed)
     {
         string text = File.ReadAllText(Repository.PathOf("scenarios", "swarm-of-pipelines.yaml"))
-            .Replace("[1, 2, 3, 4]", $"[{seed}]", StringComparison.Ordinal)
-            .Replace("version: 2", "version: 1", StringComparison.Ordinal);
+            .MustReplace("[1, 2, 3, 4]", $"[{seed}]")
+            .MustReplace("version: 2", "version: 1");
 
         RunResult run = TestScenario.Run(TestScenario.Load(text).Single());
 

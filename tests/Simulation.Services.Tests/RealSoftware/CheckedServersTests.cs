@@ -80,20 +80,18 @@ public sealed class CheckedServersTests
     {
         string others = string.Join(", ", Enumerable.Range(1, servers - 1).Select(number => $"s{number}"));
         string text = Scenario
-            .Replace("[s1, s2, s3]", $"[{others}, slow]", StringComparison.Ordinal)
-            .Replace("[p1, s1, s2, s3]", $"[p1, {others}, slow]", StringComparison.Ordinal)
-            .Replace("nodes: [s3]", "nodes: [slow]", StringComparison.Ordinal)
+            .MustReplace("[s1, s2, s3]", $"[{others}, slow]")
+            .MustReplace("[p1, s1, s2, s3]", $"[p1, {others}, slow]")
+            .MustReplace("nodes: [s3]", "nodes: [slow]")
             .Replace("TROUBLE", "slow-cpu, factor: 20", StringComparison.Ordinal);
         string share = "web.arrivals{replica=web@s1} / web.arrivals";
         string expected = $$"""
             expect:
               - {that: "{{share}} >= {{least}}%", during: 12s..20s}
               - {that: "{{share}} <= {{greatest}}%", during: 12s..20s}
-              - {that: "{{share.Replace(
+              - {that: "{{share.MustReplace(
                 "s1",
-                "s2",
-                StringComparison.Ordinal
-            )}} >= {{least}}%", during: 12s..20s}
+                "s2")}} >= {{least}}%", during: 12s..20s}
             """;
 
         RunResult run = MeasuredScenarios.Runs(

@@ -56,7 +56,7 @@ public sealed class ComponentFaultTests
                       - {that: "max(latency, workload=others) < 10ms"}
                     """
                 )
-                .Replace("duration: 10s", "duration: 40s", StringComparison.Ordinal)
+                .MustReplace("duration: 10s", "duration: 40s")
         );
 
     [Theory]

@@ -67,7 +67,7 @@ public sealed class CassandraDatacenterTests
         );
         foreach (string region in (string[])["us", "eu", "asia"])
         {
-            scenario = scenario.Replace($", {region}-b, {region}-c", "", StringComparison.Ordinal);
+            scenario = scenario.MustReplace($", {region}-b, {region}-c", "");
         }
 
         TestScenario.AssertHeld(TestScenario.RunWithNamedModels(TestScenario.Load(scenario)[0]));

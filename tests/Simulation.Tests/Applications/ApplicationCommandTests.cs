@@ -13,7 +13,7 @@ public sealed class ApplicationCommandTests : IDisposable
         _site.Write(
             "it.yaml",
             Registers("env: {Database: '{db}'}", "")
-                .Replace("nodes: [n1, n2]", "zones: [a, b], nodes: [n1, n2]", StringComparison.Ordinal)
+                .MustReplace("nodes: [n1, n2]", "zones: [a, b], nodes: [n1, n2]")
         );
 
     public void Dispose() => _site.Dispose();
@@ -51,10 +51,7 @@ public sealed class ApplicationCommandTests : IDisposable
     [SlowFact]
     public async Task A_sweep_warns_of_an_instance_without_requests()
     {
-        _site.Write(
-            "it.yaml",
-            Registers("env: {}", "").Replace("{lab: 2}", "{lab: 1}", StringComparison.Ordinal)
-        );
+        _site.Write("it.yaml", Registers("env: {}", "").MustReplace("{lab: 2}", "{lab: 1}"));
 
         (_, string output) = await _site.RunAsync("sweep", "it.yaml", "--seeds", "2..3", "--jobs", "1");
 

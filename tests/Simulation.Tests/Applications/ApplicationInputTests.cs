@@ -52,9 +52,7 @@ public sealed class ApplicationInputTests : IDisposable
         File.Copy(typeof(Repository).Assembly.Location, _site.PathOf("Library.dll"));
         File.Copy(App, _site.PathOf("Copy.dll"));
 
-        Problem problem = Assert.Single(
-            Load(Alone("args: [idle]").Replace(App, file, StringComparison.Ordinal)).Found
-        );
+        Problem problem = Assert.Single(Load(Alone("args: [idle]").MustReplace(App, file)).Found);
 
         Assert.Contains(message, problem.Message, StringComparison.Ordinal);
     }
@@ -113,7 +111,7 @@ public sealed class ApplicationInputTests : IDisposable
         string text = Registers("port: 80", "");
 
         Problem problem = Assert.Single(
-            Load(text.Replace("target:", "kind: cas-register, target:", StringComparison.Ordinal)).Found
+            Load(text.MustReplace("target:", "kind: cas-register, target:")).Found
         );
 
         Assert.Contains("defines an HTTP request", problem.Suggestion, StringComparison.Ordinal);
@@ -142,7 +140,7 @@ public sealed class ApplicationInputTests : IDisposable
             File.Copy(file, _site.PathOf(Path.GetFileName(file)));
         }
 
-        string moved = Alone("args: [idle]").Replace(App, Path.GetFileName(App), StringComparison.Ordinal);
+        string moved = Alone("args: [idle]").MustReplace(App, Path.GetFileName(App));
         string original = IdentityOf(Alone("args: [idle]"));
 
         Assert.Equal(original, IdentityOf(moved));

@@ -47,9 +47,7 @@ public sealed class ApplicationRunTests : IDisposable
     [SlowFact]
     public void A_workload_reaches_every_instance_by_default()
     {
-        RunResult run = Run(
-            Registers("env: {}", Linearizable).Replace("clients: {lab: 2}, ", "", StringComparison.Ordinal)
-        );
+        RunResult run = Run(Registers("env: {}", Linearizable).MustReplace("clients: {lab: 2}, ", ""));
 
         Assert.Equal(["history(users) is linearizable"], NotHeld(run).Select(outcome => outcome.That));
     }
@@ -57,9 +55,7 @@ public sealed class ApplicationRunTests : IDisposable
     [SlowFact]
     public void An_instance_without_requests_causes_a_warning()
     {
-        RunResult run = Run(
-            Registers("env: {}", Linearizable).Replace("{lab: 2}", "{lab: 1}", StringComparison.Ordinal)
-        );
+        RunResult run = Run(Registers("env: {}", Linearizable).MustReplace("{lab: 2}", "{lab: 1}"));
 
         Assert.Contains("app@n2", Assert.Single(NotHeld(run)).Because, StringComparison.Ordinal);
         Assert.Equal(ExitCode.Held, Verdicts.Exit([run]));
@@ -199,8 +195,7 @@ public sealed class ApplicationRunTests : IDisposable
         string server = $"  server: {{kind: dotnet, app: {App}, args: [serve], port: 80}}\nworkload:";
 
         RunResult run = Run(
-            Alone("args: [client, '{server}'], must-finish: true")
-                .Replace("workload:", server, StringComparison.Ordinal)
+            Alone("args: [client, '{server}'], must-finish: true").MustReplace("workload:", server)
         );
 
         Assert.Equal(ExitCode.Held, Verdicts.Exit([run]));

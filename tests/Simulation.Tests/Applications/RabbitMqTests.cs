@@ -170,9 +170,7 @@ public sealed class RabbitMqTests
     )]
     public void A_wrong_use_gets_a_suggestion(string valid, string invalid, string suggestion) =>
         Assert.Contains(
-            Load(
-                ScenarioOf(ApplicationScenarios.App, "", "").Replace(valid, invalid, StringComparison.Ordinal)
-            ).Found,
+            Load(ScenarioOf(ApplicationScenarios.App, "", "").MustReplace(valid, invalid)).Found,
             problem => problem.Suggestion?.Contains(suggestion, StringComparison.Ordinal) == true
         );
 

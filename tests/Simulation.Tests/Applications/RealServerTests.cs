@@ -22,8 +22,8 @@ public sealed class RealServerTests
     public void A_contended_workload_repeats_from_its_seed(string server)
     {
         string text = Script(KeysOf(server), "", "10")
-            .Replace("[script,", "[contend,", StringComparison.Ordinal)
-            .Replace("10s", "60s", StringComparison.Ordinal);
+            .MustReplace("[script,", "[contend,")
+            .MustReplace("10s", "60s");
 
         RunResult[] runs = [.. Enumerable.Range(0, Repetitions).Select(_ => Run(text))];
 
@@ -126,7 +126,7 @@ public sealed class RealServerTests
     {
         string text = Script(KeysOf("postgres"), "", "a 0 select 1");
 
-        RunResult run = Run(text.Replace("{db}", "{db};Username=simlab", StringComparison.Ordinal));
+        RunResult run = Run(text.MustReplace("{db}", "{db};Username=simlab"));
 
         Assert.Equal(["a: error 28000"], LogOf(run));
     }
@@ -141,7 +141,7 @@ public sealed class RealServerTests
             "a 2 select current_database() || similarity('word', 'word')"
         );
 
-        RunResult run = Run(text.Replace("{db}", "{db.two}", StringComparison.Ordinal));
+        RunResult run = Run(text.MustReplace("{db}", "{db.two}"));
 
         Assert.Equal(2.1, TimeOf(run, "a: two1"), 0.01);
     }
@@ -270,6 +270,5 @@ public sealed class RealServerTests
         Assert.Matches(because, only.Because);
     }
 
-    private static string WithSeed(string text, int seed) =>
-        text.Replace("seed: 2", $"seed: {seed}", StringComparison.Ordinal);
+    private static string WithSeed(string text, int seed) => text.MustReplace("seed: 2", $"seed: {seed}");
 }

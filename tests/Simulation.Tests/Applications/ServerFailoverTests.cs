@@ -82,9 +82,7 @@ public sealed class ServerFailoverTests
     )]
     public void A_count_without_evidence_is_unknown(string old, string changed, string metric, string because)
     {
-        RunResult run = Run(
-            Orders("postgres", "replicas: 1", "", seconds: 4).Replace(old, changed, StringComparison.Ordinal)
-        );
+        RunResult run = Run(Orders("postgres", "replicas: 1", "", seconds: 4).MustReplace(old, changed));
 
         ExpectationOutcome outcome = run.Expectations.Single(one =>
             one.That.StartsWith(metric, StringComparison.Ordinal)
@@ -98,7 +96,7 @@ public sealed class ServerFailoverTests
     {
         string text = Orders("postgres", "replicas: 2, synchronous_mode: true", $"faults: [{Lag}, {Crash}]");
 
-        RunResult run = Run(text.Replace("{db}", "{db};Pooling=true", StringComparison.Ordinal));
+        RunResult run = Run(text.MustReplace("{db}", "{db};Pooling=true"));
 
         Assert.Equal((0, 0, 0), CountsOf(run));
     }
@@ -236,12 +234,8 @@ public sealed class ServerFailoverTests
 
         RunResult run = Run(
             Orders("redis", "replicas: 2, down-after: 2s", $"faults: [{lag}, {Crash}]", seconds: 40)
-                .Replace("workload: [", second + "workload: [", StringComparison.Ordinal)
-                .Replace(
-                    "expect: [",
-                    "expect: [{that: rolled_back_writes(component=other) == 0}, ",
-                    StringComparison.Ordinal
-                )
+                .MustReplace("workload: [", second + "workload: [")
+                .MustReplace("expect: [", "expect: [{that: rolled_back_writes(component=other) == 0}, ")
         );
 
         int unreplicated = Acknowledged(run).Count(write => write.Invoked.TotalSeconds is >= 5 and < 8);
@@ -258,7 +252,7 @@ public sealed class ServerFailoverTests
                     KeysOf("redis") + ", invariants: {empty: {command: KEYS *}}",
                     "expect: [{that: rolled_back_writes == 0}]"
                 )
-                .Replace("args: [script, \"{db}\", ]", "args: [idle]", StringComparison.Ordinal)
+                .MustReplace("args: [script, \"{db}\", ]", "args: [idle]")
         );
 
         Assert.Equal(
@@ -272,9 +266,7 @@ public sealed class ServerFailoverTests
     {
         string text = Orders("redis", "replicas: 1", "", seconds: 10);
 
-        RunResult run = Run(
-            text.Replace("write: {post", "env: {Twice: 5}, write: {post", StringComparison.Ordinal)
-        );
+        RunResult run = Run(text.MustReplace("write: {post", "env: {Twice: 5}, write: {post"));
 
         Assert.Equal((0, 0, Acknowledged(run).Count() / 5), CountsOf(run));
     }
@@ -286,7 +278,7 @@ public sealed class ServerFailoverTests
     {
         string text = Orders("redis", "replicas: 1", "", seconds: 10);
 
-        RunResult run = Run(text.Replace("LRANGE orders 0 -1", command, StringComparison.Ordinal));
+        RunResult run = Run(text.MustReplace("LRANGE orders 0 -1", command));
 
         Assert.Equal(Judgement.Unknown, run.Expectations[^3].Judgement);
         Assert.Contains(because, run.Expectations[^3].Because, StringComparison.Ordinal);

@@ -67,8 +67,7 @@ public sealed class ServerInputTests
     )]
     public void A_wrong_use_of_a_server_gets_a_suggestion(string valid, string invalid, string suggestion)
     {
-        string text = Script($"kind: postgres, program: {App}", "", "a")
-            .Replace(valid, invalid, StringComparison.Ordinal);
+        string text = Script($"kind: postgres, program: {App}", "", "a").MustReplace(valid, invalid);
 
         Assert.Contains(suggestion, Assert.Single(Load(text).Found).Suggestion, StringComparison.Ordinal);
     }

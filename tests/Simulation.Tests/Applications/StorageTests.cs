@@ -148,11 +148,7 @@ public sealed class StorageTests
     public void Without_a_topology_only_a_remote_database_gets_a_node(string remote, bool hasNode)
     {
         string text = Alone("args: [idle]")
-            .Replace(
-                "workload:",
-                $"  db: {{kind: sqlite, remote: {remote}}}\nworkload:",
-                StringComparison.Ordinal
-            );
+            .MustReplace("workload:", $"  db: {{kind: sqlite, remote: {remote}}}\nworkload:");
 
         LoadedScenario scenario = Load(
             text + "faults: [{id: it, at: 1s, for: 1s, inject: crash, nodes: [db-1]}]"

@@ -43,7 +43,7 @@ public sealed class CommandOutputTests
     {
         const string Failing = "compare @/tiny.yaml @/slow.yaml --fail-on 'p50 worse by 5%'";
         CommandTranscript transcript = Start("compare");
-        transcript.Write("slow.yaml", Tiny.Replace("work: 10ms", "work: 30ms", StringComparison.Ordinal));
+        transcript.Write("slow.yaml", Tiny.MustReplace("work: 10ms", "work: 30ms"));
         transcript.Write("matrix.yaml", Tiny + "matrix: {work: [10ms, 20ms]}\n");
 
         transcript.Run("compare @/matrix.yaml --html @/page.html");
@@ -94,10 +94,7 @@ public sealed class CommandOutputTests
         const string Mixed = "sweep @/matrix.yaml --seeds 1..2 --out @";
         CommandTranscript transcript = new("sweep") { StartsProcesses = true };
         transcript.Write("matrix.yaml", Tiny + "matrix: {goal: [50%, 99%], rate: [20/s, 0.001/s]}\n");
-        transcript.Write(
-            "long.yaml",
-            Tiny.Replace("duration: 6s", "duration: 100h", StringComparison.Ordinal)
-        );
+        transcript.Write("long.yaml", Tiny.MustReplace("duration: 6s", "duration: 100h"));
 
         transcript.Run(Mixed);
         RunInFormats(transcript, Mixed, "junit", "md", "html", "github");

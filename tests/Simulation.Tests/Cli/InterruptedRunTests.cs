@@ -37,7 +37,7 @@ public sealed class InterruptedRunTests : IDisposable
     )
     {
         string file = Path.Combine(_folder, "cut.yaml");
-        File.WriteAllText(file, Scenario.Replace("[1s, 10h]", "[10h]", StringComparison.Ordinal));
+        File.WriteAllText(file, Scenario.MustReplace("[1s, 10h]", "[10h]"));
 
         (int exit, string output, _) = InProcessCli.Run(
             "",
@@ -53,7 +53,7 @@ public sealed class InterruptedRunTests : IDisposable
     public void Quiet_junit_output_records_a_pass()
     {
         string file = Path.Combine(_folder, "cut.yaml");
-        File.WriteAllText(file, Scenario.Replace("[1s, 10h]", "[2s]", StringComparison.Ordinal));
+        File.WriteAllText(file, Scenario.MustReplace("[1s, 10h]", "[2s]"));
 
         string output = InProcessCli.Run("", "run", file, "--no-report", "-q", "-o", "junit").Output;
 

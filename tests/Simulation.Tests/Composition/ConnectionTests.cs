@@ -20,7 +20,7 @@ public sealed class ConnectionTests
     public void An_accepted_connection_serves_and_loses_nothing(string caller, string target)
     {
         string scenario = Find(caller, target)
-            .Scenario.Replace("expect: [", "expect: [{that: lost_writes == 0}, ", StringComparison.Ordinal);
+            .Scenario.MustReplace("expect: [", "expect: [{that: lost_writes == 0}, ");
 
         TestScenario.AssertHeld(TestScenario.RunWithNamedModels(TestScenario.Load(scenario)[0]));
     }

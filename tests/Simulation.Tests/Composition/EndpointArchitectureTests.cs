@@ -59,7 +59,7 @@ public sealed partial class EndpointArchitectureTests
                     select $"{{id: f{name.Index}-{kind.Index}, inject: {kind.Item}, service: {name.Item}, "
                         + $"at: {2000 + name.Index * 700 + kind.Index * 1500}ms, for: 1s}}";
                 string text =
-                    architecture.Healthy.Replace("duration: 20s", "duration: 200s", StringComparison.Ordinal)
+                    architecture.Healthy.MustReplace("duration: 20s", "duration: 200s")
                     + $"faults: [{string.Join(", ", faults)}]";
 
                 RunResult run = Run(text);

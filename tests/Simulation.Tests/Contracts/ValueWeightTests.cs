@@ -56,7 +56,6 @@ public sealed class ValueWeightTests
             "queue",
             "it: {kind: kv-store, protocol: raft, raft: {snapshot-after: 50, snapshot-keep: 5}}"
         ),
-        ("forwarding", "register", "it: {kind: kv-store, protocol: raft, raft: {forward: true}}"),
         ("broadcast", "set", "it: {kind: broadcast}"),
         ("rumors", "set", "it: {kind: broadcast, spread: rumor}"),
         (

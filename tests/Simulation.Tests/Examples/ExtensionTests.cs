@@ -157,7 +157,7 @@ public sealed class ExtensionTests : IDisposable
     [SlowFact]
     public void A_sweep_includes_the_extension_in_its_replay_command()
     {
-        string file = WriteScenario(Rest.Replace("> 10", "> 1000", StringComparison.Ordinal));
+        string file = WriteScenario(Rest.MustReplace("> 10", "> 1000"));
 
         (int exit, string output, string error) = Simlab(
             "sweep",
@@ -214,7 +214,7 @@ public sealed class ExtensionTests : IDisposable
     {
         string file = WriteScenario(
             "extensions: [gone.dll]\n"
-                + Rest.Replace("target: notes", "target: note", StringComparison.Ordinal)
+                + Rest.MustReplace("target: notes", "target: note")
                 + "faults:\n"
                 + "  - {id: it, at: 1s, inject: crsh}\n"
                 + "  - {id: my, at: 1s, inject: ink-spill}\n"

@@ -24,7 +24,7 @@ internal static class GuardedScenarios
             """;
 
     public static string WithReconciler(string type) =>
-        Head.Replace("2s", "60s", StringComparison.Ordinal)
+        Head.MustReplace("2s", "60s")
         + $$"""
             topology: {regions: {eu: {nodes: 3} } }
             components:

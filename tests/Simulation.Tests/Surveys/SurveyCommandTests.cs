@@ -8,10 +8,9 @@ namespace Simulation.Tests.Surveys;
 
 public sealed class SurveyCommandTests
 {
-    private static readonly string AsyncStore = Store.Replace(
+    private static readonly string AsyncStore = Store.MustReplace(
         "protocol: raft",
-        "protocol: primary-backup, primary-backup: {mode: async, lag: 1s}",
-        StringComparison.Ordinal
+        "protocol: primary-backup, primary-backup: {mode: async, lag: 1s}"
     );
 
     [Fact]
@@ -45,11 +44,7 @@ public sealed class SurveyCommandTests
     [Fact]
     public void A_place_without_servers_has_no_row_that_could_pass()
     {
-        string scenario = Store.Replace(
-            "protocol: raft",
-            "protocol: raft, runs-on: [n1]",
-            StringComparison.Ordinal
-        );
+        string scenario = Store.MustReplace("protocol: raft", "protocol: raft, runs-on: [n1]");
 
         JsonElement variant = Variants(scenario, "--fault", "region:*:lost")[0];
 
@@ -106,7 +101,7 @@ public sealed class SurveyCommandTests
     public void One_replica_down_hits_the_replica_that_the_only_client_uses(string seed) =>
         Assert.True(
             Rows(
-                Shop.Replace("kind: service\n", "kind: service\n    replicas: 3\n", StringComparison.Ordinal),
+                Shop.MustReplace("kind: service\n", "kind: service\n    replicas: 3\n"),
                 "--fault",
                 "web:one-down",
                 "--seed",
@@ -208,7 +203,7 @@ public sealed class SurveyCommandTests
     public void The_command_of_a_row_repeats_its_run_in_its_variant()
     {
         string matrix =
-            Store.Replace("protocol: raft", "protocol: \"${p}\"", StringComparison.Ordinal)
+            Store.MustReplace("protocol: raft", "protocol: \"${p}\"")
             + "params: {p: raft}\nmatrix: {p: [primary-backup, raft], seed: [7, 8]}";
         JsonElement variants = Variants(matrix, "--fault", "region:us:lost", "--recover-for", "1ms");
         JsonElement row = variants[1].GetProperty("rows")[1];
@@ -273,7 +268,7 @@ public sealed class SurveyCommandTests
     [Fact]
     public void Names_from_the_scenario_stay_plain_text()
     {
-        string marked = Shop.Replace("GET /product", "\"<img src=x> | *a*\"", StringComparison.Ordinal);
+        string marked = Shop.MustReplace("GET /product", "\"<img src=x> | *a*\"");
         string folder = Directory.CreateTempSubdirectory("simlab-survey-").FullName;
 
         string markdown = Simlab(

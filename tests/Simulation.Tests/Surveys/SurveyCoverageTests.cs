@@ -130,7 +130,7 @@ public sealed class SurveyCoverageTests
     [Fact]
     public void Errors_that_the_baseline_has_too_do_not_delay_the_recovery()
     {
-        string flaky = Shop.Replace("workers: 100", "workers: 100, errors: 10%", StringComparison.Ordinal);
+        string flaky = Shop.MustReplace("workers: 100", "workers: 100, errors: 10%");
 
         Assert.Equal(0, Survey(flaky, "--fault", "orders:down", "--fail-on", "recovery > 2s").Exit);
     }

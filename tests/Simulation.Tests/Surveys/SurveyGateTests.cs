@@ -31,7 +31,7 @@ public sealed class SurveyGateTests
     [Fact]
     public void A_workload_that_only_reads_is_no_evidence_that_writes_survive()
     {
-        string reads = Store.Replace("rate: 20/s", "rate: 20/s, mix: {read: 100%}", StringComparison.Ordinal);
+        string reads = Store.MustReplace("rate: 20/s", "rate: 20/s, mix: {read: 100%}");
 
         Assert.Equal(2, Survey(reads, "--fault", "region:eu:lost", "--fail-on", "lost_writes > 0").Exit);
     }
@@ -54,10 +54,9 @@ public sealed class SurveyGateTests
     public void A_long_inline_table_keeps_its_values_in_every_run()
     {
         string table = string.Join(", ", Enumerable.Repeat("1ms", 15).Concat(Enumerable.Repeat("70ms", 15)));
-        string scenario = Shop.Replace(
+        string scenario = Shop.MustReplace(
             "workers: 100",
-            $"workers: 100, service-time: {{empirical: [{table}]}}",
-            StringComparison.Ordinal
+            $"workers: 100, service-time: {{empirical: [{table}]}}"
         );
 
         Assert.All(

@@ -85,8 +85,7 @@ public sealed partial class SabotageTests
     [Fact]
     public void A_repeat_that_a_consumer_filters_out_appears_only_in_its_own_row()
     {
-        string text = Pipeline("sql")
-            .Replace("into: sink", "into: sink, once: true", StringComparison.Ordinal);
+        string text = Pipeline("sql").MustReplace("into: sink", "into: sink, once: true");
 
         RunResult run = Run(text, "jobs", Sabotage.Retry);
 

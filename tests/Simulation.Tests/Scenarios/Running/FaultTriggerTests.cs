@@ -59,7 +59,7 @@ public sealed class FaultTriggerTests
     public void Trigger_times_do_not_affect_the_fault_plan_fingerprint()
     {
         RunResult one = Run(Scenario);
-        RunResult other = Run(Scenario.Replace("seed: 4", "seed: 5", StringComparison.Ordinal));
+        RunResult other = Run(Scenario.MustReplace("seed: 4", "seed: 5"));
 
         Assert.NotEqual(Of(one, "second").Start, Of(other, "second").Start);
         Assert.Equal(FaultPlan.Fingerprint(one), FaultPlan.Fingerprint(other));
@@ -130,12 +130,8 @@ public sealed class FaultTriggerTests
     {
         // The write is acknowledged within a few milliseconds, and its fsync takes 50.
         string text = WithFaults("{id: cut, upon: unsynced-data, delay: 40ms, for: 1s, inject: crash}")
-            .Replace(
-                "protocol: raft",
-                $"protocol: raft, disk: {{fsync: 50ms}}, raft: {{planted: {bug}}}",
-                StringComparison.Ordinal
-            )
-            .Replace("20/s", "1/s", StringComparison.Ordinal);
+            .MustReplace("protocol: raft", $"protocol: raft, disk: {{fsync: 50ms}}, raft: {{planted: {bug}}}")
+            .MustReplace("20/s", "1/s");
 
         Assert.Equal(expected, Run(text + "expect: [{that: lost_writes == 0}]").Expectations[0].Judgement);
     }
@@ -175,7 +171,7 @@ public sealed class FaultTriggerTests
                 $"{{id: a, {a}, inject: blackhole, nodes: [n1]}}",
                 $"{{id: b, {b}, inject: blackhole, nodes: [n2]}}"
             )
-            .Replace("protocol: raft", "protocol: " + protocol, StringComparison.Ordinal);
+            .MustReplace("protocol: raft", "protocol: " + protocol);
 
         LoadResult loaded = ScenarioLoader.Load(
             "test.yaml",

@@ -71,7 +71,7 @@ public sealed class LinkMatrixTests
     public void A_region_pair_missing_from_the_matrix_needs_an_explicit_link()
     {
         string[] problems = TestScenario.Problems(
-            With("us-west-1", "matrix: aws-2016").Replace("depot", "eu-west-1", StringComparison.Ordinal)
+            With("us-west-1", "matrix: aws-2016").MustReplace("depot", "eu-west-1")
         );
 
         Assert.Equal(

@@ -52,9 +52,7 @@ public sealed class StopTests
         RunResult watched = Run(condition);
 
         RunResult unwatched = TestScenario.Run(
-            TestScenario.Load(Scenario.Replace("stop:\n  - when: CONDITION\n", "", StringComparison.Ordinal))[
-                0
-            ]
+            TestScenario.Load(Scenario.MustReplace("stop:\n  - when: CONDITION\n", ""))[0]
         );
         Assert.Null(watched.StoppedBecause);
         Assert.Equal(60.Seconds, watched.Duration);

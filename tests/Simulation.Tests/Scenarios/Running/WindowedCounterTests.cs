@@ -80,10 +80,7 @@ public sealed class WindowedCounterTests
         Assert.InRange(Metric("client.ok"), whole.Succeeded - 2, whole.Succeeded + 2);
         Assert.InRange(Metric("client.ok"), 300, 500);
         Assert.Equal(0, early.Succeeded + early.Refused + early.Lost);
-        Assert.Equal(
-            run.Fingerprint,
-            Run(World.Replace("warmup: 4s", "warmup: 0s", StringComparison.Ordinal)).Fingerprint
-        );
+        Assert.Equal(run.Fingerprint, Run(World.MustReplace("warmup: 4s", "warmup: 0s")).Fingerprint);
     }
 
     [Fact]

@@ -96,7 +96,7 @@ public sealed class SwarmMutationTests
     [Fact]
     public void Changing_the_workload_stream_changes_the_load_but_not_the_faults()
     {
-        string other = Text.Replace("timeout: 1s", "timeout: 1s\n    stream: 2", StringComparison.Ordinal);
+        string other = Text.MustReplace("timeout: 1s", "timeout: 1s\n    stream: 2");
 
         RunResult one = TestScenario.Run(Load(Text, 5, []));
         RunResult two = TestScenario.Run(Load(other, 5, []));

@@ -120,10 +120,9 @@ public sealed class SwarmTests
         ScenarioCell cell = TestScenario
             .Load(
                 Scenario(faults, "liveness: {heal-at: 10s, must-progress-within: 3s}")
-                    .Replace(
+                    .MustReplace(
                         "protocol: raft",
-                        "protocol: raft\n    raft: {election-timeout-min: 8s, election-timeout-max: 9s}",
-                        StringComparison.Ordinal
+                        "protocol: raft\n    raft: {election-timeout-min: 8s, election-timeout-max: 9s}"
                     )
             )
             .Single();
@@ -146,7 +145,7 @@ public sealed class SwarmTests
     private static string[] Lines(string text, int seed) =>
         [
             .. TestScenario
-                .Load(text.Replace("seed: 1", $"seed: {seed}", StringComparison.Ordinal))
+                .Load(text.MustReplace("seed: 1", $"seed: {seed}"))
                 .Single()
                 .Faults.Select(fault =>
                     $"{fault.Id} {fault.At} {fault.Length} {fault.Every} {FormatOptions(fault.Options)}"
