@@ -67,14 +67,7 @@ internal sealed class ValidateRealCommand : Command
     {
         _shell = shell;
         _laboratory = laboratory;
-        _checks =
-        [
-            .. FailoverCases.CreateChecks(laboratory),
-            new StorageCheck(),
-            new KubernetesCheck(laboratory),
-            new PrometheusCheck(),
-            new EtcdReadCheck(laboratory, shell),
-        ];
+        _checks = CreateChecks(shell, laboratory);
         _scenarioNames.Description = $"Run only these scenarios: {string.Join(", ", AllNames)}.";
         _scenarioNames.Validators.Add(UsageErrors.RejectOptions);
         _scenarioNames.Validators.Add(result =>
@@ -108,6 +101,16 @@ internal sealed class ValidateRealCommand : Command
     }
 
     private string[] AllNames => [.. SoftwareFigures.Scenarios, .. _checks.Select(check => check.Name)];
+
+    /// <summary>Creates the comparisons that are not bundled scenarios.</summary>
+    public static ISoftwareCheck[] CreateChecks(Shell shell, ILaboratory laboratory) =>
+        [
+            .. FailoverCases.CreateChecks(laboratory),
+            new StorageCheck(),
+            new KubernetesCheck(laboratory),
+            new PrometheusCheck(),
+            new EtcdReadCheck(laboratory, shell),
+        ];
 
     /// <summary>Adds an option that lists exceptions to <c>--strict</c>, each starting with a scenario.</summary>
     private void AddException(Option<string[]> option)

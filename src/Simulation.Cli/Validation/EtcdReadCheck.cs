@@ -9,15 +9,15 @@ namespace Simulation.Cli.Validation;
 /// <summary>Compares the relative capacity for linearizable reads in <c>bench models</c> with real etcd's.</summary>
 internal sealed class EtcdReadCheck(ILaboratory laboratory, Shell shell) : ISoftwareCheck
 {
-    private Spread _simulated = Spread.Of([]);
-    private Spread _control = Spread.Of([]);
-
     /// <inheritdoc/>
     public string Name => "real-etcd-reads";
 
     /// <inheritdoc/>
     public string Question =>
         "etcd under many concurrent reads: how much capacity does linearizability cost?";
+
+    /// <inheritdoc/>
+    public IEnumerable<SoftwareRow> SimulatedRows { get; private set; } = [];
 
     /// <inheritdoc/>
     public string? FindMissingSoftware() =>
@@ -47,7 +47,18 @@ internal sealed class EtcdReadCheck(ILaboratory laboratory, Shell shell) : ISoft
         double[] local = CapacitiesOf("consistent-prefix");
         Spread RatioOf(string level) =>
             Spread.Of(CapacitiesOf(level).Zip(local, (own, other) => own / other));
-        (_simulated, _control) = (RatioOf("linearizable"), RatioOf("leader-reads"));
+        SoftwareMeasurement measurement = new(
+            Name,
+            "capacity ratio of linearizable to serializable reads",
+            "only the leader serves linearizable reads"
+        )
+        {
+            Tolerance = (0.35, 0.25),
+        };
+        SimulatedRows =
+        [
+            new(measurement, "", RatioOf("linearizable"), Spread.Of([]), RatioOf("leader-reads")),
+        ];
     }
 
     /// <inheritdoc/>
@@ -57,14 +68,6 @@ internal sealed class EtcdReadCheck(ILaboratory laboratory, Shell shell) : ISoft
     )
     {
         (double[] ratios, string software) = await EtcdReadCost.Measure(runCount, options);
-        SoftwareMeasurement measurement = new(
-            Name,
-            "capacity ratio of linearizable to serializable reads",
-            "only the leader serves linearizable reads"
-        )
-        {
-            Tolerance = (0.35, 0.25),
-        };
-        return ([new SoftwareRow(measurement, "", _simulated, Spread.Of(ratios), _control)], software);
+        return ([SimulatedRows.Single() with { Real = Spread.Of(ratios) }], software);
     }
 }

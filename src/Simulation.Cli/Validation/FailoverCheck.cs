@@ -38,7 +38,7 @@ internal sealed class FailoverCheck(
     /// <inheritdoc/>
     public bool NeedsOwnNetwork => true;
 
-    /// <summary>The rows with their simulated and control values, once those have been computed.</summary>
+    /// <inheritdoc/>
     public IEnumerable<SoftwareRow> SimulatedRows => cases.SelectMany(one => _simulatedRows[one]);
 
     /// <inheritdoc/>

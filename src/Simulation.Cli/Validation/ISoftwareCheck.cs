@@ -14,6 +14,12 @@ internal interface ISoftwareCheck
     /// <summary>Whether the real side creates network namespaces, for which simlab must first enter its own.</summary>
     bool NeedsOwnNetwork => false;
 
+    /// <summary>
+    /// The rows with the values that <see cref="Simulate"/> has computed, and no real values. It is empty if every
+    /// value depends on the answers of the real software.
+    /// </summary>
+    IEnumerable<SoftwareRow> SimulatedRows { get; }
+
     /// <summary>Returns a message that says what to install, or null if the software is installed.</summary>
     string? FindMissingSoftware();
 

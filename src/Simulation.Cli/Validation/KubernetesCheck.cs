@@ -19,6 +19,18 @@ internal sealed class KubernetesCheck(ILaboratory laboratory) : ISoftwareCheck
         "Kubernetes rolling updates, drains, eviction, zone spread and HPA steps: do the controllers agree?";
 
     /// <inheritdoc/>
+    public IEnumerable<SoftwareRow> SimulatedRows =>
+        from one in _simulations
+        from measurement in one.Case.Measurements.Index()
+        select new SoftwareRow(
+            new SoftwareMeasurement(Name, measurement.Item, one.Case.Control.Description),
+            one.Case.Design,
+            SpreadOf(one.Simulated, measurement.Index),
+            Spread.Of([]),
+            SpreadOf(one.Control, measurement.Index)
+        );
+
+    /// <inheritdoc/>
     public string? FindMissingSoftware() => ControlPlane.FindMissingProgram();
 
     /// <inheritdoc/>
@@ -78,17 +90,14 @@ internal sealed class KubernetesCheck(ILaboratory laboratory) : ISoftwareCheck
             }
         }
 
-        IEnumerable<SoftwareRow> rows =
-            from one in _simulations.Zip(real, (simulation, values) => (simulation, values))
-            from measurement in one.simulation.Case.Measurements.Index()
-            select new SoftwareRow(
-                new SoftwareMeasurement(Name, measurement.Item, one.simulation.Case.Control.Description),
-                one.simulation.Case.Design,
-                SpreadOf(one.simulation.Simulated, measurement.Index),
-                SpreadOf(one.values, measurement.Index),
-                SpreadOf(one.simulation.Control, measurement.Index)
-            );
-        return ([.. rows], $"Kubernetes {await plane.GetVersion()}");
+        IEnumerable<Spread> values = _simulations.SelectMany(
+            (one, index) =>
+                one.Case.Measurements.Select((_, measurement) => SpreadOf(real[index], measurement))
+        );
+        return (
+            [.. SimulatedRows.Zip(values, (row, value) => row with { Real = value })],
+            $"Kubernetes {await plane.GetVersion()}"
+        );
     }
 
     private static Spread SpreadOf(IEnumerable<double[]> runs, int index) =>

@@ -18,6 +18,8 @@ internal sealed class PrometheusCheck : ISoftwareCheck
     public string Question =>
         "Prometheus: do random PromQL queries and alerting rules give the same results?";
 
+    public IEnumerable<SoftwareRow> SimulatedRows => [];
+
     public string? FindMissingSoftware() =>
         ServerProgram.FindOnPath(Program) is null
             ? $"'{Program}' is not on PATH: install Prometheus (on Debian: apt-get install prometheus)"

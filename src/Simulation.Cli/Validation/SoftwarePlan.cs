@@ -57,6 +57,9 @@ internal sealed class SoftwarePlan
             .SelectMany(one => one.Figure.Control.IsReal ? [.. one.Real, .. one.Control] : one.Real)
             .Distinct<PlannedRun>(ReferenceEqualityComparer.Instance);
 
+    /// <summary>The rows with the values that <see cref="Simulate"/> has computed, and no real values.</summary>
+    public IEnumerable<SoftwareRow> SimulatedRows => _comparisons.Select(SimulatedRowOf);
+
     /// <summary>Makes the simulated runs. Call it before any real run starts.</summary>
     public void Simulate(Func<bool> isCancelled)
     {
@@ -78,22 +81,23 @@ internal sealed class SoftwarePlan
     /// <summary>Compares the simulated runs with the results of <see cref="RealRuns"/>.</summary>
     public IEnumerable<SoftwareRow> Compare(Func<PlannedRun, RunResult> realResultOf) =>
         from one in _comparisons
-        let figure = one.Figure
-        select new SoftwareRow(
-            figure,
-            one.Design,
-            Spread.Of(one.Simulated.Select(run => figure.Measure(_simulatedResults[run]))),
-            Spread.Of(one.Real.Select(realResultOf).Select(figure.Measure)),
-            Spread.Of(
-                one.Control.Select(run =>
-                    figure.Measure(figure.Control.IsReal ? realResultOf(run) : _simulatedResults[run])
-                )
-            )
-        )
+        let row = SimulatedRowOf(one)
+        select row with
         {
+            Real = one.Measure(one.Real, realResultOf),
+            Control = one.Figure.Control.IsReal ? one.Measure(one.Control, realResultOf) : row.Control,
             LatenessSeconds = one.Real.Max(run => Honesty.LatenessOf(realResultOf(run)).TotalSeconds),
             RealRuns = one.Real,
         };
+
+    private SoftwareRow SimulatedRowOf(Comparison one) =>
+        new(
+            one.Figure,
+            one.Design,
+            one.Measure(one.Simulated, run => _simulatedResults[run]),
+            Spread.Of([]),
+            one.Measure(one.Figure.Control.IsReal ? [] : one.Control, run => _simulatedResults[run])
+        );
 
     /// <summary>
     /// Returns the control's scenario. Its description names the matrix parameters, because the control may replace
@@ -119,5 +123,9 @@ internal sealed class SoftwarePlan
         PlannedRun[] Simulated,
         PlannedRun[] Real,
         PlannedRun[] Control
-    );
+    )
+    {
+        public Spread Measure(PlannedRun[] runs, Func<PlannedRun, RunResult> resultOf) =>
+            Spread.Of(runs.Select(resultOf).Select(Figure.Measure));
+    }
 }

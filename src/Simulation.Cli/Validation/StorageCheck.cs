@@ -47,14 +47,15 @@ internal sealed class StorageCheck : ISoftwareCheck
         Queries(1, batchSize: 20),
     ];
 
-    private SoftwareRow[] _simulatedRows = [];
-
     /// <inheritdoc/>
     public string Name => "real-postgres-storage";
 
     /// <inheritdoc/>
     public string Question =>
         "PostgreSQL with a cold buffer pool and 0 to 5 indexes: how many pages does a statement read and write?";
+
+    /// <inheritdoc/>
+    public IEnumerable<SoftwareRow> SimulatedRows { get; private set; } = [];
 
     /// <inheritdoc/>
     public string? FindMissingSoftware() =>
@@ -64,7 +65,7 @@ internal sealed class StorageCheck : ISoftwareCheck
 
     /// <inheritdoc/>
     public void Simulate(int runCount, Func<bool> isCancelled) =>
-        _simulatedRows = [
+        SimulatedRows = [
             .. from one in Cases.TakeWhile(_ => !isCancelled())
             let counts = one.Simulate(one.Scenario)
             from figures in one.Figures.GroupBy(figure => figure.Control)
@@ -103,7 +104,7 @@ internal sealed class StorageCheck : ISoftwareCheck
         }
 
         return (
-            [.. _simulatedRows.Zip(real, (row, value) => row with { Real = value })],
+            [.. SimulatedRows.Zip(real, (row, value) => row with { Real = value })],
             $"PostgreSQL {postgres.Version}"
         );
     }
