@@ -26,7 +26,7 @@ public sealed class ConsumerTargetTests
         string reader = target == Topic ? "start: earliest" : "";
         RunResult run = Run(
             Text(source, target, "", "history(w) is exactly-once")
-                .Replace("#more", $"reader: {{kind: consumers, of: to, runs-on: [c], {reader}}}")
+                .MustReplace("#more", $"reader: {{kind: consumers, of: to, runs-on: [c], {reader}}}")
         );
 
         TestScenario.AssertHeld(run);
@@ -40,7 +40,8 @@ public sealed class ConsumerTargetTests
     public void Consumers_write_to_a_store_without_counters(string source) =>
         TestScenario.AssertHeld(Run(Text(source, Registers, "", "history(w) is exactly-once")));
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [InlineData(Topic, Raft)]
     [InlineData(Queue, Raft)]
     [InlineData(Topic, Registers)]
@@ -59,7 +60,8 @@ public sealed class ConsumerTargetTests
         Assert.Equal(Judgement.Held, ExactlyOnce("once: true"));
     }
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [InlineData(Topic, Topic, "commit: after")]
     [InlineData(Topic, Topic, "commit: auto")]
     [InlineData(Topic, Queue, "commit: after")]
@@ -83,8 +85,8 @@ public sealed class ConsumerTargetTests
     {
         RunResult run = Run(
             Text(source, Raft, "once: true", "history(w) is exactly-once")
-                .Replace("#more", "api: {kind: service, calls: [from], runs-on: [c]}")
-                .Replace(
+                .MustReplace("#more", "api: {kind: service, calls: [from], runs-on: [c]}")
+                .MustReplace(
                     "kind: messages, target: from",
                     "kind: counter, target: api, mix: {read: 0%, write: 100%}"
                 )
@@ -126,8 +128,8 @@ public sealed class ConsumerTargetTests
                     "poison: 20%, on-poison: dead-letter, dead-letter: to",
                     "group.dead-letters > 5"
                 )
-                .Replace("into: to,", "")
-                .Replace("#more", "reader: {kind: consumers, of: to, runs-on: [c], start: earliest}")
+                .MustReplace("into: to,", "")
+                .MustReplace("#more", "reader: {kind: consumers, of: to, runs-on: [c], start: earliest}")
         );
 
         TestScenario.AssertHeld(run);
@@ -180,7 +182,8 @@ public sealed class ConsumerTargetTests
             "does not support 'timeout'",
             Assert.Single(
                 TestScenario.Problems(
-                    Text(Topic, Raft, "", "lost_writes == 0").Replace("lasts:", $"timeout: {timeout}, lasts:")
+                    Text(Topic, Raft, "", "lost_writes == 0")
+                        .MustReplace("lasts:", $"timeout: {timeout}, lasts:")
                 )
             ),
             StringComparison.Ordinal

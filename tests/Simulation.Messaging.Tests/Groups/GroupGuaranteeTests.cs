@@ -13,7 +13,8 @@ public sealed class GroupGuaranteeTests
     private const string CoordinatorDies = "{id: f4, at: 15s, for: 15s, inject: crash, nodes: [n1]}";
     private const string CoordinatorPauses = "{id: f5, at: 15s, for: 15s, inject: pause, nodes: [n1]}";
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [InlineData("range", MemberDies)]
     [InlineData("range", MemberPauses)]
     [InlineData("range", CoordinatorDies)]
@@ -47,7 +48,8 @@ public sealed class GroupGuaranteeTests
             )
         );
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [InlineData(MemberDies)]
     [InlineData(MemberPauses)]
     [InlineData(MemberRestarts)]

@@ -16,15 +16,15 @@ public sealed class HardSeedTests
             FailedExpectations("swarm-of-messages.yaml", seed, $"assign={assign}", "commit=transaction")
         );
 
-    [Fact]
+    [SlowFact]
+    [Landing(LandingStage.Contracts)]
     public void Unconfirmed_messages_dropped_by_a_classic_queue_do_not_count_as_lost() =>
         Assert.Empty(FailedExpectations("swarm-of-queues.yaml", seed: 4, "mode=classic-queue"));
 
     private static string FailedExpectations(string file, int seed, params string[] sets)
     {
         string text = File.ReadAllText(Repository.PathOf("scenarios", file));
-        string seeded = text.Replace("seed: 1", $"seed: {seed}", StringComparison.Ordinal)
-            .Replace("version: 2", "version: 1", StringComparison.Ordinal);
+        string seeded = text.MustReplace("seed: 1", $"seed: {seed}").MustReplace("version: 2", "version: 1");
         return FaultScenario.UnmetExpectations(TestScenario.Run(TestScenario.Load(seeded, sets).Single()));
     }
 }

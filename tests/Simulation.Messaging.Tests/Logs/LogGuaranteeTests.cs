@@ -20,7 +20,8 @@ public sealed class LogGuaranteeTests
         + "nodes: [n3]}, {id: f7, at: 30s, for: 200ms, inject: crash, nodes: [n1]}, {id: f8, at: 40s, for: 20s, "
         + "inject: crash, nodes: [n2]}";
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [InlineData(LeaderDies)]
     [InlineData(LeaderPauses)]
     [InlineData(LeaderIsIsolated)]
@@ -55,7 +56,8 @@ public sealed class LogGuaranteeTests
         );
 
     /// <summary>All cases run under the same faults. Only an idempotent producer can retry safely.</summary>
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [InlineData("idempotent: true, in-flight: 5", "in-order", true)]
     [InlineData("idempotent: false, in-flight: 5", "in-order", false)]
     [InlineData("idempotent: false, in-flight: 1", "in-order", true)]

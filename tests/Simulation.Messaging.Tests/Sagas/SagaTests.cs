@@ -19,7 +19,8 @@ public sealed class SagaTests
           - {id: slow, at: 15s, for: 5s, inject: latency, link: [lab, far], add: exponential(300ms)}
         """;
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [InlineData("retry: {max: 1, backoff: 50ms}", true)]
     [InlineData("retry: {max: 0}, planted: undo-without-mark", false)]
     [InlineData("keys: off, retry: {backoff: 50ms}", false)]
@@ -44,8 +45,8 @@ public sealed class SagaTests
         string steps =
             $"steps: [{{call: stock, undo: true{option} }}, {{call: payment, refuses: 10%{option} }}]";
         string text = Text($"{steps}, attempt-timeout: 200ms, retry: {{backoff: 50ms}}", Faults)
-            .Replace("lost_writes == 0", expected, StringComparison.Ordinal)
-            .Replace("timeout: 5s", "timeout: 5s\n    keys: {count: 10}", StringComparison.Ordinal);
+            .MustReplace("lost_writes == 0", expected)
+            .MustReplace("timeout: 5s", "timeout: 5s\n    keys: {count: 10}");
 
         RunResult run = TestScenario.Run(TestScenario.Load(text)[0]);
 

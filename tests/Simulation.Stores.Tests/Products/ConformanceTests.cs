@@ -28,7 +28,8 @@ public sealed class ConformanceTests
             }
         );
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Rows))]
     public void A_product_conforms_under_its_first_fault(string name) =>
         AssertConforms(Row(name) with { Cells = Row(name).Cells[..1] });

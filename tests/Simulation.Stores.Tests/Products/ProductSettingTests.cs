@@ -251,7 +251,8 @@ public sealed class ProductSettingTests
                 .Order(StringComparer.Ordinal)
         );
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Settings))]
     public void A_setting_has_its_documented_effect(string product, string setting)
     {

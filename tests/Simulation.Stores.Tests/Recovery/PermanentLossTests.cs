@@ -25,7 +25,8 @@ public sealed class PermanentLossTests
             { $"s: {{{Raft}}}, db: {{kind: service, calls: [s], runs-on: [x]}}", Keys },
         };
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Stores))]
     public void Losing_all_replicas_loses_every_write(string components, string workload)
     {

@@ -190,7 +190,8 @@ public sealed class ImportTests
             name => name is "System.Console" or "Spectre.Console" or "System.CommandLine" or "simlab"
         );
 
-    [Fact]
+    [SlowFact]
+    [Landing(LandingStage.Contracts)]
     public void Folders_form_no_new_dependency_cycles() =>
         Violations.AssertNoneButKnown(KnownViolations.Cycles, new FolderGraph(SourceTrees.All).FindCycles());
 

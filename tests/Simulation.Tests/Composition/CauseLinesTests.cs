@@ -10,7 +10,8 @@ namespace Simulation.Tests.Composition;
 /// <summary>Checks the explanations of bundled scenarios against what their descriptions say happens.</summary>
 public sealed class CauseLinesTests
 {
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [InlineData(
         "hello-partition",
         0,
@@ -42,7 +43,8 @@ public sealed class CauseLinesTests
         Assert.Contains(text, string.Join('\n', chain.Lines), StringComparison.Ordinal);
     }
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [InlineData("hot-shard", "")]
     [InlineData("rolling-update-under-load", "release")]
     [InlineData("patroni-failover", "crash etcd-down switchover")]

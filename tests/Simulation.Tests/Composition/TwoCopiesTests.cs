@@ -89,7 +89,8 @@ public sealed class TwoCopiesTests
         Assert.True(difference is null, $"{difference}\n{Systems[system].Together}");
     }
 
-    [Fact]
+    [SlowFact]
+    [Landing(LandingStage.Contracts)]
     public void Copies_that_share_a_node_differ_from_one_alone() =>
         Assert.NotNull(
             Copies(

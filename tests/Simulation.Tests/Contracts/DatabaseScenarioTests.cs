@@ -55,16 +55,18 @@ public sealed class DatabaseScenarioTests
         AssertWhiteBoxAgrees(result);
     }
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Planted))]
     public void The_database_passes_without_the_planted_bug(string file, string planted, string healthy)
     {
-        string text = TextOf(file).Replace(planted, healthy, StringComparison.Ordinal);
+        string text = TextOf(file).MustReplace(planted, healthy);
 
         AssertHolds(TestScenario.Load(text)[0]);
     }
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Levels))]
     public void Each_isolation_level_meets_its_guarantees(string level) =>
         AssertHolds(TestScenario.LoadFile("isolation-ladder.yaml", "isolation=" + level)[0]);

@@ -82,19 +82,24 @@ public sealed class FingerprintTests
             .FirstOrDefault();
         Assert.True(row is not null, $"no row of fingerprints.tsv has a component of kind '{kind}'");
 
-        RunResult result = TestScenario.RunWithNamedModels(cell);
+        Assert.Equal(row, RunInThisProcess(scenario, cell));
+    }
 
-        Assert.Equal(
-            row,
-            new PinnedRun(
-                scenario,
-                PinnedRun.CellOf(result.Cell),
-                result.Seed,
-                PinnedRun.VerdictOf(Verdicts.Exit([result])),
-                result.EventCount,
-                $"{result.Fingerprint:x16}"
-            )
-        );
+    [SlowTheory]
+    [Landing(LandingStage.Fingerprints)]
+    [MemberData(nameof(SelectedScenarios))]
+    public void The_shortest_run_of_each_scenario_has_its_recorded_fingerprint(string scenario)
+    {
+        (_, ScenarioCell cell, PinnedRun? row) = Runs
+            .Value.Where(run => run.Scenario == scenario)
+            .MinBy(run => run.Row?.Events);
+
+        PinnedRun actual =
+            cell.Isolation == Isolation.None
+                ? RunInThisProcess(scenario, cell)
+                : RunInOwnProcess(scenario, cell);
+
+        Assert.Equal(row, actual);
     }
 
     /// <summary>Simulates each scenario once. The same run gives its report, its summary and its repetition.</summary>
@@ -171,6 +176,40 @@ public sealed class FingerprintTests
     /// </summary>
     private static bool WritesReport(string scenario) =>
         !IsUpdating && !scenario.StartsWith("validation/", StringComparison.Ordinal);
+
+    private static PinnedRun RunInThisProcess(string scenario, ScenarioCell cell)
+    {
+        RunResult result = TestScenario.RunWithNamedModels(cell);
+        return new PinnedRun(
+            scenario,
+            PinnedRun.CellOf(result.Cell),
+            result.Seed,
+            PinnedRun.VerdictOf(Verdicts.Exit([result])),
+            result.EventCount,
+            $"{result.Fingerprint:x16}"
+        );
+    }
+
+    private static PinnedRun RunInOwnProcess(string scenario, ScenarioCell cell)
+    {
+        (int exit, string output, string error) = SimlabProcessTests.Simlab(
+            [
+                "run",
+                $"scenarios/{scenario}.yaml",
+                "--output=json",
+                "--no-report",
+                $"--seed={cell.Seed}",
+                .. cell
+                    .Cell.Where(value => value.Key != "seed")
+                    .Select(value => $"--set={value.Key}={value.Value}"),
+            ],
+            Repository.Root
+        );
+        Assert.True(output.StartsWith('{'), $"{scenario} exits with {exit}: {error}");
+        JsonElement run = Assert.Single(JsonElement.Parse(output).GetProperty("runs").EnumerateArray());
+        // A parameter that --set has fixed is no longer part of the matrix.
+        return RowOf(scenario, run) with { Cell = PinnedRun.CellOf(cell.Cell) };
+    }
 
     private static (ExitCode Exit, JsonElement[] Runs) RunInOwnProcess(string scenario)
     {

@@ -23,7 +23,8 @@ public sealed partial class PlantedBugTests
                 .Where(file => TextOf(file).Contains("is linearizable", StringComparison.Ordinal)),
         ];
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Planted))]
     public void A_planted_bug_is_caught(string file)
     {
@@ -33,7 +34,8 @@ public sealed partial class PlantedBugTests
         Assert.DoesNotContain(result.Expectations, outcome => outcome.Judgement == Judgement.Unknown);
     }
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(PlantedAgainstLinearizability))]
     public void A_linearizability_violation_has_an_explanation(string file)
     {
@@ -48,7 +50,8 @@ public sealed partial class PlantedBugTests
         Assert.InRange(verdict.Operations.Count, 1, 8);
     }
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Planted))]
     public void The_scenario_passes_without_the_planted_bug(string file)
     {

@@ -76,7 +76,8 @@ public sealed class ScenarioFileTests
     public void A_large_clock_error_breaks_lease_reads_but_not_read_index() =>
         Assert.All(TestScenario.LoadFile("clock-skew-breaks-leases.yaml"), cell => AssertHolds(cell));
 
-    [Fact]
+    [SlowFact]
+    [Landing(LandingStage.Contracts)]
     public void Consensus_survives_swarm_faults_and_recovers() =>
         Assert.All(TestScenario.LoadFile("swarm.yaml"), cell => AssertHolds(cell));
 

@@ -47,7 +47,8 @@ public sealed class ServedLoadTests
             "kind: traffic-router, target: web, order: [lab]",
         ];
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Targets))]
     public void A_workload_is_rejected_exactly_if_none_of_its_operations_are_served(string target)
     {

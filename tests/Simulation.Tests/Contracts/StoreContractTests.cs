@@ -48,7 +48,8 @@ public sealed class StoreContractTests
 
     public static TheoryData<string> Protocols => [.. StoreProtocol.All.Select(protocol => protocol.Name)];
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Protocols))]
     public void A_store_recovers_and_converges_after_faults(string protocol)
     {
@@ -61,7 +62,8 @@ public sealed class StoreContractTests
         Assert.All(result.Faults, fault => Assert.False(fault.TouchedNothing));
     }
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Protocols))]
     public void A_store_run_is_determined_by_its_seed(string protocol)
     {
@@ -69,10 +71,7 @@ public sealed class StoreContractTests
 
         RunResult second = Run(protocol);
         RunResult other = TestScenario.Run(
-            TestScenario.Load(
-                Scenario.Replace("seed: 5", "seed: 6", StringComparison.Ordinal),
-                "protocol=" + protocol
-            )[0]
+            TestScenario.Load(Scenario.MustReplace("seed: 5", "seed: 6"), "protocol=" + protocol)[0]
         );
 
         Assert.Equal(first.Fingerprint, second.Fingerprint);

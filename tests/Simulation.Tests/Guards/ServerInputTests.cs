@@ -6,6 +6,7 @@ using static Simulation.Tests.Guards.GuardedScenarios;
 
 namespace Simulation.Tests.Guards;
 
+[Landing(LandingStage.Guards)]
 public sealed class ServerInputTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -53,11 +54,7 @@ public sealed class ServerInputTests
             Plain + "tags: [" + Repeat("(, ", 60_000) + "{}]",
             Plain + $"expect: [{{that: '{Repeat("(", 100_000)}'}}]",
             WithLatencyFile("x")
-                .Replace(
-                    "{empirical: 'x'}",
-                    Repeat("{mixture: [{weight: 100%, of: ", 5_000),
-                    StringComparison.Ordinal
-                ),
+                .MustReplace("{empirical: 'x'}", Repeat("{mixture: [{weight: 100%, of: ", 5_000)),
             "include: [a.yaml]\n" + Plain,
             // Far more work than the time limit for validation allows.
             Head

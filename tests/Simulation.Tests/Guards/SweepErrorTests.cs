@@ -7,6 +7,7 @@ using static Simulation.Tests.Guards.GuardedScenarios;
 
 namespace Simulation.Tests.Guards;
 
+[Landing(LandingStage.Guards)]
 public sealed class SweepErrorTests : IDisposable
 {
     private readonly Site _site = new();

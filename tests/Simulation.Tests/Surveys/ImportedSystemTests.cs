@@ -25,7 +25,8 @@ public sealed class ImportedSystemTests : IDisposable
         Assert.All(Results(row, View, "error_ratio"), ratio => Assert.Equal(0, ratio));
     }
 
-    [Fact]
+    [SlowFact]
+    [Landing(LandingStage.Contracts)]
     public void A_store_in_an_unknown_zone_gives_a_range()
     {
         double[] errors = Results(
@@ -38,7 +39,8 @@ public sealed class ImportedSystemTests : IDisposable
     }
 
     // An asynchronous standby misses 5 writes for each second of lag, within 2.5 standard deviations.
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [InlineData("postgresql", "lag: 3s", 6, 25)]
     [InlineData("postgresql", "lag: 5s", 13, 37)]
     [InlineData("postgresql", "lag: 10s", 33, 67)]

@@ -68,7 +68,8 @@ public sealed class OptionBoundsTests
                 .Select(site => $"{site}")
         );
 
-    [Fact]
+    [SlowFact]
+    [Landing(LandingStage.Contracts)]
     public void A_sample_of_options_runs_at_its_bounds() =>
         Assert.All(Numeric.Where((_, index) => index % SampleStride == 0), site => TryBounds(site));
 

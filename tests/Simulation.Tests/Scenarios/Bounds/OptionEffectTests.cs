@@ -34,7 +34,8 @@ public sealed class OptionEffectTests
         .. File.ReadLines(UnprovenPath).Where(line => line is [not '#', ..]),
     ];
 
-    [Fact]
+    [SlowFact]
+    [Landing(LandingStage.Contracts)]
     public void A_sample_of_options_has_an_effect() =>
         Assert.Empty(FindWithoutEffect(Sites.Where((_, index) => index % SampleStride == 0)));
 

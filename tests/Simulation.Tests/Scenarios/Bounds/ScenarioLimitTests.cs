@@ -6,6 +6,7 @@ using Simulation.Testing;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 
+[Landing(LandingStage.Guards)]
 public sealed class ScenarioLimitTests
 {
     [Theory]

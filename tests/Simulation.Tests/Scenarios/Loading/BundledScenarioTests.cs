@@ -17,7 +17,8 @@ public sealed class BundledScenarioTests
         Assert.NotEmpty(result.Cells);
     }
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Files))]
     public void A_resolved_scenario_resolves_to_itself(string file)
     {

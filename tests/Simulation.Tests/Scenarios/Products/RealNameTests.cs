@@ -19,7 +19,8 @@ public sealed class RealNameTests
     public static TheoryData<string> Products =>
         new(LabCatalog.Kinds.Products.Select(product => product.Name));
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Products))]
     public void A_product_example_runs(string name)
     {

@@ -19,7 +19,8 @@ public sealed class RegressionCaseTests
                 .Order(StringComparer.Ordinal),
         ];
 
-    [Theory]
+    [SlowTheory]
+    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Cases))]
     public void Every_expectation_holds(string file)
     {

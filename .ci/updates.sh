@@ -1,0 +1,60 @@
+# The commands that rewrite checked-in files. Sourced by .ci/run.
+
+# Lists in each PublicAPI.Unshipped.txt the public symbols that PublicAPI.Shipped.txt lacks.
+update-api() {
+    local project
+    for project in src/*/*.csproj; do
+        echo '#nullable enable' >"$(dirname "$project")/PublicAPI.Unshipped.txt"
+    done
+    for project in src/Simulation.Cli src/Simlab.Testing; do
+        dotnet build "$project" -c PublicApi --nologo -v quiet \
+            -clp:ErrorsOnly "-flp:WarningsOnly;Append;LogFile=$scratch/api.log"
+    done
+    for project in src/*/*.csproj; do
+        sed -n "s|.* RS0016: Symbol '\(.*\)' is not part of .*/$(basename "$project")]$|\1|p" "$scratch/api.log" |
+            LC_ALL=C sort -u >>"$(dirname "$project")/PublicAPI.Unshipped.txt"
+    done
+    if grep RS0017 "$scratch/api.log"; then
+        fail "these released symbols were removed or changed: restore them"
+    fi
+}
+
+# Marks the listed public symbols as released, so that update-api refuses their removal.
+release-api() {
+    local unshipped shipped
+    for unshipped in src/*/PublicAPI.Unshipped.txt; do
+        shipped=${unshipped/Unshipped/Shipped}
+        LC_ALL=C sort -u -o "$shipped" "$shipped" "$unshipped"
+        echo '#nullable enable' >"$unshipped"
+    done
+}
+
+update-fingerprints() {
+    dotnet build tests/Simulation.Tests --nologo -v quiet
+    GOLDEN=update SIMLAB_TESTS=full SIMLAB_SCENARIOS="$*" tests/Simulation.Tests/bin/Debug/net10.0/Simulation.Tests \
+        --filter-method "$every_scenario" --parallel all | grep -v '^\[slow\] still running'
+}
+
+update-import-validation() {
+    local code=0
+    require src/Simulation.Cli
+    npm ci --ignore-scripts --prefix src/samples/tickets
+    dotnet build src/samples/shop/Experiment -c Release --nologo -v quiet
+    src/samples/shop/Experiment/bin/Release/net10.0/ShopExperiment \
+        --simlab src/Simulation.Cli/bin/Release/net10.0/simlab --sample shop,tickets --jobs 2 "$@" >"$scratch/import.md" || code=$?
+    [ ! -s "$scratch/import.md" ] || tee results/validation/import.md <"$scratch/import.md"
+    return "$code"
+}
+
+# Rewrites the reference, and the summary of each scenario that has a folder in results/reports.
+update-results() {
+    local folder files=()
+    for folder in results/reports/*/; do
+        [ "$folder" = results/reports/hello-partition/ ] || files+=("scenarios/$(basename "$folder").yaml")
+    done
+    expect_exit 1 simlab run scenarios/hello-partition.yaml --out "$scratch/runs" --quiet --summary "$scratch/reports"
+    simlab run "${files[@]}" --out "$scratch/runs" --quiet --summary "$scratch/reports"
+    simlab list --reference "$scratch/reference"
+    rm -r results/reports results/reference
+    mv "$scratch/reports" "$scratch/reference" results
+}
