@@ -25,23 +25,10 @@ internal sealed record ScenarioSnapshot(
     /// <summary>Whether the runs only measure how well the system keeps up with its load.</summary>
     public bool MeasuresLoad { get; init; }
 
-    private IReadOnlyList<string> Sets { get; init; } = [];
-
-    private string? ParamsFile { get; init; }
-
-    private string? RealFile { get; init; }
-
-    private bool IsBesideReal { get; init; }
-
-    private ulong? Seed { get; init; }
-
-    private bool IsSwarm { get; init; }
-
-    private int? SwarmVersion { get; init; }
-
-    private IReadOnlyList<int> Mutations { get; init; } = [];
-
-    private IReadOnlyList<string> Extensions { get; init; } = [];
+    /// <summary>
+    /// The options without their callbacks and kinds, which cannot be sent to another process. Null for the defaults.
+    /// </summary>
+    private LoadOptions? Options { get; init; }
 
     /// <summary>Captures a scenario that has been loaded without errors.</summary>
     public static ScenarioSnapshot Of(
@@ -52,40 +39,28 @@ internal sealed record ScenarioSnapshot(
     ) =>
         new(file, texts, loaded.LoadedHashes)
         {
-            Sets = options.Sets,
-            ParamsFile = options.ParamsFile,
-            RealFile = options.RealFile,
-            IsBesideReal = options.IsBesideReal,
-            Seed = options.Seed,
-            IsSwarm = options.IsSwarm,
-            SwarmVersion = options.SwarmVersion,
-            Mutations = options.Mutations,
-            Extensions = options.Extensions,
+            Options = options with
+            {
+                ReadFile = null!,
+                FileRefusal = null!,
+                Kinds = null!,
+                OnUserCodeLoaded = null,
+            },
         };
 
     /// <summary>Loads the scenario again.</summary>
     public LoadResult Load(KindCatalog kinds) =>
-        ScenarioLoader
-            .Load(
-                File,
-                Texts[File],
-                new LoadOptions
-                {
-                    ReadFile = Texts.GetValueOrDefault,
-                    Kinds = kinds,
-                    Sets = Sets,
-                    ParamsFile = ParamsFile,
-                    RealFile = RealFile,
-                    IsBesideReal = IsBesideReal,
-                    Seed = Seed,
-                    IsSwarm = IsSwarm,
-                    SwarmVersion = SwarmVersion,
-                    Mutations = Mutations,
-                    IsLargeMeant = true,
-                    Extensions = Extensions,
-                    ExtensionsRefused = null,
-                    ExtensionHashes = Hashes,
-                }
-            )
-            .Measuring(Metrics, MeasuresLoad);
+        ScenarioLoader.Load(File, Texts[File], ToLoadOptions(kinds)).Measuring(Metrics, MeasuresLoad);
+
+    /// <summary>Returns the captured options, which allow exactly what the first load has accepted.</summary>
+    public LoadOptions ToLoadOptions(KindCatalog kinds) =>
+        (Options ?? new LoadOptions { ReadFile = _ => null }) with
+        {
+            ReadFile = Texts.GetValueOrDefault,
+            FileRefusal = _ => null,
+            Kinds = kinds,
+            IsLargeMeant = true,
+            ExtensionsRefused = null,
+            ExtensionHashes = Hashes,
+        };
 }

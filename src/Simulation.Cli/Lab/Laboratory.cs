@@ -150,35 +150,31 @@ internal sealed class Laboratory(KindCatalog kinds, Shell? shell = null) : ILabo
             throw new CommandFailure(ExitCode.WrongInput, refusal);
         }
 
-        var options = new LoadOptions
+        LoadOptions options = source.ToLoadOptions(Read) with
         {
-            ReadFile = Read,
             FileRefusal = files.RefusalOf,
             OnUserCodeLoaded = onUserCodeLoaded,
             Kinds = kinds,
-            Sets = source.Sets,
-            ParamsFile = source.ParamsPath,
-            RealFile = source.RealPath,
-            IsBesideReal = source.IsBesideReal,
-            Seed = source.Seed,
-            IsSwarm = source.IsSwarm,
-            SwarmVersion = source.SwarmVersion,
-            Mutations = source.Mutations,
-            IsLargeMeant = source.IsLargeMeant,
-            Extensions = source.Extensions,
-            ExtensionsRefused = source.ExtensionsRefused,
-            ExtensionHashes = source.ExtensionHashes,
         };
         LoadResult loaded = ScenarioLoader.Load(source.Path, Read(source.Path) ?? "", options);
         ScenarioSnapshot? snapshot = loaded.Cells.Any(cell => cell.HasPrograms)
-            ? ScenarioSnapshot.Of(source.Path, source.Texts ?? texts, options, loaded) with
-            {
-                Metrics = source.Metrics,
-                MeasuresLoad = source.MeasuresLoad,
-            }
+            ? SnapshotOf(source, source.Texts ?? texts, options, loaded)
             : null;
         return ToLoadedScenario(loaded.Measuring(source.Metrics, source.MeasuresLoad), texts, snapshot);
     }
+
+    /// <summary>Returns the inputs from which a worker process loads the same cells.</summary>
+    internal static ScenarioSnapshot SnapshotOf(
+        ScenarioSource source,
+        IReadOnlyDictionary<string, string> texts,
+        LoadOptions options,
+        LoadResult loaded
+    ) =>
+        ScenarioSnapshot.Of(source.Path, texts, options, loaded) with
+        {
+            Metrics = source.Metrics,
+            MeasuresLoad = source.MeasuresLoad,
+        };
 
     private LoadedScenario ToLoadedScenario(
         LoadResult loaded,

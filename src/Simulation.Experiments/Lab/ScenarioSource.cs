@@ -80,6 +80,25 @@ public sealed record ScenarioSource
             .. Mutations.Count == 0 ? Array.Empty<string>() : ["--mutate", TrialDraw.Write(Mutations)],
         ];
 
+    /// <summary>Returns the loader's options for these overrides.</summary>
+    internal LoadOptions ToLoadOptions(Func<string, string?> readFile) =>
+        new()
+        {
+            ReadFile = readFile,
+            Sets = Sets,
+            ParamsFile = ParamsPath,
+            RealFile = RealPath,
+            IsBesideReal = IsBesideReal,
+            Seed = Seed,
+            IsSwarm = IsSwarm,
+            SwarmVersion = SwarmVersion,
+            Mutations = Mutations,
+            IsLargeMeant = IsLargeMeant,
+            Extensions = Extensions,
+            ExtensionsRefused = ExtensionsRefused,
+            ExtensionHashes = ExtensionHashes,
+        };
+
     /// <summary>Returns the arguments that pass parameters and extensions to another simlab command.</summary>
     internal static IEnumerable<string> ToArguments(
         IEnumerable<string> sets,
