@@ -153,7 +153,7 @@ internal sealed class FailureReport(HostRequest request, TrialRunner runner)
             {
                 if (Path.HasExtension(name))
                 {
-                    File.WriteAllText(Path.Combine(folder, "history-" + name), text);
+                    AtomicFiles.Replace(Path.Combine(folder, "history-" + name), text);
                 }
             }
 

@@ -1,5 +1,6 @@
 using Simulation.Import.Model;
 using Simulation.Import.Writing;
+using Simulation.Reports.Files;
 using static Simulation.Import.Tests.TestSpan;
 
 namespace Simulation.Import.Tests;
@@ -131,7 +132,7 @@ public sealed class FactsTests : ImportTestBase
     [InlineData("test/web.get-a.csv", "*.csv")]
     public void An_edit_to_the_scenario_or_a_table_is_detected(string edited, string reported)
     {
-        OutputFiles files = new(Folder, "test");
+        OutputFiles files = new(Folder, "test", AtomicFiles.Write);
         ScenarioDraft draft = DraftOf(Import(Traces));
         files.Write(draft);
         File.WriteAllText(
@@ -148,7 +149,7 @@ public sealed class FactsTests : ImportTestBase
     [Fact]
     public void A_new_import_deletes_only_the_tables_that_the_last_one_wrote()
     {
-        OutputFiles files = new(Folder, "test");
+        OutputFiles files = new(Folder, "test", AtomicFiles.Write);
         files.Write(DraftOf(Import(Traces)));
         string own = Write("test/mine.csv", "1ms\n");
 

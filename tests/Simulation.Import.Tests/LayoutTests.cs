@@ -1,5 +1,6 @@
 using Simulation.Import.Model;
 using Simulation.Import.Writing;
+using Simulation.Reports.Files;
 using static Simulation.Import.Tests.TestSpan;
 
 namespace Simulation.Import.Tests;
@@ -195,7 +196,7 @@ public sealed class LayoutTests : ImportTestBase
             Tables = { ["shop/a.csv"] = "2ms", ["shop/missing/b.csv"] = "3ms" },
         };
 
-        Assert.ThrowsAny<IOException>(() => new OutputFiles(Folder, "shop").Write(draft));
+        Assert.ThrowsAny<IOException>(() => new OutputFiles(Folder, "shop", AtomicFiles.Write).Write(draft));
 
         Assert.Single(Directory.GetFiles(Folder, "*", SearchOption.AllDirectories));
         Assert.Equal("1ms", File.ReadAllText(table));

@@ -2,6 +2,7 @@ using System.Reflection;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Output;
 using Simulation.Reports;
+using Simulation.Reports.Files;
 
 namespace Simulation.Cli.Commands;
 
@@ -43,7 +44,17 @@ internal static class ApplicationSamples
         }
 
         (string name, string firstCommand) = Samples.First(sample => TemplateOf(sample.Name) == template);
-        FileOutput.WriteTo(folder, () => Copy($"{Prefix}{name}/", folder));
+        try
+        {
+            FileOutput.WriteTo(folder, () => Copy($"{Prefix}{name}/", folder));
+        }
+        catch (CommandFailure)
+        {
+            // A part of the sample would make the next attempt fail, because the folder exists.
+            StagingFolder.Delete(folder);
+            throw;
+        }
+
         shell.Say(
             $"wrote {folder}; next: cd {ShellArgument.Quote(folder)} && dotnet build && simlab {firstCommand}"
         );
@@ -51,7 +62,7 @@ internal static class ApplicationSamples
 
     private static string TemplateOf(string name) => "dotnet-" + name;
 
-    private static string Copy(string prefix, string folder)
+    private static void Copy(string prefix, string folder)
     {
         var assembly = Assembly.GetExecutingAssembly();
         foreach (string resource in assembly.GetManifestResourceNames())
@@ -61,11 +72,8 @@ internal static class ApplicationSamples
                 string path = Path.Combine(folder, resource[prefix.Length..].Replace('\\', '/'));
                 Directory.CreateDirectory(Path.GetDirectoryName(path)!);
                 using Stream source = assembly.GetManifestResourceStream(resource)!;
-                using FileStream target = File.Create(path);
-                source.CopyTo(target);
+                AtomicFiles.Write(path, source.CopyTo);
             }
         }
-
-        return folder;
     }
 }

@@ -1,12 +1,12 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text;
 using Simulation.Cli.Benchmarks;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Reports;
 using Simulation.Reports.Benchmarks;
+using Simulation.Reports.Files;
 
 namespace Simulation.Cli.Commands;
 
@@ -273,11 +273,13 @@ internal sealed class BenchCommand : Command
 
     private static void WriteResults(string folder, BenchmarkRecord record, string page)
     {
-        Directory.CreateDirectory(folder);
-        File.WriteAllText(Path.Combine(folder, BaselineFile), record.ToJson(), new UTF8Encoding(false));
         string path = Path.Combine(folder, "README.md");
         string previous = File.Exists(path) ? File.ReadAllText(path) : "";
-        File.WriteAllText(path, page + BenchmarkMarkdown.HandWrittenPart(previous), new UTF8Encoding(false));
+        AtomicFiles.WriteInto(
+            folder,
+            (BaselineFile, record.ToJson()),
+            ("README.md", page + BenchmarkMarkdown.HandWrittenPart(previous))
+        );
     }
 
     private static string OptionIfChanged(Option<int> option, int value, int defaultValue) =>

@@ -226,14 +226,7 @@ internal sealed class ExportCommand : Command
     }
 
     private static void Create(string file, Action<Stream> write) =>
-        FileOutput.WriteTo(
-            file,
-            () =>
-            {
-                using FileStream stream = File.Create(file);
-                write(stream);
-            }
-        );
+        FileOutput.WriteTo(file, () => AtomicFiles.Write(file, write));
 
     private static void CheckWorkload(List<string> names, string? workload, bool needsOne)
     {

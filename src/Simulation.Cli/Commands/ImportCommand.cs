@@ -9,6 +9,7 @@ using Simulation.Import.Aspire;
 using Simulation.Import.Writing;
 using Simulation.Kernel.Quantities;
 using Simulation.Reports;
+using Simulation.Reports.Files;
 using Simulation.Scenarios.Format;
 
 namespace Simulation.Cli.Commands;
@@ -240,7 +241,7 @@ internal sealed class ImportCommand : Command
         string name =
             isExample && parsed.GetResult(_name)!.Implicit ? ExampleCapture.Name : parsed.GetValue(_name)!;
         string folder = parsed.GetValue(_out) ?? "";
-        OutputFiles files = new(folder, name);
+        OutputFiles files = new(folder, name, AtomicFiles.Write);
         string[] paths = isExample
             ? [ExampleCapture.Extract(folder, parsed.GetValue(_facts) is null ? files.FactsPath : null)]
             : parsed.GetValue(_paths)!;

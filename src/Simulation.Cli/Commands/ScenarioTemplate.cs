@@ -1,5 +1,7 @@
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Cli.Output;
+using Simulation.Reports.Files;
 
 namespace Simulation.Cli.Commands;
 
@@ -23,11 +25,15 @@ internal static class ScenarioTemplate
     /// </summary>
     public static void Write(Shell shell, ILaboratory laboratory, string name, string path)
     {
-        CommandFailure.Write(path, $"{SchemaLink}{SchemaFile}\n{ReadTemplate(name)}");
+        (string, string) scenario = (path, $"{SchemaLink}{SchemaFile}\n{ReadTemplate(name)}");
         string schema = Path.Combine(Path.GetDirectoryName(path) ?? "", SchemaFile);
-        if (!File.Exists(schema))
+        bool hasSchema = File.Exists(schema);
+        FileOutput.WriteTo(
+            path,
+            () => AtomicFiles.Write(hasSchema ? [scenario] : [scenario, (schema, laboratory.Schema)])
+        );
+        if (!hasSchema)
         {
-            CommandFailure.Write(schema, laboratory.Schema);
             shell.Say($"wrote {schema}");
         }
     }

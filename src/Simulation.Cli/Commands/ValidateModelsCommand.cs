@@ -6,6 +6,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Events;
 using Simulation.KnownAnswers;
 using Simulation.Reports;
+using Simulation.Reports.Files;
 
 namespace Simulation.Cli.Commands;
 
@@ -135,10 +136,10 @@ internal sealed class ValidateModelsCommand : Command
             ids.Length == 0 || ids.Any(id => ReferenceEquals(ValidationCatalog.Find(id), row))
         );
 
-    private static void Write(string folder, ValidationTable table)
-    {
-        Directory.CreateDirectory(folder);
-        File.WriteAllText(Path.Combine(folder, "README.md"), table.ToMarkdown());
-        File.WriteAllText(Path.Combine(folder, "known-answers.csv"), table.ToCsv());
-    }
+    private static void Write(string folder, ValidationTable table) =>
+        AtomicFiles.WriteInto(
+            folder,
+            ("README.md", table.ToMarkdown()),
+            ("known-answers.csv", table.ToCsv())
+        );
 }

@@ -6,6 +6,7 @@ using Simulation.Import.Aspire;
 using Simulation.Import.Input;
 using Simulation.Import.Writing;
 using Simulation.Reports;
+using Simulation.Reports.Files;
 using Simulation.Runtime;
 using Simulation.Scenarios.Problems;
 
@@ -17,7 +18,7 @@ internal sealed class AspireImportRun(Shell shell, ILaboratory laboratory, Aspir
     private const string ScratchPrefix = "simlab-aspire-";
     private const int SkippedShown = 5;
 
-    private readonly OutputFiles _files = new(options.Folder, options.Name);
+    private readonly OutputFiles _files = new(options.Folder, options.Name, AtomicFiles.Write);
 
     public bool OverwritesEdits { get; init; }
 

@@ -1,4 +1,5 @@
 using Simulation.Cli.Output;
+using Simulation.Reports.Files;
 
 namespace Simulation.Cli.Importing;
 
@@ -36,8 +37,7 @@ internal static class ExampleCapture
             {
                 Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
                 using Stream source = typeof(ExampleCapture).Assembly.GetManifestResourceStream(resource)!;
-                using var file = new FileStream(path, FileMode.CreateNew);
-                source.CopyTo(file);
+                AtomicFiles.Write(path, source.CopyTo);
             }
         );
     }

@@ -1,4 +1,5 @@
 using Simulation.Reports;
+using Simulation.Reports.Files;
 using Simulation.Reports.Throughput;
 
 namespace Simulation.Cli.Levels;
@@ -9,8 +10,8 @@ internal static class LevelFiles
     /// <summary>Writes all files to a folder.</summary>
     public static void Write(string folder, string page, IReadOnlyList<LevelResult> results)
     {
-        Directory.CreateDirectory(folder);
-        void Save(string name, string text) => File.WriteAllText(Path.Combine(folder, name), text);
+        List<(string, string)> files = [];
+        void Add(string name, string text) => files.Add((name, text));
         foreach (var family in results.GroupBy(result => result.Setup.Level.Family, StringComparer.Ordinal))
         {
             if (ChartedCurves(family) is { Length: > 0 } curves)
@@ -19,19 +20,20 @@ internal static class LevelFiles
                     $"What each level of {family.Key} sustains at 95% reads",
                     curves
                 );
-                Save(family.Key + ".svg", $"<!-- Made by simlab bench models; see README.md. -->\n{svg}");
+                Add(family.Key + ".svg", $"<!-- Made by simlab bench models; see README.md. -->\n{svg}");
             }
         }
 
         LevelCapacity[] capacities = [.. results.SelectMany(result => result.Capacities)];
         IEnumerable<LevelCapacity> firstSeed = capacities.DistinctBy(one => one.Setup);
-        Save(
+        Add(
             "points.csv",
             ThroughputTable.Csv([.. firstSeed.Where(one => one.Setup.Shards == 1).Select(one => one.Curve)])
         );
-        Save("capacity.csv", CapacityCsv(capacities));
-        Save("costs.csv", CostCsv(results.SelectMany(result => result.Costs)));
-        Save("README.md", page);
+        Add("capacity.csv", CapacityCsv(capacities));
+        Add("costs.csv", CostCsv(results.SelectMany(result => result.Costs)));
+        Add("README.md", page);
+        AtomicFiles.WriteInto(folder, files);
     }
 
     /// <summary>Returns the curve of each level's usual setup, unless it sustains no load.</summary>

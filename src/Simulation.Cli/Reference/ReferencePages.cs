@@ -1,4 +1,3 @@
-using System.Text;
 using Simulation.Checkers;
 using Simulation.Components;
 using Simulation.Reports.Files;
@@ -33,14 +32,8 @@ public static class ReferencePages
 
     /// <summary>Writes the pages to a folder, overwriting existing files.</summary>
     /// <exception cref="IOException">The folder cannot be written.</exception>
-    public static void Write(IReadOnlyList<ReferencePage> pages, string folder)
-    {
-        Directory.CreateDirectory(folder);
-        foreach (ReferencePage page in pages)
-        {
-            File.WriteAllText(Path.Combine(folder, page.File), page.Text, new UTF8Encoding(false));
-        }
-    }
+    public static void Write(IReadOnlyList<ReferencePage> pages, string folder) =>
+        AtomicFiles.WriteInto(folder, pages.Select(page => (page.File, page.Text)));
 
     private static ReferencePage CreateIndexPage(IReadOnlyList<ReferencePage> pages)
     {

@@ -29,11 +29,7 @@ internal sealed class SoftwareTable(
         absent.Where(one => !Strictness.AcceptsMissing(one.Scenario));
 
     /// <summary>Writes the Markdown page to a folder.</summary>
-    public void Write(string folder)
-    {
-        Directory.CreateDirectory(folder);
-        File.WriteAllText(Path.Combine(folder, PageFile), ToMarkdown());
-    }
+    public void Write(string folder) => AtomicFiles.WriteInto(folder, (PageFile, ToMarkdown()));
 
     /// <summary>Returns one line for each row and each skipped scenario. Failures come last.</summary>
     public string ToText()

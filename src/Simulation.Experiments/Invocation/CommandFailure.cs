@@ -1,4 +1,5 @@
 using Simulation.Reports;
+using Simulation.Reports.Files;
 
 namespace Simulation.Cli.Invocation;
 
@@ -22,12 +23,12 @@ public sealed class CommandFailure(ExitCode exit, string message) : Exception(me
         );
     }
 
-    /// <summary>Writes a file, or throws a <see cref="CommandFailure"/> with the reason.</summary>
+    /// <summary>Writes a file atomically, or throws a <see cref="CommandFailure"/> with the reason.</summary>
     public static void Write(string path, string text)
     {
         try
         {
-            File.WriteAllText(path, text);
+            AtomicFiles.Write((path, text));
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {

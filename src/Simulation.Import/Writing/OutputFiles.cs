@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Simulation.Import.Input;
-using Simulation.Reports.Files;
 
 namespace Simulation.Import.Writing;
 
@@ -10,7 +9,12 @@ namespace Simulation.Import.Writing;
 /// </summary>
 /// <param name="folder">The output folder, or an empty string for the current one.</param>
 /// <param name="name">The scenario's name.</param>
-internal sealed partial class OutputFiles(string folder, string name)
+/// <param name="writeAll">Writes either all of the given files or none.</param>
+internal sealed partial class OutputFiles(
+    string folder,
+    string name,
+    Action<IReadOnlyList<(string Path, string Text)>> writeAll
+)
 {
     public string ScenarioPath => Path.Combine(folder, name + ".yaml");
 
@@ -58,7 +62,7 @@ internal sealed partial class OutputFiles(string folder, string name)
         );
         string text = draft.Text.ToString();
         string checksums = $"{Checksum(text)} {Checksum(string.Concat(draft.Tables.Values))}";
-        AtomicFiles.Write([
+        writeAll([
             .. draft.Tables.Select(table => (Resolve(table.Key), table.Value)),
             (ScenarioPath, $"{text}# Checksums, to detect edits: {checksums}\n"),
         ]);
@@ -81,7 +85,7 @@ internal sealed partial class OutputFiles(string folder, string name)
             return false;
         }
 
-        AtomicFiles.Write((FactsPath, text));
+        writeAll([(FactsPath, text)]);
         return true;
     }
 

@@ -25,8 +25,7 @@ internal static class LatestLink
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            File.Delete(latest);
-            File.WriteAllText(latest, Path.GetFileName(result) + "\n");
+            AtomicFiles.Replace(latest, Path.GetFileName(result) + "\n");
         }
     }
 

@@ -176,6 +176,6 @@ internal sealed record StorageManifest(IReadOnlyList<HistoryEntry> Histories, bo
             return;
         }
 
-        AtomicFiles.Write((path, text));
+        AtomicFiles.Replace(path, text);
     }
 }

@@ -42,8 +42,7 @@ public sealed partial class GateTests
     public void Code_that_interprets_a_scenario_opens_no_file_and_starts_no_program() =>
         Assert.Equal(
             [
-                // The test package starts the simulator and stores its report.
-                "Simlab.Testing.Host/FailureReport.cs",
+                // The test package starts the simulator.
                 "Simlab.Testing/HostProcess.cs",
                 "Simlab.Testing/Simulate.cs",
                 "Simlab.Testing/TestProject.cs",

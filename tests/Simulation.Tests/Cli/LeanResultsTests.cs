@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.IO.Compression;
 using Simulation.Cli;
 using Simulation.Cli.Invocation;
@@ -164,36 +163,21 @@ public sealed class LeanResultsTests : IDisposable
     [SlowFact]
     public void A_full_disk_loses_no_finished_run()
     {
-        string disk = Directory.CreateDirectory(Path.Combine(_folder, "disk")).FullName;
-        if (
-            !OperatingSystem.IsLinux()
-            || !Environment.IsPrivilegedProcess
-            || !Execute("mount", "-t", "tmpfs", "-o", "size=5m", "tmpfs", disk)
-        )
-        {
-            Assert.Skip("this machine does not allow mounting a small file system");
-        }
+        string disk = Path.Combine(_folder, "disk");
+        using var mounted = Mount.SmallDisk(disk, "5m");
 
-        try
-        {
-            (int exit, _, string error) = Simlab("run", Write("raft", Large), "--seeds", "3", "--out", disk);
-            string latest = Path.Combine(disk, "lean", "latest");
-            string[] runs = Directory.GetDirectories(Path.Combine(latest, "runs"));
+        (int exit, _, string error) = Simlab("run", Write("raft", Large), "--seeds", "3", "--out", disk);
+        string latest = Path.Combine(disk, "lean", "latest");
+        string[] runs = Directory.GetDirectories(Path.Combine(latest, "runs"));
 
-            Assert.Equal(74, exit);
-            Assert.Contains("omitted", error, StringComparison.Ordinal);
-            Assert.Equal(3, runs.Length);
-            Assert.All(
-                runs.Append(latest),
-                run =>
-                    Assert.EndsWith("</html>", Read(run, "report.html").TrimEnd(), StringComparison.Ordinal)
-            );
-            Assert.All(runs, run => Assert.Equal(0, Simlab("check", run, "--model", "linearizable").Exit));
-        }
-        finally
-        {
-            Execute("umount", disk);
-        }
+        Assert.Equal(74, exit);
+        Assert.Contains("omitted", error, StringComparison.Ordinal);
+        Assert.Equal(3, runs.Length);
+        Assert.All(
+            runs.Append(latest),
+            run => Assert.EndsWith("</html>", Read(run, "report.html").TrimEnd(), StringComparison.Ordinal)
+        );
+        Assert.All(runs, run => Assert.Equal(0, Simlab("check", run, "--model", "linearizable").Exit));
     }
 
     private static string Scenario(string protocol, string rate) =>
@@ -219,13 +203,6 @@ public sealed class LeanResultsTests : IDisposable
 
     private static (int Exit, string Output, string Error) Simlab(params string[] words) =>
         SimlabProcessTests.Simlab(words);
-
-    private static bool Execute(string program, params string[] arguments)
-    {
-        using Process process = Process.Start(program, arguments);
-        process.WaitForExit();
-        return process.ExitCode == 0;
-    }
 
     private string Write(string protocol, string rate)
     {

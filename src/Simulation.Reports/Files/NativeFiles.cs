@@ -1,0 +1,126 @@
+using System.Runtime.InteropServices;
+using System.Text;
+
+namespace Simulation.Reports.Files;
+
+/// <summary>The file system operations that .NET lacks.</summary>
+internal static class NativeFiles
+{
+    private const int LinkDepthMax = 40;
+    private const int PathBytesMax = 4096;
+
+    /// <summary>
+    /// Returns the file to which a path's symbolic links lead. The file need not exist. Returns null if the path names
+    /// a device or an open descriptor, as <c>/dev/stdout</c> does even if it is redirected to a file.
+    /// </summary>
+    public static string? FollowLinks(string path)
+    {
+        string file = Path.GetFullPath(path);
+        for (int depth = 0; depth < LinkDepthMax; depth++)
+        {
+            string folder = RealPathOf(Path.GetDirectoryName(file) ?? file);
+            if (
+                folder is "/dev" or "/dev/fd"
+                || folder.StartsWith("/proc/", StringComparison.Ordinal)
+                || file.StartsWith(@"\\.\", StringComparison.Ordinal)
+            )
+            {
+                return null;
+            }
+
+            file = Path.Combine(folder, Path.GetFileName(file));
+            if (new FileInfo(file).LinkTarget is not { } target)
+            {
+                return file;
+            }
+
+            file = Path.Combine(folder, target);
+        }
+
+        throw new IOException($"{path} has too many levels of symbolic links");
+    }
+
+    /// <summary>Gives a file a second name with a hard link, or copies it if the file system has none.</summary>
+    public static void LinkOrCopy(string existing, string path)
+    {
+        // If the file system ignores case, both paths may name the same file, so the link is made first.
+        string link = Path.Combine(Path.GetDirectoryName(path)!, $".simlab-{Path.GetRandomFileName()}");
+        try
+        {
+            bool isLinked = OperatingSystem.IsWindows()
+                ? CreateHardLink(link, existing, 0) != 0
+                : Link(ToNative(existing), ToNative(link)) == 0;
+            if (!isLinked)
+            {
+                File.Copy(existing, link);
+            }
+
+            File.Move(link, path, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(link);
+        }
+    }
+
+    /// <summary>Copies a file's Unix permissions, and on Linux its owner. Returns false if that is refused.</summary>
+    public static bool TryCopyAccess(string source, string target)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return true;
+        }
+
+        try
+        {
+            File.SetUnixFileMode(target, File.GetUnixFileMode(source));
+            return !OperatingSystem.IsLinux() || TryCopyOwner(source, target);
+        }
+        catch (Exception refused)
+            when (refused is IOException or UnauthorizedAccessException or EntryPointNotFoundException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Uses <c>statx</c>, whose result has the same layout on every architecture.</summary>
+    private static bool TryCopyOwner(string source, string target)
+    {
+        const int CurrentFolder = -100;
+        const uint UserAndGroup = 0x18;
+        uint[] status = new uint[64];
+        return Statx(CurrentFolder, ToNative(source), flags: 0, UserAndGroup, status) == 0
+            && ChangeOwner(ToNative(target), user: status[5], group: status[6]) == 0;
+    }
+
+    /// <summary>.NET removes <c>..</c> from a path as text, which is wrong after a link to a folder.</summary>
+    private static string RealPathOf(string folder)
+    {
+        byte[] resolved = new byte[PathBytesMax];
+        return OperatingSystem.IsWindows() || RealPath(ToNative(folder), resolved) == 0
+            ? Path.GetFullPath(folder)
+            : Encoding.UTF8.GetString(resolved, 0, Array.IndexOf(resolved, (byte)0));
+    }
+
+    private static byte[] ToNative(string path) => Encoding.UTF8.GetBytes(path + '\0');
+
+    [DllImport("libc", EntryPoint = "realpath")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern nint RealPath(byte[] path, [Out] byte[] resolved);
+
+    [DllImport("libc", EntryPoint = "statx")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Statx(int folder, byte[] path, int flags, uint mask, [Out] uint[] status);
+
+    [DllImport("libc", EntryPoint = "chown")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int ChangeOwner(byte[] path, uint user, uint group);
+
+    [DllImport("libc", EntryPoint = "link")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Link(byte[] existing, byte[] path);
+
+    [DllImport("kernel32", EntryPoint = "CreateHardLinkW", CharSet = CharSet.Unicode)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    private static extern int CreateHardLink(string path, string existing, nint security);
+}
