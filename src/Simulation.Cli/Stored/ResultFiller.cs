@@ -37,10 +37,11 @@ internal sealed class ResultFiller(StoredRun run, StoredRunRepeater repeater)
         StagingFolder staging = new(run.Folder, $"{Environment.ProcessId}");
         try
         {
-            foreach (string file in compressed)
+            foreach (
+                var equal in compressed.GroupBy(file => run.HashOf(file) ?? file, StringComparer.Ordinal)
+            )
             {
-                using Stream content = HistoryFiles.Open(run.FindHistory(file)!);
-                Add(staging, file, content.CopyTo);
+                Decompress(staging, equal.First(), equal.Skip(1));
             }
 
             if (needsRepeat)
@@ -85,19 +86,21 @@ internal sealed class ResultFiller(StoredRun run, StoredRunRepeater repeater)
 
     private void AddHistories(StagingFolder staging, RunResult result)
     {
-        Dictionary<string, string> hashes = new(StringComparer.Ordinal);
-        foreach (WorkloadOutcome workload in result.Workloads)
-        {
-            string file = HistoryFiles.NameOf(result, workload);
-            if (run.Find(file) is null)
-            {
-                Add(staging, file, stream => hashes[file] = HistoryFiles.Write(workload.Told, stream));
-            }
-        }
-
+        string[] missing =
+        [
+            .. result
+                .Workloads.Select(one => HistoryFiles.NameOf(result, one))
+                .Where(file => run.Find(file) is null),
+        ];
+        Dictionary<string, string> written = missing is []
+            ? []
+            : HistoryFiles.Write(staging.Path, result, leanBytesMax: null);
+        Array.ForEach(missing, file => Publish(staging, file));
         if (run.Manifest is null)
         {
-            StorageManifest.Of(result, hashes).Write(run.Folder);
+            StorageManifest
+                .Of(result, missing.ToDictionary(file => file, file => written[file], StringComparer.Ordinal))
+                .Write(run.Folder);
         }
     }
 
@@ -117,14 +120,17 @@ internal sealed class ResultFiller(StoredRun run, StoredRunRepeater repeater)
         ];
     }
 
-    private void Add(StagingFolder staging, string file, Action<Stream> write)
+    /// <summary>Decompresses a history, and links the histories with the same content to it.</summary>
+    private void Decompress(StagingFolder staging, string file, IEnumerable<string> equalFiles)
     {
-        using (FileStream stream = File.Create(Path.Combine(staging.Path, file)))
-        {
-            write(stream);
-        }
-
+        using Stream content = HistoryFiles.Open(run.FindHistory(file)!);
+        AtomicFiles.Write(Path.Combine(staging.Path, file), content.CopyTo);
         Publish(staging, file);
+        foreach (string equal in equalFiles)
+        {
+            NativeFiles.LinkOrCopy(Path.Combine(run.Folder, file), Path.Combine(staging.Path, equal));
+            Publish(staging, equal);
+        }
     }
 
     private void Publish(StagingFolder staging, string file)

@@ -68,8 +68,11 @@ internal static class HistoryFiles
             ? new GZipStream(File.OpenRead(path), CompressionMode.Decompress)
             : File.OpenRead(path);
 
-    /// <summary>Writes the history of each workload into a folder.</summary>
-    /// <param name="folder">The run's folder.</param>
+    /// <summary>
+    /// Writes the history of each workload into a folder. A workload's file also has the operations of the workloads
+    /// that share its data, so equal histories are hard links to one file.
+    /// </summary>
+    /// <param name="folder">The run's staging folder.</param>
     /// <param name="leanBytesMax">For a lean result, the size past which compressed histories are omitted.</param>
     /// <returns>The SHA-256 hash of each uncompressed history by file name, including the omitted ones.</returns>
     /// <exception cref="IOException">The files cannot be written, or would not fit on the disk.</exception>
@@ -79,36 +82,31 @@ internal static class HistoryFiles
             run.Workloads.Sum(workload => (long)workload.History.Operations.Count)
             <= UncompressedOperationsMax;
         long? bytesLeft = isSmall ? null : leanBytesMax;
-
-        // A workload's file also has the operations of the workloads that share its data.
-        long operations = run.Workloads.Sum(workload => (long)workload.Told.Operations.Count);
-        DiskSpace.Require(folder, bytesLeft is null ? operations * BytesPerOperation : 0);
         Dictionary<string, string> hashes = new(StringComparer.Ordinal);
-        Dictionary<object, string> omitted = new(ReferenceEqualityComparer.Instance);
+        Dictionary<object, string> hashByOperations = new(ReferenceEqualityComparer.Instance);
+        Dictionary<string, string> pathByHash = new(StringComparer.Ordinal);
         foreach (WorkloadOutcome workload in run.Workloads)
         {
             string name = NameOf(run, workload);
-            if (bytesLeft is not { } limit)
+            string path = Path.Combine(folder, bytesLeft is null ? name : CompressedName(name));
+            if (!hashByOperations.TryGetValue(workload.Told.Operations, out string? hash))
             {
-                using FileStream file = File.Create(Path.Combine(folder, name));
-                hashes[name] = Write(workload.Told, file);
-            }
-            else if (omitted.TryGetValue(workload.Told.Operations, out string? known))
-            {
-                hashes[name] = known;
-            }
-            else
-            {
-                (hashes[name], long? bytes) = WriteCompressed(
-                    workload.Told,
-                    Path.Combine(folder, CompressedName(name)),
-                    limit
-                );
-                bytesLeft -= bytes ?? 0;
-                if (bytes is null)
+                // An earlier attempt may have left a link, through which a write would change other files.
+                File.Delete(path);
+                (hash, long? bytes) = bytesLeft is { } limit
+                    ? WriteCompressed(workload.Told, path, limit)
+                    : WriteUncompressed(workload.Told, path);
+                hashByOperations.Add(workload.Told.Operations, hash);
+                if (bytes is not null && pathByHash.TryAdd(hash, path))
                 {
-                    omitted.Add(workload.Told.Operations, hashes[name]);
+                    bytesLeft -= bytes;
                 }
+            }
+
+            hashes[name] = hash;
+            if (pathByHash.TryGetValue(hash, out string? first) && first != path)
+            {
+                NativeFiles.LinkOrCopy(first, path);
             }
         }
 
@@ -120,6 +118,13 @@ internal static class HistoryFiles
 
     private static string CompressedName(string name) =>
         FileName.Within(Path.GetFileNameWithoutExtension(name), Path.GetExtension(name) + CompressedSuffix);
+
+    private static (string Hash, long? Bytes) WriteUncompressed(History history, string path)
+    {
+        DiskSpace.Require(Path.GetDirectoryName(path)!, (long)history.Operations.Count * BytesPerOperation);
+        using FileStream file = File.Create(path);
+        return (Write(history, file), file.Position);
+    }
 
     /// <summary>Returns the hash and the file's size. If the file exceeds the limit, it is deleted.</summary>
     private static (string Hash, long? Bytes) WriteCompressed(History history, string path, long bytesMax)
