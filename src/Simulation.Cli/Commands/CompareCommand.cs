@@ -418,6 +418,7 @@ internal sealed class CompareCommand : Command
                 {
                     Tests = GateOutput.Tests(checks, advice),
                     Csv = () => ComparisonTexts.Csv(comparisons),
+                    IsPartial = shortfall is not null,
                 },
                 parsed.GetValue(_quiet)
             );

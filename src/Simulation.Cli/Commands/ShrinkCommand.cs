@@ -118,7 +118,10 @@ internal sealed class ShrinkCommand : Command
     private void WriteResult(ParseResult parsed, string name, ShrinkSummary summary)
     {
         string path = parsed.GetValue(_file) ?? FileName.Within(FileName.Of(name), ".shrunk.yaml");
-        if (FileOutput.WriteFile(_shell, path, summary.FileText))
+
+        // A search that reaches its time limit has succeeded, so only an interrupt makes the result partial.
+        path = PartialOutput.WriteScenario(_shell, path, summary.FileText, _shell.IsInterrupted);
+        if (path != "-")
         {
             _output.Read(parsed, _shell).Print(summary.ToReport(path));
         }

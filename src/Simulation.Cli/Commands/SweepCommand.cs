@@ -382,14 +382,14 @@ internal sealed class SweepCommand : Command
             : isIncomplete && summary.Exit == ExitCode.Held ? ExitCode.Unknown
             : summary.Exit;
         string folder = Path.Combine(parsed.GetValue(_outFolder)!, FileName.Of(plan.Name));
-        string table = Path.Combine(folder, $"sweep-{plan.Id}.csv");
-        FileOutput.WriteTo(table, () => SweepTable.Save(table, SweepTable.Write(plan, results)));
+        string table = SweepTable.Save(_shell, folder, plan, results, trials);
         _output
             .Read(parsed, _shell)
             .Print(
                 new CommandReport(summary.ToDocument(table), () => JsonText.Line(summary.ToJson(exit)))
                 {
                     Tests = SweepTestReport.Of(plan, results, trials),
+                    IsPartial = isIncomplete && _shell.Stop.IsStopped,
                 }
             );
         if (isIncomplete)

@@ -15,6 +15,9 @@ internal sealed record CommandReport(Document Document, Func<string> Json)
 
     /// <summary>Returns the CSV output. Null if the command has none.</summary>
     public Func<string>? Csv { get; init; }
+
+    /// <summary>Whether an interrupt or the time limit stopped the command before it finished.</summary>
+    public bool IsPartial { get; init; }
 }
 
 /// <summary>Prints the result of a command in the requested output format.</summary>
@@ -53,7 +56,7 @@ internal sealed class ReportPrinter(Shell shell, string format)
                 _ => "",
             }
         );
-        WritePage(() => HtmlRenderer.Render(result.Document));
+        WritePage(() => HtmlRenderer.Render(result.Document), result.IsPartial);
     }
 
     /// <summary>Prints lines, in colour if the format has it.</summary>
@@ -61,11 +64,12 @@ internal sealed class ReportPrinter(Shell shell, string format)
         shell.Print(lines, format == OutputFormat.Human ? Color : null);
 
     /// <summary>Writes the HTML page if <c>--html</c> was given.</summary>
-    public void WritePage(Func<string> page)
+    /// <param name="isPartial">Whether work is missing. That is always assumed after an interrupt.</param>
+    public void WritePage(Func<string> page, bool isPartial)
     {
         if (HtmlFile is { } file)
         {
-            FileOutput.WriteFile(shell, file, page());
+            PartialOutput.WritePage(shell, file, page(), isPartial || shell.IsInterrupted);
         }
     }
 }

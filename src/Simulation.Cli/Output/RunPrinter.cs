@@ -86,7 +86,7 @@ internal sealed class RunPrinter
 
         if (scenarios is [(_, { } only, _)])
         {
-            _printer.WritePage(() => HtmlReport.Write(only));
+            _printer.WritePage(() => HtmlReport.Write(only), isPartial: only.MissingRuns > 0);
         }
     }
 

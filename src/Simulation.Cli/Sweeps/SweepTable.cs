@@ -1,5 +1,7 @@
 using System.Text;
 using Simulation.Campaigns;
+using Simulation.Cli.Invocation;
+using Simulation.Cli.Output;
 using Simulation.Reports.Files;
 using Simulation.Scenarios.Search;
 
@@ -39,19 +41,33 @@ internal static class SweepTable
         return text.ToString();
     }
 
-    /// <summary>Replaces the file atomically by writing a temporary file and renaming it.</summary>
-    public static void Save(string path, string text)
+    /// <summary>Writes the table and returns its path. A partial table never replaces a complete one.</summary>
+    /// <param name="trials">The number of trials in the complete sweep.</param>
+    /// <exception cref="CommandFailure">The write failed.</exception>
+    public static string Save(Shell shell, string folder, SweepPlan plan, Results results, int trials)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        try
-        {
-            File.WriteAllText(path + ".part", text);
-            File.Move(path + ".part", path, overwrite: true);
-        }
-        catch (IOException)
-        {
-            File.Delete(path + ".part");
-            throw;
-        }
+        string usual = Path.Combine(folder, $"sweep-{plan.Id}.csv");
+        return FileOutput.WriteTo(
+            usual,
+            () =>
+            {
+                Directory.CreateDirectory(folder);
+                string path =
+                    results.Recorded.Length < trials
+                        ? PartialOutput.ChoosePath(shell, usual, old => CountRows(old) >= trials)
+                        : usual;
+                AtomicFiles.Replace(path, Write(plan, results));
+                if (path == usual)
+                {
+                    File.Delete(PartialOutput.PathBeside(usual));
+                }
+
+                return path;
+            }
+        );
     }
+
+    /// <summary>Counts the rows after the header. A line break between quotes is part of a cell.</summary>
+    private static int CountRows(string csv) =>
+        csv.Split('"').Where((_, index) => index % 2 == 0).Sum(part => part.AsSpan().Count('\n')) - 1;
 }

@@ -110,6 +110,7 @@ internal sealed class ScenarioWork
         {
             return new ResultsFolder(root, _scenario.Name, name)
             {
+                IsInterrupted = () => _stop.IsInterrupted,
                 IsLean = index => _settings.Storage.IsLean(Runs[index]),
                 DiagramsOf = index => _outcomes[index]?.EventLog?.Diagrams,
             };
@@ -254,7 +255,9 @@ internal sealed class ScenarioWork
         _folder is null ? null
         : Runs.Count == 1 ? WriteToResults(() => _folder.Complete(report, meta))
         : kept.Count == 0 ? null
-        : WriteToResults(() => _folder.Complete(kept, meta, report.MissingRuns));
+        : WriteToResults(() =>
+            _folder.Complete(kept, meta, report.MissingRuns + report.Runs.Count - kept.Count)
+        );
 
     private JsonMap BuildMetadata(TimeSpan startedAt) =>
         new JsonMap()

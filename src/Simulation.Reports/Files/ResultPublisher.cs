@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Simulation.Reports.Json;
 using Simulation.Scenarios.Running;
 
@@ -6,34 +7,38 @@ namespace Simulation.Reports.Files;
 /// <summary>
 /// Moves a staged result to its final folder without losing stored data. A folder with other fingerprints is left
 /// alone, and the result takes the next free name, such as <c>7f3c91-2</c>. A folder with the same fingerprints gets
-/// the new files, and keeps those that the new result lacks.
+/// the new files, and keeps those that the new result lacks, unless that would replace a complete result with a
+/// partial one.
 /// </summary>
 internal static class ResultPublisher
 {
     /// <summary>Publishes a result and returns its folder.</summary>
-    /// <param name="staged">The complete result.</param>
+    /// <param name="staged">The folder with all files of the result.</param>
     /// <param name="preferred">The folder that is named after the result's id.</param>
     /// <param name="runs">The result's runs.</param>
+    /// <param name="isPartial">Whether the result may lack runs or diagrams.</param>
     /// <exception cref="IOException">The files cannot be moved.</exception>
-    public static string Publish(string staged, string preferred, IReadOnlyList<RunResult> runs)
+    public static string Publish(
+        string staged,
+        string preferred,
+        IReadOnlyList<RunResult> runs,
+        bool isPartial
+    )
     {
         // The fingerprint of a run on real systems says nothing about its data.
         bool isRepeatable = runs.All(run => run.IsRepeatable);
-        for (int number = 1; ; number++)
-        {
-            string target = number == 1 ? preferred : $"{preferred}-{number}";
-            if (TryMove(staged, target))
-            {
-                return target;
-            }
-
-            if (isRepeatable && Has(target, runs))
-            {
-                Merge(staged, target);
-                return target;
-            }
-        }
+        return NamesFrom(preferred)
+            .First(target =>
+                TryMove(staged, target) || (isRepeatable && TryMerge(staged, target, runs, isPartial))
+            );
     }
+
+    /// <summary>Moves a folder to the preferred name or the next free one, and returns its path.</summary>
+    public static string MoveToFreeName(string folder, string preferred) =>
+        NamesFrom(preferred).First(target => TryMove(folder, target));
+
+    private static IEnumerable<string> NamesFrom(string preferred) =>
+        Enumerable.InfiniteSequence(2, 1).Select(number => $"{preferred}-{number}").Prepend(preferred);
 
     /// <summary>Returns false if the name is taken, possibly by a process that is publishing concurrently.</summary>
     private static bool TryMove(string staged, string target)
@@ -49,25 +54,20 @@ internal static class ResultPublisher
         }
     }
 
-    private static bool Has(string folder, IReadOnlyList<RunResult> runs) =>
-        StoredJson
-            .Read<List<string>>(
-                Path.Combine(folder, "result.json"),
-                root =>
-                {
-                    ReportJson.CheckFormat(root);
-                    return
-                    [
-                        .. root.GetProperty("runs")
-                            .EnumerateArray()
-                            .Select(run => $"{run.Text("id")} {run.Text("fingerprint")}"),
-                    ];
-                }
-            )
-            ?.SequenceEqual(
-                runs.Select(run => $"{run.Id} {Figures.Hash(run.Fingerprint)}"),
-                StringComparer.Ordinal
-            ) == true;
+    private static bool TryMerge(string staged, string target, IReadOnlyList<RunResult> runs, bool isPartial)
+    {
+        if (
+            StoredJson
+                .Read(Path.Combine(target, "result.json"), StoredSummary.Of)
+                ?.MayBeReplacedBy(runs, isPartial) != true
+        )
+        {
+            return false;
+        }
+
+        Merge(staged, target);
+        return true;
+    }
 
     /// <summary>Replaces each file atomically, so that the folder is a complete result at every moment.</summary>
     private static void Merge(string staged, string target)
@@ -90,5 +90,29 @@ internal static class ResultPublisher
         }
 
         StorageManifest.Refresh(target);
+    }
+
+    /// <summary>The id and fingerprint of each run in a stored result, and whether it has all planned runs.</summary>
+    private sealed record StoredSummary(IReadOnlyList<string> Runs, bool IsComplete)
+    {
+        public static StoredSummary Of(JsonElement root)
+        {
+            ReportJson.CheckFormat(root);
+            return new(
+                [
+                    .. root.GetProperty("runs")
+                        .EnumerateArray()
+                        .Select(run => $"{run.Text("id")} {run.Text("fingerprint")}"),
+                ],
+                !root.TryGetProperty("missing_runs", out _)
+            );
+        }
+
+        public bool MayBeReplacedBy(IReadOnlyList<RunResult> runs, bool isPartial) =>
+            !(isPartial && IsComplete)
+            && Runs.SequenceEqual(
+                runs.Select(run => $"{run.Id} {Figures.Hash(run.Fingerprint)}"),
+                StringComparer.Ordinal
+            );
     }
 }

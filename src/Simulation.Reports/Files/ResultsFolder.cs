@@ -60,6 +60,9 @@ public sealed class ResultsFolder
     /// <summary>Returns the diagrams of the run with an index, or null to build them from its event log.</summary>
     internal Func<int, IReadOnlyList<SpaceTimeDiagram>?> DiagramsOf { get; init; } = _ => null;
 
+    /// <summary>Returns whether the command was interrupted, which can cut a finished run's diagrams short.</summary>
+    internal Func<bool> IsInterrupted { get; init; } = () => false;
+
     /// <summary>The limit on the compressed histories of each lean run.</summary>
     internal long LeanBytesMax { get; init; } = HistoryFiles.LeanBytesMax;
 
@@ -152,9 +155,16 @@ public sealed class ResultsFolder
             }
         );
         string preferred = Path.Combine(_scenarioFolder, report.Id);
-        string target = ResultPublisher.Publish(_stagingPath, preferred, report.Runs);
+        var copied = CopiedLatest.Find(_scenarioFolder);
+        string target = ResultPublisher.Publish(
+            _stagingPath,
+            preferred,
+            report.Runs,
+            isPartial: missingRuns > 0 || IsInterrupted()
+        );
+        string? formerLatest = copied?.MoveAside(_stagingFolder.Path);
         LatestLink.Update(target, _stagingFolder.Path);
-        Notes = [.. NotesOn(target, preferred)];
+        Notes = [.. NotesOn(target, preferred, formerLatest)];
         Discard();
         return target;
     }
@@ -172,8 +182,13 @@ public sealed class ResultsFolder
     private string CreateRunDirectory(int index) =>
         Directory.CreateDirectory(Path.Combine(_stagingPath, UnfinishedFolder, $"{index}")).FullName;
 
-    private IEnumerable<string> NotesOn(string target, string preferred)
+    private IEnumerable<string> NotesOn(string target, string preferred, string? formerLatest)
     {
+        if (formerLatest is not null)
+        {
+            yield return $"'{LatestLink.Name}' was a folder instead of a link, so it is kept as {formerLatest}";
+        }
+
         if (target != preferred)
         {
             yield return $"the earlier result with this id differs, so it is kept in {preferred}, where commands "

@@ -56,6 +56,20 @@ public sealed class ResultsFolderTests : IDisposable
     }
 
     [Fact]
+    public void An_interrupted_command_does_not_update_a_complete_result()
+    {
+        string Publish(bool isInterrupted) =>
+            new ResultsFolder(_root, "test", "7") { IsInterrupted = () => isInterrupted }.Complete(
+                new Report(SampleRuns.Matrix(42)),
+                new JsonMap()
+            );
+
+        string complete = Publish(isInterrupted: false);
+
+        Assert.Equal(complete + "-2", Publish(isInterrupted: true));
+    }
+
+    [Fact]
     public void A_single_run_is_stored_without_a_runs_subfolder()
     {
         ResultsFolder folder = new(_root, "one", "1");
