@@ -72,6 +72,10 @@ internal sealed class CapacityCommand : Command
         "-q"
     );
     private readonly Option<ulong?> _seed = CommonOptions.SeedOption();
+    private readonly SeedsFlag _seeds = new(
+        "Repeat the search under the seeds A to B, or under N consecutive seeds that start at the scenario's. "
+            + "Default: 1."
+    );
     private readonly OutputFlags _output = new(OutputFormat.OfVerdicts);
     private readonly ScenarioFlags _scenario = new();
     private readonly BatchFlags _batch = new();
@@ -88,7 +92,7 @@ internal sealed class CapacityCommand : Command
             [_fault, _errorsMax, _abortsMax, _p99Max, _measured, _stall, .. _batch.All],
             Add
         );
-        Array.ForEach<Option>([_seed, .. _scenario.All, _quiet, .. _output.All], Add);
+        Array.ForEach<Option>([_seed, _seeds.Option, .. _scenario.All, _quiet, .. _output.All], Add);
         SetAction(parsed => (int)Run(parsed));
     }
 
@@ -132,7 +136,8 @@ internal sealed class CapacityCommand : Command
         CapacityOptions options = ReadOptions(parsed);
         BatchRunner runner = _batch.Start(parsed, _shell, !parsed.GetValue(_quiet));
         ScenarioSource source = CreateSource(parsed, parsed.GetValue(_file)!);
-        LoadedScenario scenario = _laboratory.Load(source);
+        SeedChoice? seeds = _seeds.Read(parsed);
+        LoadedScenario scenario = SeedSeries.Load(_laboratory, source, seeds);
         scenario.PrintProblems(_shell);
         if (scenario.ProblemCount > 0)
         {
@@ -140,7 +145,7 @@ internal sealed class CapacityCommand : Command
         }
 
         RejectApplications(scenario);
-        List<PlannedRun> designs = [.. scenario.Runs.DistinctBy(run => string.Join('\n', run.Cell))];
+        List<PlannedRun> designs = SeedSeries.RunsByCell(scenario, seeds);
         List<CapacityFault?> faults = FindFaults(
             options.Fault,
             designs,
@@ -166,7 +171,12 @@ internal sealed class CapacityCommand : Command
             new CapacityReport(
                 scenario.Name,
                 options.Fault,
-                searches.ConvertAll(search => search.Result(runs.StopReason))
+                searches.ConvertAll(search =>
+                    search.Result(runs.StopReason) with
+                    {
+                        ShowsSeed = seeds?.Count > 1,
+                    }
+                )
             )
             {
                 Command = CommandText.Without(parsed, [.. _output.Names, "--jobs", "--time-limit"]),
@@ -264,6 +274,7 @@ internal sealed class CapacityCommand : Command
                 )
                 {
                     Tests = CapacityDocument.Tests(report),
+                    IsPartial = _shell.Stop.IsStopped,
                 }
             );
         return exit;

@@ -58,6 +58,10 @@ internal sealed class SurveyCommand : Command
         "List the faults without trying them."
     );
     private readonly Option<ulong?> _seed = CommonOptions.SeedOption();
+    private readonly SeedsFlag _seeds = new(
+        "Repeat the survey under the seeds A to B, or under N consecutive seeds that start at the scenario's. "
+            + "Default: 1."
+    );
     private readonly Option<string> _outFolder = CommonOptions.OutOption();
     private readonly Option<bool> _noReport = CommonOptions.Flag(
         "--no-report",
@@ -85,6 +89,7 @@ internal sealed class SurveyCommand : Command
             _all,
             _list,
             _seed,
+            _seeds.Option,
             .. _scenario.All,
             _outFolder,
             _noReport,
@@ -110,30 +115,28 @@ internal sealed class SurveyCommand : Command
         SurveySettings settings = _settings.Read(parsed);
         BatchRunner runner = _batch.Start(parsed, _shell);
         ScenarioSource source = CreateSource(parsed);
-        LoadedScenario scenario = _laboratory.Load(source);
+        SeedChoice? seeds = _seeds.Read(parsed);
+        LoadedScenario scenario = SeedSeries.Load(_laboratory, source, seeds);
         scenario.PrintProblems(_shell, printer.Format == OutputFormat.GitHub);
         if (scenario.ProblemCount > 0)
         {
             return ExitCode.WrongInput;
         }
 
-        // A matrix may list several seeds for each cell. The survey uses the first.
         SurveyPlan[] plans =
         [
-            .. scenario
-                .Runs.DistinctBy(run => string.Join('\n', run.Cell))
-                .Select(run => new SurveyPlan(run, settings)),
+            .. SeedSeries.RunsByCell(scenario, seeds).Select(run => new SurveyPlan(run, settings)),
         ];
         CheckWorkloads(rules, plans);
         DerivedRuns runs = new(runner, _laboratory, source);
-        Surveyor surveyor = new(_laboratory, source, runs);
+        Surveyor surveyor = new(_laboratory, source, runs) { ShowsSeeds = seeds?.Count > 1 };
         IReadOnlyList<SurveyTarget> targets = surveyor.FindTargets(
             plans,
             new FaultFilter(parsed.GetValue(_only)!, parsed.GetValue(_skip)!)
         );
-        if (!runs.IsStopped && !targets.Any(target => target.Faults.Any(fault => fault.IsSlow)))
+        if (!runs.IsStopped)
         {
-            IgnoredOptions.Warn(parsed, _shell, "without a 'slow' fault", "--slow");
+            WarnOfIgnoredOptions(parsed, targets);
         }
 
         if (parsed.GetValue(_list))
@@ -157,10 +160,24 @@ internal sealed class SurveyCommand : Command
             new CommandReport(document, () => SurveyJson.Write(survey, exit))
             {
                 Tests = SurveyDocument.Tests(survey),
+                IsPartial = survey.StopReason is not null,
             }
         );
         WriteHeatMap(survey, document, printer, parsed);
         return exit;
+    }
+
+    private void WarnOfIgnoredOptions(ParseResult parsed, IReadOnlyList<SurveyTarget> targets)
+    {
+        if (!targets.Any(target => target.Faults.Any(fault => fault.IsSlow)))
+        {
+            IgnoredOptions.Warn(parsed, _shell, "without a 'slow' fault", "--slow");
+        }
+
+        if (targets.All(target => target.Plan.IsSkeleton))
+        {
+            IgnoredOptions.Warn(parsed, _shell, "because nothing is simulated", "--seeds");
+        }
     }
 
     /// <summary>Parses the rules, and rejects the options that do not apply.</summary>
@@ -175,6 +192,7 @@ internal sealed class SurveyCommand : Command
                 "-o",
                 "--html",
                 "--all",
+                "--seeds",
                 "--out"
             );
         }
@@ -261,16 +279,19 @@ internal sealed class SurveyCommand : Command
         ParseResult parsed
     )
     {
-        // A survey without any result must not replace the heat map of an earlier one.
         if (parsed.GetValue(_noReport) || survey.Rows.All(row => row.Status == RowStatus.NotRun))
         {
             return;
         }
 
         string folder = Path.Combine(parsed.GetValue(_outFolder)!, survey.Scenario);
-        string path = Path.Combine(folder, "survey.html");
         FileOutput.WriteTo(folder, () => Directory.CreateDirectory(folder));
-        CommandFailure.Write(path, HtmlRenderer.Render(document));
+        string path = PartialOutput.WritePage(
+            _shell,
+            Path.Combine(folder, "survey.html"),
+            HtmlRenderer.Render(document),
+            isPartial: survey.StopReason is not null
+        );
         if (!printer.IsText)
         {
             _shell.Say($"Heat map: {path}");

@@ -35,7 +35,7 @@ internal sealed class SeedsFlag
 
     public Option<SeedRange?> Option { get; }
 
-    /// <summary>Returns the seeds of <c>run</c> or <c>compare</c>, or null if the flag is absent.</summary>
+    /// <summary>Returns the seeds of any command but <c>sweep</c>, or null if the flag is absent.</summary>
     /// <exception cref="CommandFailure">There are too few or too many seeds.</exception>
     public SeedChoice? Read(ParseResult parsed)
     {

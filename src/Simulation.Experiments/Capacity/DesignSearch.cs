@@ -194,6 +194,7 @@ internal sealed class DesignSearch : ILoadSearch
         List<LoadPoint> points = [.. _bracket.Points.Select(one => one with { Rate = one.Rate * sent })];
         return new DesignCapacity(_design.Cell, verdict, isUnknown ? [] : points)
         {
+            Seed = _design.Seed,
             WrittenRate = _scenario.WrittenRate,
             Criterion = _criterion.Describe(),
             Reason = reason,

@@ -23,7 +23,7 @@ internal readonly record struct SeedChoice(ulong? First, int Count)
 /// <summary>Plans every matrix cell of a scenario under a list of seeds.</summary>
 internal static class SeedSeries
 {
-    /// <summary>The maximum number of seeds of <c>run</c> and <c>compare</c>.</summary>
+    /// <summary>The maximum number of seeds of any command but <c>sweep</c>.</summary>
     public const int CountMax = 10_000;
 
     private const int UnconfirmedRunsMax = 256;
@@ -46,6 +46,17 @@ internal static class SeedSeries
                 $"--seeds {seeds} makes {runs} runs of {source.Path}; add --yes, or use 'simlab sweep'"
             );
     }
+
+    /// <summary>
+    /// Returns each cell's runs under the chosen seeds, ordered by cell. Without a choice, a cell has only the first of
+    /// the seeds in its matrix.
+    /// </summary>
+    public static List<PlannedRun> RunsByCell(LoadedScenario scenario, SeedChoice? choice) =>
+        [
+            .. scenario
+                .Runs.GroupBy(run => string.Join('\n', run.Cell), StringComparer.Ordinal)
+                .SelectMany(cell => cell.Take(choice?.Count ?? 1)),
+        ];
 
     /// <summary>Loads the scenario under each seed. If a seed makes it invalid, returns those problems.</summary>
     public static LoadedScenario Load(ILaboratory laboratory, ScenarioSource source, IEnumerable<ulong> seeds)

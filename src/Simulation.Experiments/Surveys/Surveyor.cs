@@ -20,6 +20,9 @@ internal sealed record SurveyTarget(
 /// <summary>Runs every single failure of a scenario and collects the results.</summary>
 internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, DerivedRuns runs)
 {
+    /// <summary>Whether each cell has several seeds, so that labels need the seed.</summary>
+    public bool ShowsSeeds { get; init; }
+
     /// <summary>Lists the selected faults of each plan.</summary>
     public IReadOnlyList<SurveyTarget> FindTargets(IEnumerable<SurveyPlan> plans, FaultFilter filter)
     {
@@ -107,7 +110,10 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
             plan.Schedule.Window,
             ColumnsOf(plan.Cell),
             []
-        );
+        )
+        {
+            ShowsSeed = ShowsSeeds,
+        };
         if (plan.IsSkeleton)
         {
             IReadOnlyList<SurveyRow> paths = rows.OfSkeleton(target.Faults);

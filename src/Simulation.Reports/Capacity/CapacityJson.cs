@@ -33,6 +33,7 @@ internal static class CapacityJson
             .With("points", RunJson.ToJsonList(design.Points, Of))
             .With("reason", design.Reason)
             .With("recovery", design.Recovery is { } recovery ? Of(recovery) : null)
+            .With("seed", design.Seed)
             .With("sustained_rate", design.Sustained?.Rate)
             .With("verdict", JsonNamingPolicy.KebabCaseLower.ConvertName(design.Verdict.ToString()))
             .With("written_rate", design.WrittenRate);

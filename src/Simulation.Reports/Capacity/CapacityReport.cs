@@ -84,8 +84,18 @@ internal sealed record DesignCapacity(
     /// <summary>Caveats, one sentence each.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>The matrix values as text. Empty without a matrix.</summary>
-    public string Label => string.Join(' ', Cell.Select(value => $"{value.Key}={value.Value}"));
+    /// <summary>The seed of the search. Loads near the limit also run under the next two seeds.</summary>
+    public ulong Seed { get; init; }
+
+    /// <summary>Whether the report has the same cell under other seeds.</summary>
+    public bool ShowsSeed { get; init; }
+
+    /// <summary>The matrix values as text, and the seed if there are several. It may be empty.</summary>
+    public string Label =>
+        string.Join(
+            ' ',
+            Cell.Select(value => $"{value.Key}={value.Value}").Concat(ShowsSeed ? [$"seed={Seed}"] : [])
+        );
 
     /// <summary>Whether the search found the limit.</summary>
     public bool HasNumber => Verdict is CapacityVerdict.Found or CapacityVerdict.AtMost;

@@ -6,7 +6,7 @@ namespace Simulation.Reports.Surveys;
 
 /// <summary>The effects of every single failure on a scenario.</summary>
 /// <param name="Scenario">The scenario's name.</param>
-/// <param name="Variants">One entry for each matrix cell.</param>
+/// <param name="Variants">One entry for each matrix cell and seed.</param>
 /// <param name="Rules">The rules of <c>--fail-on</c>.</param>
 /// <param name="StopReason">The reason why the survey ended early, or null if it finished.</param>
 internal sealed record SurveyReport(
@@ -73,8 +73,15 @@ internal sealed record SurveyVariant(
     /// <summary>Whether only the dependencies are known, so that nothing was simulated.</summary>
     public bool IsSkeleton { get; init; }
 
-    /// <summary>The matrix values as text, or an empty string if there is no matrix.</summary>
-    public string Label => string.Join(' ', Cell.Select(value => $"{value.Key}={value.Value}"));
+    /// <summary>Whether the report has the same cell under other seeds.</summary>
+    public bool ShowsSeed { get; init; }
+
+    /// <summary>The matrix values as text, and the seed if there are several. It may be empty.</summary>
+    public string Label =>
+        string.Join(
+            ' ',
+            Cell.Select(value => $"{value.Key}={value.Value}").Concat(ShowsSeed ? [$"seed={Seed}"] : [])
+        );
 
     /// <summary>A sentence that states what was measured.</summary>
     public string Method =>

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text.Json;
 using Simulation.Cli;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
@@ -115,7 +116,32 @@ public sealed class SharedFlagTests
         Assert.Equal((0, expected), (exit, string.Join(' ', ran.Distinct())));
     }
 
+    [SlowTheory]
+    [InlineData("survey - --fault api:down --no-report", "variants")]
+    [InlineData("capacity - --for 20s --stall 0s", "designs")]
+    public void Several_seeds_give_the_results_of_each_seed_alone(string command, string list)
+    {
+        string Run(string flags) =>
+            InProcessCli.Run(OutputFolder.TwoDesigns, $"{command} {flags}".Split(' ')).Output;
+        string[] Results(string seeds) =>
+            [
+                .. JsonElement
+                    .Parse(Run($"{seeds} -o json"))
+                    .GetProperty(list)
+                    .EnumerateArray()
+                    .Select(one => one.GetRawText()),
+            ];
+        (string[] seven, string[] eight) = (Results("--seed 7"), Results("--seed 8"));
+        string[] expected = [seven[0], eight[0], seven[1], eight[1]];
+
+        Assert.Equal(expected, Results("--seeds 7..8"));
+        Assert.Equal(expected, Results("--seed 7 --seeds 2"));
+        Assert.Contains("work=50ms seed=2", Run("--seeds 2"), StringComparison.Ordinal);
+    }
+
     [Theory]
+    [InlineData("survey - --seeds 2 --list", "cannot be combined with --list")]
+    [InlineData("capacity - --seeds 1..3 --seed 7", "--seed cannot be combined")]
     [InlineData("run - --seeds 0", "at least 1")]
     [InlineData("compare - --seeds 1..10001", "at most 10000")]
     [InlineData("run - --seeds 9..3", "the smaller one first")]
