@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.RegularExpressions;
 using Simulation.Reports.Files;
 using Simulation.Testing;
 using Simulation.Tests.Guards;
@@ -11,7 +12,7 @@ namespace Simulation.Tests.Cli;
 /// A copy of a project whose results release f0f00816 stored in another folder. Its <c>exports.tsv</c> has the start of
 /// the SHA-256 hash of what that release's <c>simlab export RUN --to FORMAT --file -</c> printed.
 /// </summary>
-internal sealed class StoredProject : IDisposable
+internal sealed partial class StoredProject : IDisposable
 {
     public const string Full = "results/register/287239";
     public const string WithoutHistory = "results/busy/abc4fd";
@@ -27,11 +28,26 @@ internal sealed class StoredProject : IDisposable
         Copy(Repository.PathOf("tests", "data", "libraries", "of-9ca0a2c"), Site.PathOf("lib"));
     }
 
+    /// <summary>Copies what a release wrote for <c>tests/data/stored/stale.yaml</c> instead.</summary>
+    public StoredProject(string release)
+    {
+        Copy(Repository.PathOf("tests", "data", "stored", release), Site.PathOf(""));
+        File.Copy(Repository.PathOf("tests", "data", "stored", "stale.yaml"), Site.PathOf("stale.yaml"));
+    }
+
+    public static TheoryData<string> Releases => ["9ca0a2c", "bac3203", "f0f00816", "34a67d38"];
+
     /// <summary>The exports of the release. The workload is empty for all workloads.</summary>
     public static IEnumerable<(string Run, string Format, string Workload, string Hash)> Exports =>
         from line in File.ReadLines(Path.Combine(Data, "exports.tsv")).Skip(1)
         let fields = line.Split('\t')
         select ("results/" + fields[0], fields[1], fields[2], fields[3]);
+
+    /// <summary>The release's full run, followed by its lean run if it could store one.</summary>
+    public string[] ReleasedRuns => Has("results/lean") ? [RunIn("full"), RunIn("lean")] : [RunIn("full")];
+
+    /// <summary>The release's Jepsen export. The key field of 9ca0a2c is converted to Jepsen's tuple.</summary>
+    public string ReleasedHistory => KeyFieldRegex().Replace(Read("history.edn"), ":value [${key} ${value}]");
 
     public Site Site { get; } = new();
 
@@ -46,6 +62,20 @@ internal sealed class StoredProject : IDisposable
             Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
             File.Copy(file, copy, overwrite: true);
         }
+    }
+
+    /// <summary>Returns the path of the only run in a folder below <c>results</c>.</summary>
+    public string RunIn(string name) =>
+        Directory
+            .GetDirectories(Site.PathOf($"results/{name}"))
+            .Single(path => Path.GetFileName(path) != "latest");
+
+    /// <summary>Runs a command in the test's process. It must end with an exit code.</summary>
+    public static string Expect(int expected, params string[] words)
+    {
+        (int exit, string output, string error) = InProcessCli.Run("", words);
+        Assert.True(exit == expected, $"simlab {string.Join(' ', words)} ended with {exit}: {error}");
+        return output;
     }
 
     /// <summary>Makes a stored run give another result, as a corrected model would.</summary>
@@ -101,4 +131,7 @@ internal sealed class StoredProject : IDisposable
     }
 
     public void Dispose() => Site.Dispose();
+
+    [GeneratedRegex(":key (?<key>[^,]+), :value (?<value>[^,]+)")]
+    private static partial Regex KeyFieldRegex();
 }
