@@ -87,7 +87,7 @@ public sealed class ServerTests(Browser browser) : IClassFixture<Browser>
     public async Task Stepper_recreates_the_events_of_a_lean_result()
     {
         await using ServingProcess lab = new();
-        await lab.SimlabAsync("run", "crash-and-recover", "--store", "lean");
+        await lab.SimlabAsync("run", "crash-and-recover", "--store", "lean", "--events", "scenes");
         await lab.ServeAsync();
         OpenReport open = await browser.OpenAsync(lab.Address);
 

@@ -27,6 +27,9 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
     /// <summary>Receives every trace record after the run. May be null.</summary>
     public ITraceSink? Sink { get; init; }
 
+    /// <summary>The maximum number of records that <see cref="Sink"/> receives.</summary>
+    public int SinkRecordsMax { get; init; } = int.MaxValue;
+
     /// <summary>Whether to repeat the run if it fails or its seed is in the sample.</summary>
     public bool ChecksRepeat { get; init; } = true;
 
@@ -52,7 +55,11 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
                     reply = NeedsRepeat(reply)
                         ? pool.Use(needs, other => Repeat(worker, reply, other))
                         : reply;
-                    foreach (TraceRecord record in Sink is null || reply.IsAborted ? [] : TraceOf(worker))
+                    foreach (
+                        TraceRecord record in Sink is null || reply.IsAborted
+                            ? []
+                            : TraceOf(worker).Take(SinkRecordsMax)
+                    )
                     {
                         Sink!.Write(record.Time, record.Kind, record.Source, record.Target, record.Detail);
                     }
@@ -150,7 +157,7 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
         WorkerMessage? answer = worker.Call(
             request with
             {
-                KeepsWholeTrace = Sink is not null,
+                KeepsWholeTrace = Sink is not null && SinkRecordsMax > TraceJournal.RecordsMax,
             },
             progress,
             IsCancelled

@@ -211,7 +211,7 @@ internal sealed class CheckCommand : Command
         [
             .. parsed
                 .GetValue(_files)!
-                .SelectMany(name => HistorySource.Find(parsed.GetValue(_outFolder)!, name, repeater)),
+                .SelectMany(name => HistorySource.Find(parsed.GetValue(_outFolder)!, name, repeater, _shell)),
         ];
         DeterminismLayer.Release();
         return sources;

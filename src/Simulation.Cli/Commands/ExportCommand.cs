@@ -89,6 +89,7 @@ internal sealed class ExportCommand : Command
         }
 
         StoredRun run = new(StoredRuns.Find(parsed.GetValue(_outFolder)!, parsed.GetValue(_run)!));
+        StoredFiles.WarnOfDamage(run.Folder, _shell);
         string? workload = parsed.GetValue(_workload);
         if (run.Outline?.Workloads.Select(one => one.Name).ToList() is { } names)
         {

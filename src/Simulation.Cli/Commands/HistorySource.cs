@@ -21,11 +21,17 @@ internal sealed record HistorySource(string Location, History? Recreated = null)
 
     /// <summary>Returns the histories that a file name, a run's id or a run's folder refers to.</summary>
     /// <exception cref="CommandFailure">The name matches several runs, or a history cannot be recreated.</exception>
-    public static IReadOnlyList<HistorySource> Find(string root, string name, StoredRunRepeater repeater)
+    public static IReadOnlyList<HistorySource> Find(
+        string root,
+        string name,
+        StoredRunRepeater repeater,
+        Shell shell
+    )
     {
         if (StoredRuns.IsRun(root, name))
         {
             StoredRun run = new(StoredRuns.Find(root, name));
+            StoredFiles.WarnOfDamage(run.Folder, shell);
             List<HistorySource> stored = StoredIn(run);
             IEnumerable<HistorySource> found =
                 stored.Count == 0 || run.OmittedHistories.Count > 0

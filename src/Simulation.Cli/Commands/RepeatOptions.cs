@@ -26,7 +26,7 @@ internal sealed class RepeatOptions(ExtensionFlags? extensions = null)
     public Option<bool> AllowChanged { get; } =
         CommonOptions.Flag(
             StoredOrigin.AllowOption,
-            "If a stored run must be simulated again and the result differs, use the new run instead of exiting with 2."
+            "If a stored run must be simulated again and the result differs, use the new run in its place."
         );
 
     /// <summary>The options, in help order.</summary>

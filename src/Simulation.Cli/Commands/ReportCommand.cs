@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Simulation.Cli.Invocation;
+using Simulation.Cli.Stored;
 using Simulation.Reports;
 
 namespace Simulation.Cli.Commands;
@@ -38,7 +39,8 @@ internal sealed class ReportCommand : Command
         {
             string folder = StoredRuns.FindResults(parsed.GetValue(root)!, parsed.GetValue(run)!);
             string file = Formats.Single(form => form.Format == parsed.GetValue(format)).File;
-            shell.Out.Write(CommandFailure.Read(Path.Combine(folder, file)));
+            StoredRuns.CheckFormat(folder);
+            shell.Out.Write(StoredFiles.ReadReport(Path.Combine(folder, file)));
             return (int)ExitCode.Held;
         });
     }

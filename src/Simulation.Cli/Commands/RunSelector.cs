@@ -2,6 +2,7 @@ using System.CommandLine;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Cli.Stored;
 using Simulation.Reports;
 
 namespace Simulation.Cli.Commands;
@@ -35,23 +36,40 @@ internal sealed class RunSelector
                     ? ["--out"]
                     : ["--out", _repeat.Code.Name, _repeat.AllowChanged.Name];
             IgnoredOptions.Warn(parsed, shell, "because no stored run is read", unused);
-        }
-        else
-        {
-            const string Reason = "applies to a scenario file, not to a stored run";
-            IgnoredOptions.Reject(parsed, Reason, ["--set", "--params", .. SwarmFlags.Names]);
+            return SourceOfFile(parsed, what);
         }
 
-        return IsScenario(what)
-            ? _swarm.Apply(parsed, _scenario.SourceOf(parsed, what)) with
-            {
-                Seed = parsed.GetValue(_seed),
-                CodeFolders = parsed.GetValue(_repeat.Code)!,
-            }
-            : _repeat.SourceIn(StoredRuns.Find(parsed.GetValue(_outFolder)!, what), parsed) with
-            {
-                Seed = parsed.GetValue(_seed),
-            };
+        string folder = FindFolder(parsed, what);
+        StoredFiles.WarnOfDamage(folder, shell);
+        return _repeat.SourceIn(folder, parsed) with { Seed = parsed.GetValue(_seed) };
+    }
+
+    /// <summary>
+    /// Returns the folder of the selected run, without reading its scenario. Returns null if the run is not stored,
+    /// which includes a stored scenario with another seed.
+    /// </summary>
+    /// <exception cref="CommandFailure">There is no such run, or it has a newer format.</exception>
+    public string? FindStored(ParseResult parsed, string what)
+    {
+        if (!IsScenario(what))
+        {
+            string folder = FindFolder(parsed, what);
+            bool hasSameSeed =
+                parsed.GetValue(_seed) is not { } seed || seed == RunOutline.Read(folder)?.Run.Seed;
+            return hasSameSeed && File.Exists(StoredRuns.ResultPath(folder)) ? folder : null;
+        }
+
+        if (
+            Path.GetFileName(what) != StoredResult.ScenarioFile
+            || StoredResult.Of(SourceOfFile(parsed, what)) is null
+        )
+        {
+            return null;
+        }
+
+        string parent = Path.GetDirectoryName(what)!;
+        StoredRuns.CheckFormat(parent);
+        return parent;
     }
 
     /// <summary>Returns whether the user accepts a repeat that differs from the stored run.</summary>
@@ -70,4 +88,18 @@ internal sealed class RunSelector
     public static bool IsScenario(string what) =>
         File.Exists(what)
         || (what.EndsWith(".yaml", StringComparison.Ordinal) && BundledScenarios.Exists(what));
+
+    private ScenarioSource SourceOfFile(ParseResult parsed, string file) =>
+        _swarm.Apply(parsed, _scenario.SourceOf(parsed, file)) with
+        {
+            Seed = parsed.GetValue(_seed),
+            CodeFolders = parsed.GetValue(_repeat.Code)!,
+        };
+
+    private string FindFolder(ParseResult parsed, string run)
+    {
+        const string Reason = "applies to a scenario file, not to a stored run";
+        IgnoredOptions.Reject(parsed, Reason, ["--set", "--params", .. SwarmFlags.Names]);
+        return StoredRuns.Find(parsed.GetValue(_outFolder)!, run);
+    }
 }

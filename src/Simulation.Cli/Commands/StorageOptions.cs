@@ -19,7 +19,7 @@ internal sealed class StorageOptions
         new("--store")
         {
             Description =
-                "Store the whole history and every event (full), or the reports and a compressed history "
+                "Store the whole history and every event (full), or limit their size "
                 + "(lean). Default: the scenario's report.store, or else full.",
             HelpName = "full|lean",
         };
@@ -29,7 +29,8 @@ internal sealed class StorageOptions
         {
             Description =
                 "The trace events to write: all, only those in the diagrams (scenes), or none. Default: all "
-                + "for full results, and scenes for lean ones unless a long run would have to be repeated.",
+                + "for full results. Lean ones keep the first 1 MB, and the scenes unless a long run would "
+                + "have to be repeated.",
             HelpName = "all|scenes|none",
         };
 

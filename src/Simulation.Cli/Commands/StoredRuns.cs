@@ -75,9 +75,9 @@ internal static class StoredRuns
             {
                 throw new CommandFailure(ExitCode.WrongInput, $"cannot read {path}: {newer.Message}");
             }
-            catch (JsonException)
+            catch (Exception damaged) when (damaged is JsonException or InvalidOperationException)
             {
-                // A damaged result.json is ignored, because the stored scenario is enough to replay the run.
+                // The command reports the damage, and may work without the file.
             }
         }
     }
@@ -279,9 +279,16 @@ internal static class StoredRuns
         }
         catch (FormatException newer)
         {
-            return "cannot be read: " + newer.Message;
+            return "result.json cannot be read: " + newer.Message;
         }
-        catch (Exception unreadable) when (unreadable is IOException or JsonException or KeyNotFoundException)
+        catch (Exception unreadable)
+            when (unreadable
+                    is IOException
+                        or JsonException
+                        or KeyNotFoundException
+                        or InvalidOperationException
+                        or ArgumentOutOfRangeException
+            )
         {
             return "result.json is missing or unreadable";
         }

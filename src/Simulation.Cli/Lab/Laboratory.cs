@@ -239,48 +239,38 @@ internal sealed class Laboratory(KindCatalog kinds, Shell? shell = null) : ILabo
 
     private static RunResult? Run(ScenarioCell cell, RunWishes options)
     {
+        RunOptions runOptions = new()
+        {
+            Progress = options.Progress,
+            IsCancelled = options.IsCancelled,
+            Sink = options.Sink,
+            NamesObserved = options.NamesObserved,
+            RecordsTopology = options.RecordsTopology,
+            RecordsCauses = options.RecordsCauses,
+            RecordsStates = options.RecordsStates,
+            Until = options.Until,
+            Census = options.Census,
+            KeyCensus = options.KeyCensus,
+            Looks = options.Looks,
+            AtLook = options.StateAt is { } onStateAt
+                ? (at, processes) =>
+                    ReportProcessStates(
+                        processes,
+                        options.NamesProcesses,
+                        (node, state) => onStateAt(at, node, state)
+                    )
+                : null,
+            AtEnd = options.NodeState is { } onState
+                ? processes => ReportProcessStates(processes, options.NamesProcesses, onState)
+                : null,
+        };
         if (options.IsTraceOnly)
         {
-            ScenarioRunner.Trace(
-                cell,
-                new RunOptions
-                {
-                    IsCancelled = options.IsCancelled,
-                    Sink = options.Sink,
-                    Until = options.Until,
-                }
-            );
+            ScenarioRunner.Trace(cell, runOptions);
             return null;
         }
 
-        return ScenarioRunner.TryRun(
-            cell,
-            new RunOptions
-            {
-                Progress = options.Progress,
-                IsCancelled = options.IsCancelled,
-                Sink = options.Sink,
-                NamesObserved = options.NamesObserved,
-                RecordsTopology = options.RecordsTopology,
-                RecordsCauses = options.RecordsCauses,
-                RecordsStates = options.RecordsStates,
-                Until = options.Until,
-                Census = options.Census,
-                KeyCensus = options.KeyCensus,
-                Looks = options.Looks,
-                AtLook = options.StateAt is { } onStateAt
-                    ? (at, processes) =>
-                        ReportProcessStates(
-                            processes,
-                            options.NamesProcesses,
-                            (node, state) => onStateAt(at, node, state)
-                        )
-                    : null,
-                AtEnd = options.NodeState is { } onState
-                    ? processes => ReportProcessStates(processes, options.NamesProcesses, onState)
-                    : null,
-            }
-        );
+        return ScenarioRunner.TryRun(cell, runOptions);
     }
 
     private static void ReportProcessStates(

@@ -11,7 +11,7 @@ namespace Simulation.Cli.Replays;
 /// <param name="shell">The shell for commands and output.</param>
 /// <param name="moment">The starting time, to which the <c>a</c> command returns.</param>
 /// <param name="focus">Shows only records that contain one of these words. Empty shows all.</param>
-internal sealed class Stepper(Replay replay, Shell shell, SimTime moment, IReadOnlyList<string> focus)
+internal sealed class Stepper(ReplayedRun replay, Shell shell, SimTime moment, IReadOnlyList<string> focus)
 {
     private const int PipedRecords = 20;
     private const int RecordsPerLoad = 250;
@@ -194,7 +194,7 @@ internal sealed class Stepper(Replay replay, Shell shell, SimTime moment, IReadO
             string now = JoinStates(node);
             if (known.GetValueOrDefault(node.Key) != now)
             {
-                shell.Print($"      {node.Key}  {now}\n");
+                shell.Print($"      {node.Key}  {now}{replay.RepeatSource.Label}\n");
             }
         }
     }
@@ -220,8 +220,8 @@ internal sealed class Stepper(Replay replay, Shell shell, SimTime moment, IReadO
             return;
         }
 
-        List<NodeSnapshot> nodes = _range.States[here];
-        shell.Print($"Nodes at {here}\n");
+        (List<NodeSnapshot> nodes, DataSource source) = replay.ChooseStates(here, _range.States[here]);
+        shell.Print($"Nodes at {here}{source.Label}\n");
         int width = nodes.Select(node => node.Process.Length).DefaultIfEmpty(0).Max();
         foreach (NodeSnapshot node in nodes)
         {

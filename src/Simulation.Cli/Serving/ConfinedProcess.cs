@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text;
+using System.Text.RegularExpressions;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Reports;
@@ -7,7 +8,7 @@ using Simulation.Reports;
 namespace Simulation.Cli.Serving;
 
 /// <summary>Prepares the child processes in which the server loads and runs scenarios that it does not trust.</summary>
-internal static class ConfinedProcess
+internal static partial class ConfinedProcess
 {
     /// <summary>40% in hexadecimal, so that two runs started from the page leave memory for the server.</summary>
     private const string HeapPercentHex = "28";
@@ -56,7 +57,11 @@ internal static class ConfinedProcess
             }
 
             onError(errors.ToString().Trim());
-            string what = exit == (int)ExitCode.Unknown ? "cannot repeat the stored run exactly" : "failed";
+            string what =
+                exit == (int)ExitCode.Unknown ? "cannot repeat the stored run exactly"
+                : ResultFileRegex().Match(errors.ToString()) is { Success: true } file
+                    ? $"failed on {file.Value}"
+                : "failed";
             throw new IOException($"the replay {what}; see the terminal of 'simlab serve' for the reason");
         }
         catch (OperationCanceledException late) when (!cancel.IsCancellationRequested)
@@ -64,4 +69,11 @@ internal static class ConfinedProcess
             throw new IOException($"the replay did not finish within {timeout.TotalSeconds:0} s", late);
         }
     }
+
+    /// <summary>Matches the files of a result. The rest of an error may quote private files.</summary>
+    [GeneratedRegex(
+        @"(result\.json|scenario\.resolved\.yaml|events(-of-start|-of-scenes)?\.jsonl\.gz)(?=:)",
+        RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex ResultFileRegex();
 }

@@ -12,30 +12,50 @@ internal sealed class RecreatedEventLog(Action<string> onError) : IDisposable
     private DirectoryInfo? _folder;
     private (string Folder, DateTime Written)? _cachedRun;
 
+    /// <summary>Why the cached run cannot be repeated, so that each step through it does not try again.</summary>
+    private IOException? _failure;
+
     /// <summary>Opens the compressed event log of the run in a results folder.</summary>
     /// <exception cref="IOException">The run cannot be repeated exactly.</exception>
     public async Task<Stream> OpenAsync(string runFolder, CancellationToken cancel)
     {
         _folder ??= Directory.CreateTempSubdirectory("simlab-events-");
         string file = Path.Combine(_folder.FullName, "events.jsonl.gz");
-        (string, DateTime) run = (runFolder, Directory.GetLastWriteTimeUtc(runFolder));
+        (string, DateTime) run = (
+            runFolder,
+            Directory
+                .GetFiles(runFolder)
+                .Select(File.GetLastWriteTimeUtc)
+                .Append(Directory.GetLastWriteTimeUtc(runFolder))
+                .Max()
+        );
         if (_cachedRun != run)
         {
-            _cachedRun = null;
+            (_cachedRun, _failure) = (null, null);
             File.Delete(file);
-            await ConfinedProcess
-                .ReplayAsync(
-                    "export",
-                    [Path.GetFullPath(runFolder), "--to", "events", "--file", file],
-                    Timeout,
-                    onError,
-                    cancel
-                )
-                .ConfigureAwait(false);
+            try
+            {
+                await ConfinedProcess
+                    .ReplayAsync(
+                        "export",
+                        [Path.GetFullPath(runFolder), "--to", "events", "--file", file],
+                        Timeout,
+                        onError,
+                        cancel
+                    )
+                    .ConfigureAwait(false);
+            }
+            catch (IOException failure)
+            {
+                _failure = failure;
+            }
+
             _cachedRun = run;
         }
 
-        return new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete);
+        return _failure is not null
+            ? throw new IOException(_failure.Message, _failure)
+            : new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete);
     }
 
     /// <inheritdoc/>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Simulation.Cli.Replays;
 using Simulation.Server.Lab;
 
 namespace Simulation.Cli.Serving;
@@ -48,8 +49,15 @@ internal sealed class ReplayProcess(Action<string> onError) : INodeStates
                         node.GetProperty("state").GetString()!
                     )),
             ];
-            bool differs = document.RootElement.TryGetProperty("warning", out JsonElement warning);
-            return new ReplayedNodes(nodes, differs ? warning.GetString() : null);
+            string? warning = document.RootElement.TryGetProperty("warning", out JsonElement text)
+                ? text.GetString()
+                : null;
+            string? source = document.RootElement.GetProperty("sources").GetProperty("nodes").GetString();
+            return source == DataSource.None.Name ? throw new IOException(warning)
+                : source == DataSource.Stored.Name ? new ReplayedNodes(nodes, Warning: null)
+                : source == DataSource.DifferentRun.Name
+                    ? new ReplayedNodes(nodes, $"{warning} These states are from a different run.")
+                : new ReplayedNodes(nodes, warning);
         }
         catch (JsonException wrong)
         {

@@ -1,10 +1,8 @@
-using Simulation.Cli.Lab;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
 using Simulation.Reports.Files;
 using Simulation.Reports.Traces;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Stored;
@@ -31,7 +29,7 @@ internal sealed class EarlierHistories(string folder, RunOutline outline, IReadO
     /// </summary>
     public List<HistoryEntry> Describe()
     {
-        IReadOnlyList<YamlNode> written = ReadWorkloads();
+        IReadOnlyList<YamlNode> written = StoredFiles.ListInScenario(folder, "workload");
         List<HistoryEntry> entries = [];
         foreach ((int index, WorkloadOutline workload) in outline.Workloads.Index())
         {
@@ -145,13 +143,4 @@ internal sealed class EarlierHistories(string folder, RunOutline outline, IReadO
 
     private int CountMeasured(IEnumerable<Operation> operations) =>
         operations.Count(operation => operation.Invoked >= SimTime.Zero + outline.Run.Warmup);
-
-    private IReadOnlyList<YamlNode> ReadWorkloads()
-    {
-        string file = Path.Combine(folder, StoredResult.ScenarioFile);
-        YamlNode? root = File.Exists(file)
-            ? YamlReader.Read(file, File.ReadAllText(file), new ProblemList())
-            : null;
-        return ((root as YamlMap)?["workload"] as YamlList)?.Items ?? [];
-    }
 }

@@ -18,10 +18,11 @@ internal sealed class ResultFiller(StoredRun run, StoredRunRepeater repeater)
         run.Outline?.Run.IsRepeatable != false && run.Find(StorageManifest.EventsFile) is null;
 
     /// <summary>Adds every file that can be recreated exactly.</summary>
-    /// <exception cref="CommandFailure">Some file cannot be recreated.</exception>
+    /// <exception cref="CommandFailure">Some file is damaged or cannot be recreated.</exception>
     /// <exception cref="IOException">A file cannot be written.</exception>
     public void Fill()
     {
+        run.Verify();
         string[] compressed =
         [
             .. (run.Manifest?.Histories ?? [])

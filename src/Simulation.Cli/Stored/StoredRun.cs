@@ -1,5 +1,3 @@
-using System.Buffers.Binary;
-using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text.Json;
 using Simulation.Cli.Invocation;
@@ -56,7 +54,12 @@ internal sealed class StoredRun(string folder)
         string? path = HistoryFiles.Find(folder, file);
         if (path is null || HashOf(file) is not { } recorded)
         {
-            return path;
+            return
+                path is not null
+                && Outline?.Workloads.FirstOrDefault(one => Outline.HistoryOf(one.Name) == file)
+                    is { } workload
+                ? Read(path, () => StoredFiles.RequireOperations(path, workload.Operations))
+                : path;
         }
 
         return Read(
@@ -73,16 +76,31 @@ internal sealed class StoredRun(string folder)
         );
     }
 
-    /// <summary>
-    /// Returns the path of the event log. Decompression verifies its checksum, but only if the file has its end.
-    /// </summary>
-    public string? FindEvents() =>
-        Find(StorageManifest.EventsFile) is { } path
-            ? Read(
-                path,
-                () => IsCompleteGzip(path) ? path : throw new InvalidDataException("it is truncated")
-            )
-            : null;
+    /// <summary>Returns the path of the complete event log, after verifying its checksum.</summary>
+    public string? FindEvents()
+    {
+        if (StoredEvents.In(folder, followsLinks: true) is { IsComplete: true } events)
+        {
+            StoredFiles.ReadEvents(folder, () => events.Verify());
+        }
+
+        return Find(StorageManifest.EventsFile);
+    }
+
+    /// <summary>Verifies the run's JSON files, its histories and its complete event log.</summary>
+    public void Verify()
+    {
+        if (StoredFiles.DamageIn(folder).FirstOrDefault() is { } damage)
+        {
+            throw damage;
+        }
+
+        FindEvents();
+        foreach (WorkloadOutline workload in Outline?.Workloads ?? [])
+        {
+            FindHistory(Outline!.HistoryOf(workload.Name));
+        }
+    }
 
     /// <summary>Returns the run in an export format.</summary>
     /// <param name="exporter">The format.</param>
@@ -96,7 +114,7 @@ internal sealed class StoredRun(string folder)
 
             // A run is exported on its own, so its design is named after the scenario even if it is part of a matrix.
             _ => Outline is not null && Find(exporter.File) is { } path
-                ? exporter.Select?.Invoke(CommandFailure.Read(path), Outline.Run.Scenario, workload)
+                ? exporter.Select?.Invoke(StoredFiles.ReadReport(path), Outline.Run.Scenario, workload)
                 : null,
         };
 
@@ -111,23 +129,6 @@ internal sealed class StoredRun(string folder)
                     ? Read(path, () => File.ReadLines(path).Select(TracesJsonl.Parse).ToList())
                     : [],
             };
-
-    /// <summary>Tests whether a gzip file ends with the length of its content, modulo 2^32 (RFC 1952).</summary>
-    private static bool IsCompleteGzip(string path)
-    {
-        using FileStream file = File.OpenRead(path);
-        using var content = new GZipStream(file, CompressionMode.Decompress, leaveOpen: true);
-        byte[] buffer = new byte[64 * 1024];
-        long length = 0;
-        while (content.Read(buffer) is > 0 and int count)
-        {
-            length += count;
-        }
-
-        file.Seek(-sizeof(uint), SeekOrigin.End);
-        file.ReadExactly(buffer, 0, sizeof(uint));
-        return BinaryPrimitives.ReadUInt32LittleEndian(buffer) == (length & uint.MaxValue);
-    }
 
     /// <summary>Returns all records of the event log.</summary>
     private List<TraceLine>? ReadEvents() =>

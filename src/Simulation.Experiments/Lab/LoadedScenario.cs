@@ -108,7 +108,10 @@ public sealed record RunWishes
     /// <summary>Whether the state callbacks get the name of each process instead of the name of its node.</summary>
     internal bool NamesProcesses { get; init; }
 
-    /// <summary>Whether only <see cref="Sink"/> is needed. The run may then skip its checks and return null.</summary>
+    /// <summary>The number of records after which the run may stop calling <see cref="Sink"/>.</summary>
+    internal int SinkRecordsMax { get; init; } = int.MaxValue;
+
+    /// <summary>Whether only the trace and states are needed. The run may skip its checks and return null.</summary>
     internal bool IsTraceOnly { get; init; }
 
     /// <summary>Whether a run with applications skips its repeat in a second process.</summary>

@@ -33,8 +33,10 @@ internal static class OutputEstimate
         {
             string size = Figures.Size((long)Math.Min(bytes, 1L << 62));
             string remedy = scenario.Runs.All(storage.IsLean)
-                ? "Run it without --events all."
-                : LeanAdvice + ", to compress the history and omit the event log.";
+                ? storage.Events is null
+                    ? "Run it with --events scenes."
+                    : "Run it without --events all."
+                : LeanAdvice + ", to compress the history and limit the event log.";
             warn($"warning: {file} may write about {size} of results, or more. {remedy}");
         }
     }
@@ -61,7 +63,7 @@ internal static class OutputEstimate
         {
             warn(
                 $"note: {folder} takes {Figures.Size(bytes)}. {LeanAdvice}, to compress the history "
-                    + "and omit the event log. simlab recreates the events when they are needed."
+                    + "and limit the event log. simlab recreates the events when they are needed."
             );
         }
     }
@@ -70,7 +72,11 @@ internal static class OutputEstimate
     public static double EstimateBytes(LoadedScenario scenario, StorageChoice storage) =>
         scenario.Runs.Sum(run =>
             (storage.IsLean(run) ? 0 : EstimateOperations(run) * HistoryFiles.BytesPerOperation)
-            + (storage.EventsOf(run) == EventsKept.All ? EventBytes(run) : 0)
+            + (
+                storage.EventsOf(run) == EventsKept.All ? EventBytes(run)
+                : storage.Events is null ? Math.Min(EventBytes(run), StoredEvents.LeanBytesMax)
+                : 0
+            )
         );
 
     /// <summary>Returns the estimated size of a run's complete event log.</summary>

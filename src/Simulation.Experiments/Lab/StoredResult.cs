@@ -110,11 +110,9 @@ internal sealed class StoredResult
     /// <exception cref="CommandFailure">The fingerprint differs although it may not.</exception>
     public string? Compare(RunResult result, bool allowsChange)
     {
-        string servers = string.Join(", ", result.Applications?.Servers ?? []);
-        if (_servers.Length > 0 && servers.Length > 0 && servers != _servers)
+        if (ServerWarning(result) is { } warning)
         {
-            return $"warning: this run used {_servers} and now uses {servers}, so it can differ. "
-                + "To repeat it, set 'program' to the earlier server.";
+            return warning;
         }
 
         int exit = (int)Verdicts.Exit([result]);
@@ -128,6 +126,16 @@ internal sealed class StoredResult
                     ? "the verdicts of its expectations have changed"
                     : null;
         return difference is null ? null : _origin.Warning(difference);
+    }
+
+    /// <summary>Returns a warning if a repeat used other versions of real servers, and null otherwise.</summary>
+    public string? ServerWarning(RunResult result)
+    {
+        string servers = string.Join(", ", result.Applications?.Servers ?? []);
+        return _servers.Length > 0 && servers.Length > 0 && servers != _servers
+            ? $"warning: this run used {_servers} and now uses {servers}, so it can differ. "
+                + "To repeat it, set 'program' to the earlier server."
+            : null;
     }
 
     /// <summary>

@@ -209,14 +209,7 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
 
         try
         {
-            if (one.Content is string detail && one.Reason is null)
-            {
-                _file.Write(one.Time, one.Kind, one.Source, one.Target, detail);
-            }
-            else
-            {
-                _file.WriteMessage(one.Time, one.Kind, one.Source!, one.Target!, one.Content, one.Reason);
-            }
+            _file.Write(one);
         }
         catch (IOException failure)
         {

@@ -4,6 +4,7 @@ using Simulation.Kernel.Tracing;
 using Simulation.Reports.Files;
 using Simulation.Reports.SpaceTime;
 using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Search;
 
 namespace Simulation.Cli.Runs;
 
@@ -20,6 +21,9 @@ internal sealed class EventLogRun(PlannedRun run, Func<string> getPath, Func<boo
 
     /// <summary>The diagrams that <see cref="WriteScenes"/> built, or null.</summary>
     public IReadOnlyList<SpaceTimeDiagram>? Diagrams { get; private set; }
+
+    /// <summary>The node states that <see cref="WriteScenes"/> recorded at the first failure, or null.</summary>
+    public FailureStates? States { get; private set; }
 
     /// <summary>Whether the diagrams were omitted because they need a long repetition of the run.</summary>
     public bool HasSkippedDiagrams { get; private set; }
@@ -42,7 +46,10 @@ internal sealed class EventLogRun(PlannedRun run, Func<string> getPath, Func<boo
     /// <summary>Runs and writes the events of the space-time diagrams. Returns null if the run is cancelled.</summary>
     /// <param name="options">The options of the run.</param>
     /// <param name="stop">The rule whose interrupt cancels a repetition.</param>
-    /// <param name="isRequested">Whether the user requested the diagrams, so that they may take any time.</param>
+    /// <param name="isRequested">
+    /// Whether the user requested exactly these events, so that they may take any time. Otherwise the run also writes
+    /// all events up to a size limit.
+    /// </param>
     public RunResult? WriteScenes(RunWishes options, StopRule stop, bool isRequested)
     {
         SceneRecorder? recorder = run
@@ -51,28 +58,39 @@ internal sealed class EventLogRun(PlannedRun run, Func<string> getPath, Func<boo
             is { } first
             ? SceneRecorder.ForFaultAt(first.At)
             : null;
-        RunResult? result = run.Run(options with { Sink = recorder });
-        if (result is null || SceneEvents.EndOf(result) is not { } end)
+        options = options with { Sink = recorder };
+        if ((isRequested ? run.Run(options) : WriteUpToLimit(options)) is not { } result)
         {
-            return result;
+            return null;
         }
 
+        SimTime? scenesEnd = null;
         if (recorder?.Covers(result) != true)
         {
-            HasSkippedDiagrams = !isRequested && IsLongRepetition(result, end);
-            if (HasSkippedDiagrams)
-            {
-                return result;
-            }
-
-            // Repeating the run up to its anomalies is cheaper than recording every event that they might need.
-            recorder = SceneRecorder.For(result);
-            Repeat(recorder, end, stop);
+            SimTime? end = SceneEvents.EndOf(result);
+            scenesEnd = IfAffordable(end);
+            HasSkippedDiagrams = scenesEnd != end;
+            recorder = scenesEnd is null ? null : SceneRecorder.For(result);
         }
 
-        Diagrams = recorder.Diagrams(result);
-        TryWrite(estimatedBytes: 0, recorder.CopyTo);
+        // Repeating the run up to its anomalies is cheaper than recording every event and state that they might need.
+        bool isRepeatable = result is { Offences.Count: 0, EventCount: > 0 };
+        SimTime? failedAt = isRepeatable ? IfAffordable(FailureSignature.MomentOf(result)) : null;
+        if (Enumerable.Max([scenesEnd, failedAt]) is { } until)
+        {
+            Repeat(result, scenesEnd is null ? null : recorder, failedAt, until, stop);
+        }
+
+        if (recorder is not null)
+        {
+            Diagrams = recorder.Diagrams(result);
+            TryWrite(estimatedBytes: 0, recorder.CopyTo);
+        }
+
         return result;
+
+        SimTime? IfAffordable(SimTime? end) =>
+            end is { } time && (isRequested || !IsLongRepetition(result, time)) ? end : null;
     }
 
     /// <summary>Uses events instead of wall time, so that every machine writes the same files.</summary>
@@ -82,16 +100,64 @@ internal sealed class EventLogRun(PlannedRun run, Func<string> getPath, Func<boo
         return fraction > RepeatedFractionMax && fraction * result.EventCount > RepeatedEventsMax;
     }
 
-    private void Repeat(SceneRecorder scenes, SimTime end, StopRule stop) =>
+    private RunResult? WriteUpToLimit(RunWishes options)
+    {
+        LimitedEventLog log;
+        try
+        {
+            log = new LimitedEventLog(Path.GetDirectoryName(getPath())!, options.Sink);
+        }
+        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
+        {
+            WriteFailure = refused;
+            return run.Run(options);
+        }
+
+        RunResult? result;
+        using (log)
+        {
+            // One record past the limit shows the log that it is incomplete.
+            int recordsMax = options.Sink is null ? LimitedEventLog.RecordsMax + 1 : int.MaxValue;
+            result = run.Run(options with { Sink = log, SinkRecordsMax = recordsMax });
+        }
+
+        WriteFailure = log.Failure;
+        return result;
+    }
+
+    /// <summary>Repeats a run to record its scenes, the node states at its first failure, or both.</summary>
+    private void Repeat(
+        RunResult result,
+        SceneRecorder? scenes,
+        SimTime? failedAt,
+        SimTime until,
+        StopRule stop
+    )
+    {
+        ILookup<string, string> nodes = result
+            .Nodes.SelectMany(node => node.Processes, (node, process) => (node.Name, Process: process))
+            .ToLookup(one => one.Process, one => one.Name, StringComparer.Ordinal);
+        List<(string Node, string Process, string State)> states = [];
         run.Run(
             new RunWishes
             {
                 Sink = scenes,
-                Until = end,
+                Until = until,
                 IsTraceOnly = true,
-                IsCancelled = () => scenes.IsComplete || stop.IsInterrupted,
+                NamesProcesses = true,
+                Looks = failedAt is null ? [] : [failedAt.Value],
+                StateAt = (_, process, state) =>
+                    states.Add((nodes[process].LastOrDefault(process), process, state)),
+                IsCancelled = () =>
+                    (scenes?.IsComplete == true && (failedAt is null || states.Count > 0))
+                    || stop.IsInterrupted,
             }
         );
+        if (failedAt is { } at && states.Count > 0)
+        {
+            States = new FailureStates(at, states.FindAll(one => one.State.Length > 0));
+        }
+    }
 
     /// <summary>Returns false, without calling <paramref name="write"/>, if the log cannot be created.</summary>
     private bool TryWrite(long estimatedBytes, Action<ITraceSink> write)

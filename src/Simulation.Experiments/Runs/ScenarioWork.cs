@@ -113,6 +113,7 @@ internal sealed class ScenarioWork
                 IsInterrupted = () => _stop.IsInterrupted,
                 IsLean = index => _settings.Storage.IsLean(Runs[index]),
                 DiagramsOf = index => _outcomes[index]?.EventLog?.Diagrams,
+                StatesOf = index => _outcomes[index]?.EventLog?.States,
             };
         }
         catch (IOException full) when (DiskSpace.IsUsedUp(full))

@@ -283,7 +283,7 @@ public sealed record ReportOptions : IValidatedOptions
 
     [Option(
         "The files that a run stores. With full, it stores the whole history and every event. With lean, it "
-            + "stores the reports, the events in their diagrams, and up to 20 MB of compressed history. "
+            + "stores the reports, the first 1 MB of compressed events, and up to 20 MB of compressed history. "
             + "The command fill adds the rest."
     )]
     public ResultStorage Store { get; init; }
@@ -305,7 +305,7 @@ public enum ResultStorage
     /// <summary>The reports, the whole history and every event.</summary>
     Full,
 
-    /// <summary>The reports, the events in their diagrams, and the history if it is small.</summary>
+    /// <summary>The reports, and the events and the history up to a size limit.</summary>
     Lean,
 }
 

@@ -63,6 +63,9 @@ public sealed class ResultsFolder
     /// <summary>Returns whether the command was interrupted, which can cut a finished run's diagrams short.</summary>
     internal Func<bool> IsInterrupted { get; init; } = () => false;
 
+    /// <summary>Returns the node states to store for the run with an index, or null for none.</summary>
+    internal Func<int, FailureStates?> StatesOf { get; init; } = _ => null;
+
     /// <summary>The limit on the compressed histories of each lean run.</summary>
     internal long LeanBytesMax { get; init; } = HistoryFiles.LeanBytesMax;
 
@@ -225,6 +228,15 @@ public sealed class ResultsFolder
             _recreatable.WriteHistories(folder, run, IsLean(index) ? LeanBytesMax : null)
         );
         _recreatable.WriteMakingSpace(folder, run, () => WriteRunFiles(folder, run, manifest));
+        if (StatesOf(index) is { } states)
+        {
+            _recreatable.WriteMakingSpace(
+                folder,
+                run,
+                () => Write(folder, FailureStates.Name, states.ToJson())
+            );
+        }
+
         return new KeptRun(run, index, diagrams);
     }
 

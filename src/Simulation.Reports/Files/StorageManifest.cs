@@ -85,7 +85,8 @@ internal sealed record StorageManifest(IReadOnlyList<HistoryEntry> Histories, bo
         {
             StorageManifest? manifest = Read(folder);
             manifest?.Write(folder);
-            if (manifest?.OmittedFrom(folder) is [_, ..])
+            bool isDamaged = manifest is null && File.Exists(Path.Combine(folder, Name));
+            if (isDamaged || manifest?.OmittedFrom(folder) is [_, ..])
             {
                 isLean = true;
             }

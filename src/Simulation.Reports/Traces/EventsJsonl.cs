@@ -4,7 +4,6 @@ using System.IO.Compression;
 using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Encodings.Web;
-using Simulation.Kernel;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
 
@@ -69,6 +68,9 @@ public sealed class EventsJsonl : ITraceSink, IDisposable
     public EventsJsonl(string path) =>
         _gzip = new GZipStream(File.Create(path, FlushThresholdBytes), CompressionLevel.Fastest);
 
+    /// <summary>The size of the file so far, without the records that are still buffered.</summary>
+    internal long CompressedBytes => _gzip.BaseStream.Position;
+
     /// <inheritdoc/>
     public void Write(SimTime time, TraceKind kind, string? source, string? target, string detail)
     {
@@ -110,11 +112,22 @@ public sealed class EventsJsonl : ITraceSink, IDisposable
     }
 
     /// <summary>Parses the name of a record kind.</summary>
-    internal static TraceKind KindOf(string word)
+    internal static TraceKind KindOf(string word) =>
+        Array.IndexOf(KindNames, word) is > 0 and int index
+            ? (TraceKind)index
+            : throw new InvalidDataException("a line of the event log has an unknown kind");
+
+    /// <summary>Writes a record that has not been formatted yet.</summary>
+    internal void Write(in TraceEntry entry)
     {
-        int place = Array.IndexOf(KindNames, word);
-        Invariant.That(place > 0);
-        return (TraceKind)place;
+        if (entry is { Content: string detail, Reason: null })
+        {
+            Write(entry.Time, entry.Kind, entry.Source, entry.Target, detail);
+        }
+        else
+        {
+            WriteMessage(entry.Time, entry.Kind, entry.Source!, entry.Target!, entry.Content, entry.Reason);
+        }
     }
 
     private void EndLine(SimTime time, TraceKind kind, string? source, string? target)

@@ -81,13 +81,16 @@ public static class EventsReader
 
     /// <summary>Parses the time, which is the last field of a line.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static SimTime TimeOf(ReadOnlySpan<byte> line)
+    internal static SimTime TimeOf(ReadOnlySpan<byte> line)
     {
         int place = line.LastIndexOf(TimeKey);
         return place >= 0 && Utf8Parser.TryParse(line[(place + TimeKey.Length)..], out long time, out _)
             ? new SimTime(time)
             : throw new InvalidDataException("a line of the event log has no time field");
     }
+
+    /// <summary>Parses one line of an event log.</summary>
+    internal static TraceLine Parse(ReadOnlySpan<byte> line) => Parse(line, TimeOf(line));
 
     private static TraceLine Parse(ReadOnlySpan<byte> line, SimTime time)
     {
@@ -110,6 +113,11 @@ public static class EventsReader
 
         ReadOnlySpan<byte> text = rest[key.Length..];
         int end = text.IndexOf((byte)'"');
+        if (end < 0)
+        {
+            throw new InvalidDataException("a line of the event log has an unterminated string");
+        }
+
         bool isEscaped = text[..end].Contains((byte)'\\');
         if (isEscaped)
         {

@@ -27,6 +27,8 @@
     if (about.value.trim()) words.set("about", about.value.trim());
     const answer = await (await fetch(`${base}/trace?${words}`)).json();
     if (answer.problem) throw new Error(answer.problem);
+    byId("gaps").textContent = answer.gaps_note ?? "";
+    byId("gaps").hidden = !answer.gaps_note;
     return answer.records;
   };
 
@@ -86,6 +88,8 @@
       const answer = await (await fetch(`${base}/nodes?at=${instant}`, { signal: asking.signal })).json();
       if (answer.problem) {
         made.textContent = answer.problem;
+        nodes.replaceChildren();
+        answered = -1;
         return;
       }
       const states = new Map(answer.nodes.map(node => [node.name, node.state]));

@@ -36,7 +36,7 @@ internal static class ReportReader
         };
         try
         {
-            if (result.Length > FileBytesMax)
+            if (result.Length is 0 or > FileBytesMax)
             {
                 return unreadable;
             }

@@ -97,7 +97,7 @@ internal sealed class RunCatalogue(string root)
             .ListFolders(root)
             .SelectMany(SafeFolder.ListFolders)
             .AsParallel()
-            .Select(folder => (folder, Result: SafeFolder.FileIn(folder, "result.json")))
+            .Select(folder => (folder, Result: FindResult(folder)))
             .Where(one => one.Result is not null)
             .Select(one => (one.folder, Known: GetOrReadReport(one.folder, new FileInfo(one.Result!))))
             .ToDictionary(one => one.folder, one => one.Known, StringComparer.Ordinal);
@@ -135,6 +135,13 @@ internal sealed class RunCatalogue(string root)
                 StringComparer.Ordinal
             );
     }
+
+    /// <summary>Returns a folder's <c>result.json</c>. An empty one counts only beside a result's metadata.</summary>
+    private static string? FindResult(string folder) =>
+        new FileInfo(Path.Combine(folder, "result.json")) is { Exists: true, LinkTarget: null } file
+        && (file.Length > 0 || SafeFolder.FileIn(folder, "meta.json") is not null)
+            ? file.FullName
+            : null;
 
     private (DateTime, long, StoredReport) GetOrReadReport(string folder, FileInfo result)
     {

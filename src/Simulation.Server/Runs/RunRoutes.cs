@@ -59,7 +59,11 @@ internal sealed class RunRoutes(ServerOptions options, RunCatalogue runs)
         }
         catch (FormatException)
         {
-            await RefuseAsync(context, "One of these runs was written by another version of simlab.")
+            await RefuseAsync(
+                    context,
+                    reports.Find(report => report.Problem is not null)?.Problem
+                        ?? "The result.json of one of these runs was written by another version of simlab."
+                )
                 .ConfigureAwait(false);
             return;
         }

@@ -51,7 +51,7 @@ internal static class RunTable
         text.Raw("</td>\n<th scope=\"row\">");
         WriteLink(text, report, "report", report.Scenario, "Report of " + name);
         text.Raw(" <code class=\"quiet\">").Text(report.Id).Raw("</code>");
-        text.Raw("<p class=\"quiet\">").Text(report.Title).Raw("</p>");
+        text.Raw("<p class=\"quiet\">").Text(report.Problem ?? report.Title).Raw("</p>");
         foreach (string tag in report.Tags)
         {
             text.Raw("<a class=\"tag\" href=\"/?tag=").Text(Uri.EscapeDataString(tag)).Raw("\">");

@@ -22,6 +22,12 @@ internal sealed record StoredReport
     /// <summary>The overall verdict, or null if the report is unreadable.</summary>
     public ExitCode? Exit { get; init; }
 
+    /// <summary>Why the report is unreadable, or null if it is readable.</summary>
+    public string? Problem =>
+        Exit is null
+            ? $"Cannot read {Scenario}/{Id}/result.json. It is damaged, or from a newer version of simlab."
+            : null;
+
     /// <summary>The designs in matrix order, each with the worst verdict of its runs.</summary>
     public IReadOnlyList<(string Label, ExitCode Exit)> Designs { get; init; } = [];
 

@@ -41,9 +41,8 @@ internal static class StepPage
             .Raw("<label>Filter <input id=\"about\" type=\"search\" size=\"20\" autocomplete=\"off\" ")
             .Raw("placeholder=\"node, key, message\"></label>\n<button type=\"submit\">Go</button></form>\n")
             .Raw("<p id=\"now\" role=\"status\" class=\"finding\"></p>\n<div class=\"halves\">\n<div>")
-            .Raw(
-                "<h2>Events</h2>\n<div class=\"scroll tall\" tabindex=\"0\" id=\"events\"><table><thead><tr>"
-            )
+            .Raw("<h2>Events</h2>\n<p id=\"gaps\" class=\"doubtful\" hidden></p>\n")
+            .Raw("<div class=\"scroll tall\" tabindex=\"0\" id=\"events\"><table><thead><tr>")
             .Raw("<th scope=\"col\" class=\"number\">time (s)</th><th scope=\"col\">event</th>")
             .Raw("<th scope=\"col\">process</th><th scope=\"col\">details</th></tr></thead>")
             .Raw("<tbody id=\"records\"></tbody></table></div></div>\n<div><h2>Nodes</h2>\n")
@@ -109,7 +108,7 @@ internal static class StepPage
             {
                 using FileStream stream = File.OpenRead(file);
                 using JsonDocument document = JsonDocument.Parse(stream);
-                JsonElement run = document.RootElement.GetProperty("runs")[0];
+                JsonElement run = document.RootElement.GetProperty("runs").EnumerateArray().First();
                 long duration = Math.Max(1, run.GetProperty("duration_ns").GetInt64());
                 return (
                     duration,

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Simulation.Reports;
+using Simulation.Reports.Files;
 using Simulation.Server.Answers;
 using Simulation.Server.Lab;
 using Simulation.Server.Runs;
@@ -11,6 +12,7 @@ namespace Simulation.Server.Stepping;
 internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) : IDisposable
 {
     private const int DefaultCount = 100;
+    private const string ScenarioFile = "scenario.resolved.yaml";
 
     /// <summary>Allows one replay at a time, because a replay occupies a core.</summary>
     private readonly SemaphoreSlim _replayLock = new(1);
@@ -26,9 +28,10 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
     public void Dispose() => _replayLock.Dispose();
 
     private Task SendStepPageAsync(HttpContext context, string key) =>
-        runs.FindRun(key) is { } found
-            ? Layout.SendAsync(context, StepPage.Write(found.Report, found.Run))
-            : ErrorPage.WriteNotFoundAsync(context);
+        runs.FindRun(key) is { } found ? Layout.SendAsync(context, StepPage.Write(found.Report, found.Run))
+        : runs.FindReport(key)?.Problem is { } problem
+            ? ErrorPage.WriteAsync(context, StatusCodes.Status404NotFound, "Unreadable result", problem)
+        : ErrorPage.WriteNotFoundAsync(context);
 
     private Task SendTraceAsync(
         HttpContext context,
@@ -39,7 +42,11 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
         string? about = null
     ) =>
         runs.FindRun(key) is not { } found
-            ? JsonResponse.SendProblemAsync(context, StatusCodes.Status404NotFound, "There is no such run.")
+            ? JsonResponse.SendProblemAsync(
+                context,
+                StatusCodes.Status404NotFound,
+                runs.FindReport(key)?.Problem ?? "There is no such run."
+            )
         : TraceQuery.Of(way, from, count, about) is not { } query
             ? JsonResponse.SendProblemAsync(
                 context,
@@ -53,9 +60,9 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
         Task response;
         try
         {
-            using Stream? compressed = await OpenEventsAsync(folder, context.RequestAborted)
+            StoredEvents? events = await OpenEventsAsync(folder, context.RequestAborted)
                 .ConfigureAwait(false);
-            response = compressed is null
+            response = events is null
                 ? JsonResponse.SendProblemAsync(
                     context,
                     StatusCodes.Status404NotFound,
@@ -64,9 +71,11 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
                 )
                 : JsonResponse.SendAsync(
                     context,
-                    new JsonMap().With(
-                        "records",
-                        TraceReader.Read(compressed, query, context.RequestAborted).Select(ToJson)
+                    events.AddGapsTo(
+                        new JsonMap().With(
+                            "records",
+                            TraceReader.Read(events, query, context.RequestAborted).Select(ToJson)
+                        )
                     )
                 );
         }
@@ -78,33 +87,34 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
             response = JsonResponse.SendProblemAsync(
                 context,
                 StatusCodes.Status422UnprocessableEntity,
-                failure.Message
+                failure is InvalidDataException ? $"Cannot read {failure.Message}." : failure.Message
             );
         }
 
         await response.ConfigureAwait(false);
     }
 
-    /// <summary>Opens the stored event log, or else a recreated one. Returns null if there is neither.</summary>
-    private async Task<Stream?> OpenEventsAsync(string folder, CancellationToken cancel)
+    /// <summary>Opens the complete log, or else a recreated one, or else its stored parts, if any.</summary>
+    private async Task<StoredEvents?> OpenEventsAsync(string folder, CancellationToken cancel)
     {
-        if (SafeFolder.FileIn(folder, "events.jsonl.gz") is { } file)
-        {
-            return File.OpenRead(file);
-        }
-
+        var stored = StoredEvents.In(folder, followsLinks: false);
         if (
-            options.RecreateEvents is not { } recreate
-            || SafeFolder.FileIn(folder, "scenario.resolved.yaml") is null
+            stored is { IsComplete: true }
+            || options.RecreateEvents is not { } recreate
+            || SafeFolder.FileIn(folder, ScenarioFile) is null
         )
         {
-            return null;
+            return stored;
         }
 
         await _replayLock.WaitAsync(cancel).ConfigureAwait(false);
         try
         {
-            return await recreate(folder, cancel).ConfigureAwait(false);
+            return StoredEvents.Of(await recreate(folder, cancel).ConfigureAwait(false));
+        }
+        catch (IOException) when (stored is not null)
+        {
+            return stored;
         }
         finally
         {
@@ -117,7 +127,7 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
         if (
             options.States is not { } states
             || runs.FindRun(key) is not { } found
-            || SafeFolder.FileIn(found.Run.Folder, "scenario.resolved.yaml") is null
+            || !CanReplay(found.Run.Folder)
             || at < 0
         )
         {
@@ -125,7 +135,8 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
                 .SendProblemAsync(
                     context,
                     StatusCodes.Status404NotFound,
-                    "Node states are not available for this run."
+                    runs.FindReport(key)?.Problem
+                        ?? "Node states are not available for this run. They need its scenario.resolved.yaml."
                 )
                 .ConfigureAwait(false);
             return;
@@ -162,6 +173,14 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
             _replayLock.Release();
         }
     }
+
+    /// <summary>Tests whether a run has a scenario that is safe to read, or stored states and no scenario.</summary>
+    private static bool CanReplay(string folder) =>
+        SafeFolder.FileIn(folder, ScenarioFile) is not null
+        || (
+            !Path.Exists(Path.Combine(folder, ScenarioFile))
+            && SafeFolder.FileIn(folder, "nodes-at-failure.json") is not null
+        );
 
     private static JsonMap ToJson(TraceRecord record) =>
         new JsonMap()

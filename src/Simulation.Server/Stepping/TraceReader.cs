@@ -31,19 +31,23 @@ internal static class TraceReader
     /// <summary>Returns the matching records in chronological order.</summary>
     /// <exception cref="InvalidDataException">The file is not a valid trace.</exception>
     public static IReadOnlyList<TraceRecord> Read(
-        Stream compressed,
+        StoredEvents events,
         TraceQuery query,
         CancellationToken cancel
     )
     {
-        using GzipLineReader lines = new(compressed, cancel);
         Queue<(long Index, byte[] Line)> found = new();
         byte[] about = Encoding.UTF8.GetBytes(query.About[(query.About.IndexOf('=') + 1)..]);
-        for (long index = 0; lines.TryRead(out ReadOnlySpan<byte> line); index++)
+        long index = -1;
+        events.Scan(Take, cancel);
+        return [.. found.Select(one => Parse(one.Index, one.Line))];
+
+        bool Take(ReadOnlySpan<byte> line)
         {
+            index++;
             if (query.Way == TraceDirection.Before && index >= query.From)
             {
-                break;
+                return false;
             }
 
             if (
@@ -51,7 +55,7 @@ internal static class TraceReader
                 || (about.Length > 0 && !Mentions(line, about, query.About))
             )
             {
-                continue;
+                return true;
             }
 
             found.Enqueue((index, line.ToArray()));
@@ -59,13 +63,9 @@ internal static class TraceReader
             {
                 found.Dequeue();
             }
-            else if (found.Count == query.Count && query.Way is TraceDirection.Onward or TraceDirection.Since)
-            {
-                break;
-            }
-        }
 
-        return [.. found.Select(one => Parse(one.Index, one.Line))];
+            return found.Count < query.Count || query.Way is TraceDirection.Before or TraceDirection.Last;
+        }
     }
 
     private static bool IsBeforeWindow(TraceQuery query, long index, ReadOnlySpan<byte> line) =>
@@ -120,7 +120,10 @@ internal static class TraceReader
         }
         catch (Exception wrong) when (wrong is JsonException or InvalidOperationException)
         {
-            throw new InvalidDataException($"line {index + 1} is not a valid trace record", wrong);
+            throw new InvalidDataException(
+                $"line {index + 1} of the event log is not a valid trace record",
+                wrong
+            );
         }
     }
 

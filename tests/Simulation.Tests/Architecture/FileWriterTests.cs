@@ -14,6 +14,7 @@ public sealed partial class FileWriterTests
         "Simulation.Reports/Files/PendingFile.cs",
         // These write into a staging folder, or publish its files by renaming them.
         "Simulation.Cli/Stored/ResultFiller.cs",
+        "Simulation.Experiments/Runs/LimitedEventLog.cs",
         "Simulation.Reports/Files/HistoryFiles.cs",
         "Simulation.Reports/Files/LatestLink.cs",
         "Simulation.Reports/Files/ResultPublisher.cs",

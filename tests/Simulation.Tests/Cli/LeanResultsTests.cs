@@ -56,17 +56,37 @@ public sealed class LeanResultsTests : IDisposable
     [SlowTheory]
     [InlineData("raft")]
     [InlineData("multi-leader")]
-    public void A_lean_result_has_the_same_report_and_keeps_a_small_history(string protocol)
+    public void A_lean_result_has_the_same_report_and_keeps_a_small_history_and_event_log(string protocol)
     {
         string full = Run(protocol, Small, "full");
         string lean = Run(protocol, Small, "lean");
 
         Assert.Contains("id=\"space-time\"", Read(full, "report.html"), StringComparison.Ordinal);
         Assert.All(
-            ["report.html", "result.json", "history.jsonl"],
+            ["report.html", "result.json", "history.jsonl", "events.jsonl.gz"],
             file => Assert.Equal(Read(full, file), Read(lean, file))
         );
+    }
+
+    [SlowFact]
+    public void A_long_lean_run_keeps_the_start_of_its_events_and_replays_it_without_its_scenario()
+    {
+        string full = Run("raft", Large, "full");
+        string lean = Run("raft", Large, "lean");
+        FileInfo start = new(Path.Combine(lean, "events-of-start.jsonl.gz"));
+        File.Delete(Path.Combine(lean, "scenario.resolved.yaml"));
+
+        string[] replayed = Simlab("replay", lean, "--at", "3s").Output.Split("\n\n");
+
         Assert.False(File.Exists(Path.Combine(lean, "events.jsonl.gz")));
+        Assert.InRange(start.Length, 1_000_000, 1_100_000);
+        Assert.StartsWith(
+            Decompress(start.OpenRead()),
+            Decompress(File.OpenRead(Path.Combine(full, "events.jsonl.gz"))),
+            StringComparison.Ordinal
+        );
+        Assert.Contains("It stores all events before", replayed[0], StringComparison.Ordinal);
+        Assert.Equal(Simlab("replay", full, "--at", "3s").Output.Split("\n\n")[1], replayed[1].TrimEnd());
     }
 
     [SlowFact]

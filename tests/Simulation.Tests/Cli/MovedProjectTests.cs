@@ -56,7 +56,7 @@ public sealed class MovedProjectTests : IDisposable
             workload: [{name: people, target: front, rate: 5/s}]
             """
         );
-        await _project.ExpectAsync(0, "run policy.yaml --store lean");
+        await _project.ExpectAsync(0, "run policy.yaml --store lean --events scenes");
         MoveInto("../outside", "lib", "results");
 
         await _project.ExpectAsync(0, "export ../outside/results/policy/latest --to events");
@@ -73,7 +73,7 @@ public sealed class MovedProjectTests : IDisposable
                 .Registers("env: {Database: '{db}'}", "")
                 .Replace(ApplicationScenarios.App, app, StringComparison.Ordinal)
         );
-        await _project.ExpectAsync(0, "run it.yaml --store lean");
+        await _project.ExpectAsync(0, "run it.yaml --store lean --events scenes");
         MoveInto("../outside", "app", "results");
         Copy(_project.Site.PathOf("../outside/app"), _project.Site.PathOf("app"));
         File.Copy(_project.Site.PathOf("lib/Shop.dll"), _project.Site.PathOf(app), overwrite: true);

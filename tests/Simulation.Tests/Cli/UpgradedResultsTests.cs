@@ -55,8 +55,6 @@ public sealed partial class UpgradedResultsTests : IDisposable
     [InlineData(Failing, "export RUN --to events --file new")]
     [InlineData(Failing, "export RUN --to shiviz --file new")]
     [InlineData(Failing, "shrink RUN --jobs 1 --time-limit 1ms --file new")]
-    [InlineData(Full, "replay RUN")]
-    [InlineData(Full, "replay RUN/scenario.resolved.yaml --at 1s -o json")]
     public async Task A_changed_run_is_refused_unless_it_is_allowed(string run, string line)
     {
         _project.ChangeModel(run);
@@ -70,6 +68,22 @@ public sealed partial class UpgradedResultsTests : IDisposable
         Assert.Contains(BuildCommand, error, StringComparison.Ordinal);
         Assert.Equal(0, allowed);
         Assert.Contains("this is not the run that was stored", warning, StringComparison.Ordinal);
+    }
+
+    [SlowTheory]
+    [InlineData("replay RUN -o json")]
+    [InlineData("replay RUN/scenario.resolved.yaml --at 1s -o json")]
+    public async Task A_changed_run_is_replayed_from_its_events_unless_the_change_is_allowed(string line)
+    {
+        _project.ChangeModel(Full);
+        line = line.Replace("RUN", Full, StringComparison.Ordinal);
+
+        string stored = await _project.ExpectAsync(0, line);
+        string allowed = await _project.ExpectAsync(0, line + " --allow-changed");
+
+        Assert.Contains("\"records\": \"stored\"", stored, StringComparison.Ordinal);
+        Assert.Contains("\"records\": \"different-run\"", allowed, StringComparison.Ordinal);
+        Assert.Contains("this is not the run that was stored", allowed, StringComparison.Ordinal);
     }
 
     [SlowTheory]
@@ -159,9 +173,22 @@ public sealed partial class UpgradedResultsTests : IDisposable
         await _project.ExpectAsync(1, "run designs.yaml");
 
         Assert.Matches("d45d9a-1 .*\n *d45d9a-2 ", await _project.ExpectAsync(0, "list runs"));
-        await _project.ExpectAsync(1, "replay 98a336");
-        await _project.ExpectAsync(1, "replay d45d9a/raft");
-        await _project.ExpectAsync(2, "replay d45d9a-1/raft");
+        const string Label = "(from a different run)";
+        Assert.DoesNotContain(
+            Label,
+            await _project.ExpectAsync(1, "replay 98a336"),
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain(
+            Label,
+            await _project.ExpectAsync(1, "replay d45d9a/raft"),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            Label,
+            await _project.ExpectAsync(1, "replay d45d9a-1/raft"),
+            StringComparison.Ordinal
+        );
     }
 
     [SlowFact]
@@ -171,7 +198,10 @@ public sealed partial class UpgradedResultsTests : IDisposable
         await _project.ExpectAsync(0, "run register.yaml --out new");
         string events = _project.Read($"{Run}/events.jsonl.gz");
 
-        await _project.ExpectAsync(0, "run register.yaml --out new --store lean --verify-determinism");
+        await _project.ExpectAsync(
+            0,
+            "run register.yaml --out new --store lean --events scenes --verify-determinism"
+        );
 
         Assert.Equal(events, _project.Read($"{Run}/events.jsonl.gz"));
         Assert.Contains(
@@ -201,7 +231,7 @@ public sealed partial class UpgradedResultsTests : IDisposable
     }
 
     [SlowFact]
-    public async Task The_server_shows_and_downloads_a_changed_run_but_does_not_replay_it()
+    public async Task The_server_shows_and_downloads_a_changed_run_and_labels_its_node_states()
     {
         CancellationToken cancel = TestContext.Current.CancellationToken;
         _project.ChangeModel(Full);
@@ -223,7 +253,7 @@ public sealed partial class UpgradedResultsTests : IDisposable
             StringComparison.Ordinal
         );
         Assert.Contains(
-            "cannot repeat the stored run exactly",
+            "These states are from a different run",
             await nodes.Content.ReadAsStringAsync(cancel),
             StringComparison.Ordinal
         );

@@ -35,7 +35,7 @@ public sealed class ExtensionTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [SlowFact]
-    public void An_extension_path_is_relative_to_the_scenario_and_replay_requires_the_same_build()
+    public void An_extension_path_is_relative_to_the_scenario_and_a_repeat_requires_the_same_build()
     {
         string assembly = CopyExtension();
         string file = WriteScenario("extensions: [My.dll]\n" + Rest);
@@ -47,11 +47,13 @@ public sealed class ExtensionTests : IDisposable
             .Single(one => !one.EndsWith("latest", StringComparison.Ordinal));
         (int replayed, string again, _) = Simlab("replay", run, "--at", "1s");
         File.AppendAllText(assembly, "another build");
-        (int refused, _, string why) = Simlab("replay", run, "--at", "1s");
+        (int refused, _, string why) = Simlab("replay", run, "--at", "1s", "--allow-changed");
+        (int opened, string stored, _) = Simlab("replay", run, "--at", "1s");
         (_, string rebuilt, _) = Simlab("run", file, "--out", results, "-o", "plain", "-v");
 
         Assert.Equal("", error);
-        Assert.Equal((0, 0, 65), (ran, replayed, refused));
+        Assert.Equal((0, 0, 65, 0), (ran, replayed, refused, opened));
+        Assert.Equal(again.Split("\nNodes\n")[0], stored);
         Assert.Contains("3 of 3 passed", text, StringComparison.Ordinal);
         Assert.Contains("KvReply", again, StringComparison.Ordinal);
         Assert.Contains("My.dll' is not the build that", why, StringComparison.Ordinal);

@@ -155,8 +155,12 @@ public sealed partial class UserCodeGateTests : IDisposable
                 Cancel
             );
 
-            // A scenario that needs no user code to simulate is refused because it gives another run.
-            Assert.Equal(HttpStatusCode.UnprocessableEntity, nodes.StatusCode);
+            // A scenario that needs no user code to simulate gives the states of another run.
+            bool needsCode = key is not (Program or "RealAdapterOptions.Assembly");
+            Assert.Equal(
+                (key, needsCode ? HttpStatusCode.UnprocessableEntity : HttpStatusCode.OK),
+                (key, nodes.StatusCode)
+            );
             Assert.False(_site.HasRunUserCode, key);
         }
     }

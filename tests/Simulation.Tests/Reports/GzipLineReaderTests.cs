@@ -1,8 +1,8 @@
 using System.IO.Compression;
 using System.Text;
-using Simulation.Server.Stepping;
+using Simulation.Reports.Traces;
 
-namespace Simulation.Tests.Server;
+namespace Simulation.Tests.Reports;
 
 public sealed class GzipLineReaderTests
 {

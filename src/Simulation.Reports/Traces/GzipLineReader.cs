@@ -1,17 +1,20 @@
+using System.Buffers.Binary;
 using System.IO.Compression;
 
-namespace Simulation.Server.Stepping;
+namespace Simulation.Reports.Traces;
 
 /// <summary>Reads the lines of a gzip file without allocating a string for each.</summary>
 internal sealed class GzipLineReader : IDisposable
 {
-    private const int LineBytesMax = 1 << 20;
+    /// <summary>The size of a gzip header and trailer.</summary>
+    private const int EmptyFileBytes = 18;
 
     private readonly GZipStream _stream;
     private readonly CancellationToken _cancel;
     private byte[] _buffer = new byte[1 << 16];
     private int _unreadStart;
     private int _unreadEnd;
+    private long _contentBytes;
 
     /// <summary>Creates a reader that takes ownership of the compressed stream.</summary>
     public GzipLineReader(Stream compressed, CancellationToken cancel)
@@ -20,10 +23,12 @@ internal sealed class GzipLineReader : IDisposable
         _cancel = cancel;
     }
 
+    /// <summary>The length at which a line is rejected.</summary>
+    public int LineBytesMax { get; init; } = 1 << 20;
+
     /// <summary>Reads the next line without its terminator. The span is valid until the next call.</summary>
     /// <returns>False at the end of the file.</returns>
-    /// <exception cref="InvalidDataException">The data is not gzip, or a line is longer than 1
-    /// MiB.</exception>
+    /// <exception cref="InvalidDataException">The data is not complete gzip, or a line is too long.</exception>
     public bool TryRead(out ReadOnlySpan<byte> line)
     {
         int scanned = 0;
@@ -64,8 +69,39 @@ internal sealed class GzipLineReader : IDisposable
         byte[] target = left > _buffer.Length / 2 ? new byte[_buffer.Length * 2] : _buffer;
         _buffer.AsSpan(_unreadStart, left).CopyTo(target);
         (_buffer, _unreadStart, _unreadEnd) = (target, 0, left);
-        int read = _stream.Read(_buffer, _unreadEnd, _buffer.Length - _unreadEnd);
+        int read = Decompress();
         _unreadEnd += read;
-        return read > 0;
+        _contentBytes += read;
+        return read == 0 && IsTruncated() ? throw new InvalidDataException("it is truncated") : read > 0;
+    }
+
+    private int Decompress()
+    {
+        try
+        {
+            return _stream.Read(_buffer, _unreadEnd, _buffer.Length - _unreadEnd);
+        }
+        catch (InvalidDataException damaged)
+        {
+            throw new InvalidDataException("it is not valid gzip data", damaged);
+        }
+    }
+
+    /// <summary>
+    /// Tests whether the file lacks its last field, the content's length modulo 2^32 (RFC 1952). Decompression does not
+    /// notice that.
+    /// </summary>
+    private bool IsTruncated()
+    {
+        if (_stream.BaseStream is not { CanSeek: true, Length: > 0 } file)
+        {
+            return false;
+        }
+
+        Span<byte> length = stackalloc byte[sizeof(uint)];
+        file.Position = Math.Max(0, file.Length - length.Length);
+        return file.ReadAtLeast(length, length.Length, throwOnEndOfStream: false) < length.Length
+            || BinaryPrimitives.ReadUInt32LittleEndian(length) != (_contentBytes & uint.MaxValue)
+            || file.Length < EmptyFileBytes;
     }
 }
