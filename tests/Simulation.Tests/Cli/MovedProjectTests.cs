@@ -83,6 +83,19 @@ public sealed class MovedProjectTests : IDisposable
         Assert.True(_project.Has("../outside/results/it/latest/events.jsonl.gz"));
     }
 
+    [SlowFact]
+    public async Task A_lean_run_replays_its_events_and_logs_without_its_application()
+    {
+        _project.Site.Write("it.yaml", ApplicationScenarios.Registers("env: {Database: '{db}'}", ""));
+        await _project.ExpectAsync(0, "run it.yaml --store lean");
+
+        string simulated = await _project.ExpectAsync(0, "replay it.yaml --at 2s");
+        string stored = await _project.ExpectAsync(0, "replay results/it/latest --at 2s --no-extensions");
+
+        Assert.Contains("log line", stored, StringComparison.Ordinal);
+        Assert.Equal(simulated.Split("\nNodes\n")[0], stored);
+    }
+
     private void MoveInto(string target, params string[] folders) =>
         Array.ForEach(
             folders,

@@ -156,7 +156,7 @@ public sealed partial class UserCodeGateTests : IDisposable
             );
 
             // A scenario that needs no user code to simulate gives the states of another run.
-            bool needsCode = key is not (Program or "RealAdapterOptions.Assembly");
+            bool needsCode = key != Program;
             Assert.Equal(
                 (key, needsCode ? HttpStatusCode.UnprocessableEntity : HttpStatusCode.OK),
                 (key, nodes.StatusCode)
