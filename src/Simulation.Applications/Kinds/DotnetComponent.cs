@@ -94,9 +94,13 @@ internal sealed class DotnetComponent
         Run.Add(this);
         Run.Host.LineLogged += OnLineLogged;
         Run.Host.Exited += OnExited;
-        foreach (Instance instance in Options.Localhost == LocalhostScope.Shared ? Instances : [])
+        foreach (Instance instance in Options.Localhost == LocalhostScope.Node ? [] : Instances)
         {
             Run.Host.Network.ShareLocalhost(instance.Address);
+            if (Options.Localhost == LocalhostScope.Shared)
+            {
+                Run.Host.Network.SharePorts(instance.Node, ConfiguredPorts.Of(Options));
+            }
         }
 
         ProcessRef[] gateways = Options.IsCalled

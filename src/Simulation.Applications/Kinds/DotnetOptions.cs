@@ -42,7 +42,9 @@ internal sealed record DotnetOptions : IValidatedOptions, IConditionalOptions
 
     [Option(
         "Whether connections to localhost reach only the application's own node or all nodes. Use "
-            + "shared if the application hard-codes the ports of its peers on localhost. Such nodes share their ports."
+            + "shared if the application hard-codes the ports of its peers on localhost. Such nodes share their ports, "
+            + "except for 'port' and the ASP.NET Core URLs in 'env' and 'args'. With own-first, all nodes can listen "
+            + "on any one port, and each reaches its own listener."
     )]
     public LocalhostScope Localhost { get; init; }
 
@@ -236,6 +238,9 @@ internal enum LocalhostScope
 
     /// <summary>The node that listens on the port. Its own node has priority.</summary>
     Shared,
+
+    /// <summary>The same nodes as <see cref="Shared"/>, but each node has its own space of ports.</summary>
+    OwnFirst,
 }
 
 /// <summary>A condition that an application must meet, observed through HTTP or in its log.</summary>

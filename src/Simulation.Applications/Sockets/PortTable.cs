@@ -20,6 +20,9 @@ internal sealed class PortTable
     /// <summary>The ports on which any process has ever listened, in no particular order.</summary>
     public IReadOnlyCollection<int> ListenedPorts => _listenedPorts;
 
+    /// <summary>The ports that this node has to itself, even if it shares all others.</summary>
+    public HashSet<int> OwnPorts { get; } = [];
+
     /// <summary>Makes this node use the same ports as another one.</summary>
     public void Join(PortTable other)
     {
@@ -59,11 +62,16 @@ internal sealed class PortTable
 
     /// <summary>Returns the listener whose endpoint overlaps with a socket's local one, or null.</summary>
     public TcpSocket? FindRival(TcpSocket socket) =>
-        _machine
+        TablesWith(socket.Local!.Port)
             .SelectMany(table => table.ListenersOn(socket.Local!.Port))
             .FirstOrDefault(listener =>
                 listener.Covers(socket.Local!.Address) || socket.Covers(listener.Local!.Address)
             );
+
+    /// <summary>Returns whether a listener on another node would keep this node from using a port.</summary>
+    public bool Shares(int port) => TablesWith(port).Count > 1;
+
+    private List<PortTable> TablesWith(int port) => OwnPorts.Contains(port) ? [this] : _machine;
 
     private bool IsBound(int port) => _bound.Exists(socket => socket.Local!.Port == port);
 

@@ -11,6 +11,7 @@ internal sealed class TcpNetwork(Topology topology)
     private readonly List<string> _unknownHosts = [];
     private readonly List<string> _portConflicts = [];
     private readonly List<ProcessRef> _sharingLocalhost = [];
+    private PortTable? _sharedPorts;
 
     /// <summary>The names and addresses that applications used and that belong to no node, each once.</summary>
     public IReadOnlyList<string> UnknownHosts => _unknownHosts;
@@ -53,11 +54,16 @@ internal sealed class TcpNetwork(Topology topology)
         return ports;
     }
 
-    /// <summary>Lets a process reach other nodes through localhost. All such nodes have one space of ports.</summary>
-    public void ShareLocalhost(ProcessRef process)
+    /// <summary>Lets a process reach other nodes through localhost.</summary>
+    public void ShareLocalhost(ProcessRef process) => _sharingLocalhost.Add(process);
+
+    /// <summary>Adds a node to those that have one space of ports, apart from each node's own ports.</summary>
+    public void SharePorts(Node node, IEnumerable<int> ownPorts)
     {
-        _sharingLocalhost.Add(process);
-        PortsOf(process.Node).Join(PortsOf(_sharingLocalhost[0].Node));
+        PortTable ports = PortsOf(node);
+        _sharedPorts ??= ports;
+        ports.Join(_sharedPorts);
+        ports.OwnPorts.UnionWith(ownPorts);
     }
 
     /// <summary>Returns whether a socket's local endpoint overlaps with that of a listener.</summary>
@@ -69,7 +75,7 @@ internal sealed class TcpNetwork(Topology topology)
         {
             string conflict =
                 $"{node.Name} could not use port {socket.Local!.Port}, because {owner.Name} listens on it and both "
-                + "have 'localhost: shared'. Give each its own port.";
+                + "have 'localhost: shared'. Give each its own port, or set 'localhost: own-first'.";
             _portConflicts.AddRange(_portConflicts.Contains(conflict) ? [] : [conflict]);
         }
 
@@ -119,13 +125,18 @@ internal sealed class TcpNetwork(Topology topology)
 
     /// <summary>
     /// Returns the node that a process with a shared localhost reaches on a port, or null if none has it. A port
-    /// still belongs to a node that has crashed, unless another one listens on it.
+    /// still belongs to a node that has crashed, unless another one has taken it over.
     /// </summary>
     public Node? SharedHostOf(IPAddress address, int port, ProcessRef client)
     {
         if (!_sharingLocalhost.Contains(client) || !IsLocalhost(address))
         {
             return null;
+        }
+
+        if (PortsOf(client.Node).HasListened(port) && !PortsOf(client.Node).Shares(port))
+        {
+            return client.Node;
         }
 
         IEnumerable<Node> nodes = topology.Nodes.Prepend(client.Node);

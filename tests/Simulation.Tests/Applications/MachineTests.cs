@@ -41,6 +41,11 @@ public sealed class MachineTests
     [InlineData("shared", 0, 2)]
     [InlineData("shared", 7000, 1)]
     [InlineData("node", 7000, 2)]
+    [InlineData("shared, env: {PEER_URLS: 'http://localhost:7000'}", 7000, 1)]
+    // In release f0f00816, both nodes listen with 'shared'.
+    [InlineData("shared, port: 7000", 7000, 2)]
+    [InlineData("shared, env: {ASPNETCORE_URLS: 'http://*:80;http://localhost:7000/'}", 7000, 2)]
+    [InlineData("own-first", 7000, 2)]
     public void Nodes_with_a_shared_localhost_have_one_space_of_ports(
         string scope,
         int port,

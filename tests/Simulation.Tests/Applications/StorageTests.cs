@@ -111,6 +111,7 @@ public sealed class StorageTests
 
     [SlowTheory]
     [InlineData("shared", "", "version 1")]
+    [InlineData("own-first", "", "version 1")]
     [InlineData("node", "", "Connection refused")]
     [InlineData("shared", "at: 1s, for: 11s, inject: partition, groups: [[a], [b]]", "^$")]
     public void A_shared_localhost_reaches_the_node_that_listens_on_the_port(
