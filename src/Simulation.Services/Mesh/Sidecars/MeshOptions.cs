@@ -174,11 +174,15 @@ public sealed record MeshOptions : IValidatedOptions, IConditionalOptions
     /// <summary>Whether <see cref="Locality"/> applies. Istio fails over only with outlier detection.</summary>
     internal bool SupportsLocality => Like == MeshProduct.Istio && Outliers is not null;
 
+    /// <summary>The fraction of the calls that may be retried, or null if there is no such limit.</summary>
+    internal Ratio? CallBudget =>
+        Like == MeshProduct.Linkerd || Retries.More is not null ? Retries.Budget : null;
+
     private int DefaultLimit => Like == MeshProduct.Envoy ? 1_024 : int.MaxValue;
 
     /// <summary>Whether Envoy's retry budget applies, which replaces <see cref="MeshRetryOptions.AtOnce"/>.</summary>
     private bool HasConcurrencyBudget =>
-        Like != MeshProduct.Linkerd && Retries is not { Budget: null, MinAtOnce: null };
+        Like != MeshProduct.Linkerd && Retries is { MinAtOnce: not null } or { Budget: not null, More: null };
 
     /// <summary>Returns the limit on one caller's concurrent retries, given its open tries.</summary>
     /// <remarks>Source: Envoy, <c>RetryBudgetImpl</c> in <c>resource_manager_impl.h</c>.</remarks>
@@ -193,7 +197,6 @@ public sealed record MeshOptions : IValidatedOptions, IConditionalOptions
     /// <inheritdoc/>
     IEnumerable<OptionCondition> IConditionalOptions.Conditions =>
         [
-            OptionCondition.Requires("'like: linkerd'", Like == MeshProduct.Linkerd, "retries.more"),
             OptionCondition.Requires(
                 "'like: istio' or 'like: envoy'",
                 Like != MeshProduct.Linkerd,

@@ -62,7 +62,8 @@ public sealed record MeshRetryOptions : IValidatedOptions
     public int? MinAtOnce { get; init; }
 
     [Option(
-        "The rate of retries that linkerd allows beyond 'budget', saved for up to 10 s. Linkerd uses 10/s."
+        "The rate of retries allowed beyond 'budget', saved for up to 10 s. Linkerd uses 10/s. With istio or envoy, "
+            + "it also makes 'budget' a percentage of the calls, as with linkerd."
     )]
     public Rate? More { get; init; }
 

@@ -41,7 +41,7 @@ internal sealed class MeshTarget
         _caller = caller;
         _memberIndex = member;
         _random = caller.Random.Split("mesh");
-        if (Options is { Like: MeshProduct.Linkerd, Retries.Budget: { } share })
+        if (Options.CallBudget is { } share)
         {
             _budget = new RetryBudget(share, RetryBudgetReserve);
             Rate? more = Options.Retries.More;
