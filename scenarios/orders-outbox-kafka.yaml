@@ -14,7 +14,7 @@ tags: [postgresql, kafka, outbox, dual-writes, failover]
 seed: 1
 duration: 75s
 
-params: {design: outbox, by: outbox, synchronous: false}
+params: {design: outbox, by: outbox, synchronous: false, replication: auto}
 
 matrix:
   design: [dual-writes, outbox, outbox-sync]
@@ -34,6 +34,7 @@ components:
   pg:
     product: patroni
     synchronous_mode: ${synchronous}
+    replication: {mode: "${replication}"}         # async, semi-sync or sync overrides synchronous_mode
     runs-on: [p1, p2, p3]
   kafka: {kind: message-broker, replicas: 3, min-in-sync: 2, placement: {across: zone}, runs-on: [k1, k2, k3]}
   billing: {kind: consumers, of: kafka, into: invoices, once: true, commit: after, start: earliest, runs-on: [w3]}
