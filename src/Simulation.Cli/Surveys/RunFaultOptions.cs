@@ -80,7 +80,13 @@ internal sealed class RunFaultOptions
                 SingleFault.None,
             ];
             known.AddRange(faults.Select(fault => fault.Id).Except(known, StringComparer.Ordinal).ToList());
-            if (Array.Find(faults, fault => fault.Id == id) is { } found)
+            if (
+                Array.Find(
+                    faults,
+                    fault => fault.Id == id || fault.Aliases.Contains(id, StringComparer.Ordinal)
+                ) is
+                { } found
+            )
             {
                 PlannedRun derived = SurveyPlan.Load(
                     laboratory,

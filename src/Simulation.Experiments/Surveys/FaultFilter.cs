@@ -25,9 +25,15 @@ internal sealed record FaultFilter(IReadOnlyList<string> Only, IReadOnlyList<str
         );
 
     /// <summary>Returns whether a fault is selected.</summary>
-    public bool Includes(SingleFault fault) =>
-        (Only.Count == 0 || Only.Any(pattern => Matches(pattern, fault.Id)))
-        && !Skip.Any(pattern => Matches(pattern, fault.Id));
+    /// <remarks>
+    /// A pattern of <c>--skip</c> applies to aliases only if it matches no id, so that an alias cannot weaken a gate.
+    /// </remarks>
+    public bool Includes(SingleFault fault, IReadOnlyList<SingleFault> all) =>
+        (Only.Count == 0 || Only.Any(pattern => Selects(pattern, fault)))
+        && !Skip.Any(pattern =>
+            Matches(pattern, fault.Id)
+            || (Selects(pattern, fault) && !all.Any(one => Matches(pattern, one.Id)))
+        );
 
     /// <summary>Checks that each pattern matches a fault, so that a typo cannot make a gate pass.</summary>
     /// <exception cref="CommandFailure">A pattern matches nothing, or no fault is selected.</exception>
@@ -38,19 +44,25 @@ internal sealed record FaultFilter(IReadOnlyList<string> Only, IReadOnlyList<str
             (string option, IReadOnlyList<string> patterns) in new[] { ("--fault", Only), ("--skip", Skip) }
         )
         {
-            if (patterns.FirstOrDefault(pattern => !ids.Any(id => Matches(pattern, id))) is { } unmatched)
+            if (
+                patterns.FirstOrDefault(pattern => !faults.Any(fault => Selects(pattern, fault))) is
+                { } unmatched
+            )
             {
                 throw NoMatch(option, unmatched, ids);
             }
         }
 
-        if (!faults.Any(Includes))
+        if (!faults.Any(fault => Includes(fault, faults)))
         {
             throw ids.Length == 0
                 ? new CommandFailure(ExitCode.WrongInput, "the scenario has nothing that can fail")
                 : new CommandFailure(ExitCode.WrongCommand, "--skip leaves no fault to try");
         }
     }
+
+    private static bool Selects(string pattern, SingleFault fault) =>
+        fault.Aliases.Prepend(fault.Id).Any(id => Matches(pattern, id));
 
     private static bool Matches(string pattern, string id) =>
         FileSystemName.MatchesSimpleExpression(pattern, id, ignoreCase: false);

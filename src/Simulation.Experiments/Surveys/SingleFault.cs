@@ -15,6 +15,9 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
     /// <summary>The baseline, in which nothing fails.</summary>
     public static SingleFault None { get; } = new("none", "no fault (baseline)", "");
 
+    /// <summary>The further ids that select the fault. Reports show only <see cref="Id"/>.</summary>
+    public IReadOnlyList<string> Aliases { get; init; } = [];
+
     /// <summary>The component that fails, or null for a node, zone, region or cloud.</summary>
     public string? Component { get; init; }
 
@@ -57,7 +60,7 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
     public static IReadOnlyList<SingleFault> AllOf(ScenarioCell cell, ReplicaCensus census, SimDuration slow)
     {
         HashSet<string> nodes = [.. TopologyBuilder.NodesOf(cell.Options.Topology).Select(node => node.Name)];
-        return
+        SingleFault[] faults =
         [
             .. cell.Components.SelectMany(component =>
                 census.Of(component.Name) is { } replicas
@@ -70,6 +73,7 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
             .. PlaceFaults.OfNodes(cell, census),
             .. PlaceFaults.Of(cell, census),
         ];
+        return FaultAliases.Add(cell, faults);
     }
 
     /// <summary>Groups the running components that are marked as parts, under a name that no component has.</summary>

@@ -27,14 +27,20 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
     public IReadOnlyList<SurveyTarget> FindTargets(IEnumerable<SurveyPlan> plans, FaultFilter filter)
     {
         SurveyTarget[] targets = [.. plans.Select(TargetOf)];
+        SingleFault[] all = [.. targets.SelectMany(target => target.Faults)];
         if (!runs.IsStopped)
         {
-            filter.Check([.. targets.SelectMany(target => target.Faults)]);
+            filter.Check(all);
         }
 
         return
         [
-            .. targets.Select(target => target with { Faults = [.. target.Faults.Where(filter.Includes)] }),
+            .. targets.Select(target =>
+                target with
+                {
+                    Faults = [.. target.Faults.Where(fault => filter.Includes(fault, all))],
+                }
+            ),
         ];
     }
 

@@ -91,7 +91,7 @@ internal static class StorePlanner
                 if (service.Deployment is not null)
                 {
                     log.NotModelled.Add($"{service.Name}: the probes, scaling and rescheduling of its pods");
-                    service.Deployment = null;
+                    (service.Deployment, service.Alias) = (null, $"{Slug.ClusterName}.{service.Name}");
                 }
 
                 ServiceModel data = HasLimits(service) ? SplitOffData(service, model) : service;
@@ -171,6 +171,7 @@ internal static class StorePlanner
     {
         ServiceModel data = model.AddService($"{service.Name}-data");
         (data.Store, data.Replicas, data.Locations) = (service.Store, service.Replicas, service.Locations);
+        data.Alias = service.Alias ?? service.Name;
         data.Workers = new(null, service.Workers.Source);
         PutInFront(service, data, service.Store!.StandbyReads.Count > 0, model);
         return data;

@@ -152,6 +152,11 @@ internal sealed record Assumption(string Id, string Reason, string? Effect = nul
         "better"
     );
     public static readonly Assumption Procedures = new("S11", "Stored procedures and scripts write.");
+    public static readonly Assumption StoreAlias = new(
+        "S12",
+        "A store stands for the pods or instances that run it.",
+        Marks: "alias"
+    );
 
     /// <summary>Returns the comment for a value to which this assumption applies if no input gives it.</summary>
     public string OriginOf<T>(Sourced<T> value) => value.IsAssumed ? $"assumed: {Id}" : value.Origin;

@@ -212,6 +212,15 @@ internal sealed class ScenarioWriter
             Value = "no fallback",
         };
 
+    private IEnumerable<AssumedValue> StoreAliases() =>
+        from service in _model.Services
+        where service is { Alias: not null, Endpoints.Count: > 0 }
+        select new AssumedValue(Assumption.StoreAlias, service.Alias)
+        {
+            Path = $"components.{ScenarioDraft.AddressOf(service.Endpoints[0])}",
+            Value = service.Alias,
+        };
+
     private void WriteAssumptions(IReadOnlyList<EntryCheck> checks)
     {
         (Assumption Assumption, bool Applies)[] general =
@@ -245,7 +254,7 @@ internal sealed class ScenarioWriter
                 Value = $"{service.Replicas.Value}",
             }
         );
-        _draft.Assumed.AddRange(UnknownFallbacks());
+        _draft.Assumed.AddRange(UnknownFallbacks().Concat(StoreAliases()));
         _draft.Assumed.AddRange(checks.Where(check => check.Finding is not null).Select(MarkOf));
         List<AssumedValue> sorted =
         [

@@ -41,7 +41,8 @@ public sealed record AssumptionOptions : IValidatedOptions
             + "is not modelled. With location, the 'runs-on' or 'primary' in 'path' is also tried inside each failed "
             + "place, the 'replicas' in 'path' are also tried without those in it, "
             + "and a region in 'path' never fails. With part-of, the components with the same 'value' also "
-            + "fail together under that name."
+            + "fail together under that name. With alias, --fault also selects the component's faults by the name in "
+            + "'value'."
     )]
     public AssumptionMark Marks { get; init; }
 
@@ -79,6 +80,11 @@ public sealed record AssumptionOptions : IValidatedOptions
         if (Marks == AssumptionMark.PartOf && Path?.Split('.') is not ["components", _])
         {
             yield return ("marks", "'part-of' requires the path of a component, such as components.orders");
+        }
+
+        if (Marks == AssumptionMark.Alias && Path?.Split('.') is not ["components", _])
+        {
+            yield return ("marks", "'alias' requires the path of a component, such as components.orders");
         }
 
         if (Path is null && Alternative is not null)
@@ -132,4 +138,7 @@ public enum AssumptionMark
 
     /// <summary>The component shares its servers with others, as the topics of one broker do.</summary>
     PartOf,
+
+    /// <summary>The component stands for something with another name, which also selects its faults.</summary>
+    Alias,
 }
