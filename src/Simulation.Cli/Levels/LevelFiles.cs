@@ -10,35 +10,44 @@ internal static class LevelFiles
     /// <summary>Writes all files to a folder.</summary>
     public static void Write(string folder, string page, IReadOnlyList<LevelResult> results)
     {
-        List<(string, string)> files = [];
-        void Add(string name, string text) => files.Add((name, text));
-        foreach (var family in results.GroupBy(result => result.Setup.Level.Family, StringComparer.Ordinal))
-        {
-            if (ChartedCurves(family) is { Length: > 0 } curves)
-            {
-                string svg = ThroughputChart.Draw(
-                    $"What each level of {family.Key} sustains at 95% reads",
-                    curves
-                );
-                Add(family.Key + ".svg", $"<!-- Made by simlab bench models; see README.md. -->\n{svg}");
-            }
-        }
-
         LevelCapacity[] capacities = [.. results.SelectMany(result => result.Capacities)];
         IEnumerable<LevelCapacity> firstSeed = capacities.DistinctBy(one => one.Setup);
-        Add(
-            "points.csv",
-            ThroughputTable.Csv([.. firstSeed.Where(one => one.Setup.Shards == 1).Select(one => one.Curve)])
+        AtomicFiles.WriteInto(
+            folder,
+            [
+                .. Charts(ChartedCurves(results)),
+                (
+                    "points.csv",
+                    ThroughputTable.Csv([
+                        .. firstSeed.Where(one => one.Setup.Shards == 1).Select(one => one.Curve),
+                    ])
+                ),
+                ("capacity.csv", CapacityCsv(capacities)),
+                ("costs.csv", CostCsv(results.SelectMany(result => result.Costs))),
+                ("README.md", page),
+            ]
         );
-        Add("capacity.csv", CapacityCsv(capacities));
-        Add("costs.csv", CostCsv(results.SelectMany(result => result.Costs)));
-        Add("README.md", page);
-        AtomicFiles.WriteInto(folder, files);
     }
+
+    /// <summary>Writes the files of a measurement that has only curves.</summary>
+    public static void Write(string folder, string page, IReadOnlyList<ThroughputCurve> curves) =>
+        AtomicFiles.WriteInto(
+            folder,
+            [
+                .. Charts(curves.Where(ThroughputTable.IsUsual)),
+                ("points.csv", ThroughputTable.Csv(curves)),
+                ("README.md", page),
+            ]
+        );
 
     /// <summary>Returns the curve of each level's usual setup, unless it sustains no load.</summary>
     public static ThroughputCurve[] ChartedCurves(IEnumerable<LevelResult> results) =>
         [.. results.Select(result => result.Capacities[0].Curve).Where(curve => curve.Best is not null)];
+
+    private static IEnumerable<(string Name, string Text)> Charts(IEnumerable<ThroughputCurve> curves) =>
+        from family in curves.GroupBy(curve => curve.Setup.Family, StringComparer.Ordinal)
+        let svg = ThroughputChart.Draw($"What each level of {family.Key} sustains at 95% reads", [.. family])
+        select (family.Key + ".svg", $"<!-- Made by simlab bench models; see README.md. -->\n{svg}");
 
     private static string CapacityCsv(IEnumerable<LevelCapacity> capacities) =>
         "family,model,regions,replicas,read_percent,shards,seed,sustained_per_second\n"

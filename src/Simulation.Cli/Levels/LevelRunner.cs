@@ -13,6 +13,31 @@ internal sealed class LevelRunner(ILaboratory laboratory, Level level, ulong see
 {
     public ulong Seed => seed;
 
+    /// <summary>Runs one measurement for each level in parallel, and returns those that finish.</summary>
+    public static T[] MeasureAll<T>(
+        BatchRunner batch,
+        IEnumerable<Level> levels,
+        Func<int, RunWishes, T> measure
+    )
+        where T : class
+    {
+        T? MeasureOne(int index, RunWishes wishes)
+        {
+            try
+            {
+                return measure(index, wishes);
+            }
+            catch (OperationCanceledException)
+            {
+                return null;
+            }
+        }
+
+        // Each item plans its own runs, so the batch needs only their labels.
+        PlannedRun[] labels = [.. levels.Select(one => new PlannedRun(one.Name, 0, "", _ => null))];
+        return [.. batch.Run<T>(labels, MeasureOne).OfType<T>()];
+    }
+
     /// <summary>Runs a scenario.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="measuresLoad">Whether to measure the queues instead of checking the history.</param>
