@@ -22,8 +22,7 @@ file static class SplitAssemblies
     private static Assembly? Resolve(AssemblyLoadContext context, AssemblyName name)
     {
         string path = Path.Combine(AppContext.BaseDirectory, name.Name + ".dll");
-        return name.FullName.StartsWith("Simulation.", StringComparison.Ordinal) && File.Exists(path)
-            ? context.LoadFromAssemblyPath(path)
-            : null;
+        bool isOwn = name.Name?.Split('.') is ["Simulation", var project] && project.All(char.IsAsciiLetter);
+        return isOwn && File.Exists(path) ? context.LoadFromAssemblyPath(path) : null;
     }
 }

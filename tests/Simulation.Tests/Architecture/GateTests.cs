@@ -34,6 +34,8 @@ public sealed partial class GateTests
                 "Simulation.Applications/Storage/SqliteLibrary.cs",
                 "Simulation.Components/Extensions/UserAssembly.cs",
                 "Simulation.Runtime/ApplicationLoadContext.cs",
+                // Only simlab's own assemblies, in the program's folder.
+                "Simulation.Scenarios/Compatibility/SplitAssemblies.cs",
             ],
             Repository.SourceFiles.Where(file => LoadsCode().IsMatch(Repository.Source(file)))
         );
@@ -72,6 +74,8 @@ public sealed partial class GateTests
                 "Simulation.Runtime/RuntimeCache.cs",
                 "Simulation.Runtime/RuntimeConfig.cs",
                 "Simulation.Runtime/ScratchFolder.cs",
+                // Only simlab's own assemblies, in the program's folder.
+                "Simulation.Scenarios/Compatibility/SplitAssemblies.cs",
                 // The search for installed servers.
                 "Simulation.Scenarios/Running/InstalledPrograms.cs",
             ],
