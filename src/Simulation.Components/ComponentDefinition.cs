@@ -5,6 +5,7 @@ using Simulation.Components.Scrapes;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Workloads;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Options;
 
@@ -209,8 +210,11 @@ public abstract class ComponentDefinition<TOptions>
     /// <inheritdoc cref="ComponentKind.ProtocolOf"/>
     internal virtual string? SelectedProtocol(TOptions options) => null;
 
-    /// <inheritdoc cref="ComponentKind.OtherFaultsOf"/>
-    internal virtual IReadOnlyList<string> AdditionalFaults(TOptions options) => [];
+    /// <inheritdoc cref="ComponentKind.AbilitiesOf"/>
+    internal virtual StoreAbilities? Abilities(TOptions options) => null;
+
+    /// <inheritdoc cref="ComponentKind.IgnoredOptionsOf"/>
+    internal virtual IEnumerable<IgnoredOption> IgnoredOptions(TOptions options) => [];
 
     /// <inheritdoc cref="ComponentKind.OfferOf"/>
     internal virtual ConsistencyOffer Offer(TOptions options, IReadOnlyList<NodeSite> nodes) =>
@@ -267,7 +271,8 @@ public abstract class ComponentDefinition<TOptions>
             QueryMistakesOf = (own, outline) => CheckQueries(Typed(own), outline),
             EndpointsOf = own => own is TOptions typed ? EndpointOutlines(typed) : [],
             ProtocolOf = own => SelectedProtocol(Typed(own)),
-            OtherFaultsOf = own => AdditionalFaults(Typed(own)),
+            AbilitiesOf = own => own is TOptions typed ? Abilities(typed) : null,
+            IgnoredOptionsOf = own => IgnoredOptions(Typed(own)),
             OfferOf = (own, nodes) => Offer(Typed(own), nodes),
         };
 

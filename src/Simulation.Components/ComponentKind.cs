@@ -8,6 +8,7 @@ using Simulation.Components.Transactions.Shards;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
@@ -138,6 +139,12 @@ public sealed partial record ComponentKind(
     /// <summary>Returns the name of the store protocol that its options select, or null if it has none.</summary>
     internal Func<object, string?> ProtocolOf { get; init; } = _ => null;
 
+    /// <summary>Returns what a component can do with the given options, or null if its kind does not say.</summary>
+    internal Func<object, StoreAbilities?> AbilitiesOf { get; init; } = _ => null;
+
+    /// <summary>Returns the values that a component accepts but does not honour.</summary>
+    internal Func<object, IEnumerable<IgnoredOption>> IgnoredOptionsOf { get; init; } = _ => [];
+
     /// <summary>The protocols that its options can select.</summary>
     public IReadOnlyList<ComponentProtocol> Protocols { get; init; } = [];
 
@@ -185,11 +192,6 @@ public sealed partial record ComponentKind(
     /// <summary>Checks its options against the servers of the topology. Returns null if they fit.</summary>
     public Func<object, IReadOnlyList<NodeSite>, TopologyProblem?> TopologyProblemOf { get; init; } =
         (_, _) => null;
-
-    /// <summary>
-    /// Returns the faults that name another kind as their target, but also act on a component's options.
-    /// </summary>
-    internal Func<object, IReadOnlyList<string>> OtherFaultsOf { get; init; } = _ => [];
 
     /// <summary>
     /// Returns the consistency that callers may request, given the options and the topology's servers.

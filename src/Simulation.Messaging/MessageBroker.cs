@@ -9,6 +9,7 @@ using Simulation.Components.Queues.Clients;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Components.Workloads;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 
@@ -126,6 +127,14 @@ internal sealed class MessageBrokerDefinition : ComponentDefinition<MessageBroke
         MessageBrokerOptions options,
         ProducerOptions producer
     ) => options.Mode == BrokerMode.Log ? [] : QueueProducer.UnsupportedOptions(producer);
+
+    internal override StoreAbilities? Abilities(MessageBrokerOptions options) =>
+        options.Mode switch
+        {
+            BrokerMode.Log => StoreAbilities.Handover,
+            BrokerMode.QuorumQueue => StoreAbilities.Handover | StoreAbilities.ForcedPromotion,
+            _ => StoreAbilities.None,
+        };
 
     public override Component Deploy(ComponentDeployment deployment, MessageBrokerOptions options)
     {

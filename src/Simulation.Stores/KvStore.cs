@@ -7,6 +7,7 @@ using Simulation.Components.Stores.Products;
 using Simulation.Components.Stores.Protocols;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 
@@ -18,14 +19,12 @@ public static class KvStore
     /// <summary>The catalogue entry.</summary>
     public static ComponentKind Kind { get; } = new KvStoreDefinition().ToKind();
 
-    /// <summary>Places the replicas of a store with resolved options, and deploys a protocol on them.</summary>
-    internal static Component Deploy(
-        ComponentDeployment deployment,
-        KvStoreOptions options,
-        StoreProtocol protocol
-    )
+    /// <summary>Places the replicas of a store, and deploys its protocol on them.</summary>
+    internal static Component Deploy(ComponentDeployment deployment, StorePlan plan)
     {
-        Node[] nodes = ChooseNodes(deployment.World, options);
+        plan.AssertKnownProtocol();
+        (StoreProtocol protocol, KvStoreOptions options) = (plan.Protocol, plan.Settings);
+        Node[] nodes = ChooseNodes(deployment.World, plan);
         foreach (Node node in nodes)
         {
             options.Disk.ApplyTo(node.Device);
@@ -62,52 +61,47 @@ public static class KvStore
         };
     }
 
-    /// <summary>Returns whether a store with resolved options supports an operation.</summary>
-    internal static bool Serves(KvStoreOptions options, KvFunction function) =>
-        ChooseProtocol(options).Serves(options, function);
-
-    /// <summary>Returns the protocol of a store with resolved options.</summary>
-    internal static StoreProtocol ChooseProtocol(KvStoreOptions options)
+    /// <summary>Returns what <c>placement</c> applies to in a store.</summary>
+    internal static PlacementNeed PlacementOf(StorePlan plan)
     {
-        string name = options.Protocol ?? ConsistencyLevel.Find(options.Consistency!)!.Protocols[0];
-        return StoreProtocol.Find(name) ?? throw new InvariantViolation($"unknown store protocol '{name}'");
-    }
-
-    /// <summary>Returns what <c>placement</c> applies to in a store with resolved options.</summary>
-    internal static PlacementNeed PlacementOf(KvStoreOptions options)
-    {
+        KvStoreOptions options = plan.Settings;
         var factor = new ReplicaCount("replication.factor", options.Replication.Factor);
         var need = new PlacementNeed(options.Placement, options.RunsOn, factor.Count, factor.Key)
         {
             Counts = [factor],
         };
-        return ChooseProtocol(options).AdjustPlacement(options, need);
+        return plan.Protocol.AdjustPlacement(options, need);
     }
 
     /// <summary>Checks a store's replica group against its nodes. Returns the first problem, or null.</summary>
-    /// <param name="store">The resolved options of the store, or of each shard.</param>
+    /// <param name="plan">The plan of the store, or of each shard.</param>
     /// <param name="nodes">The nodes that the store may use.</param>
     /// <param name="servers">All servers of the topology.</param>
     /// <param name="shards">The number of shards, or null if the store is a single group.</param>
     internal static TopologyProblem? CheckGroups(
-        KvStoreOptions store,
+        StorePlan plan,
         IReadOnlyList<NodeSite> nodes,
         IReadOnlyList<NodeSite> servers,
         int? shards
     ) =>
-        store.Raft.Layout is not null && ChooseProtocol(store).Name != "raft"
+        plan.Settings.Raft.Layout is not null && plan.Protocol.Name != "raft"
             ? new TopologyProblem(
                 ["raft", "layout"],
                 "'raft.layout' requires the raft protocol",
                 "use 'protocol: raft', and choose weaker reads with 'reads' on the workload"
             )
-            : RemoteAcknowledgement.Check(store, nodes, isSharded: shards is not null)
-                ?? ChooseProtocol(store).CheckTopology(store, GroupOf(store, nodes, servers, shards));
+            : RemoteAcknowledgement.Check(plan.Settings, nodes, isSharded: shards is not null)
+                ?? plan.Protocol.CheckTopology(plan.Settings, GroupOf(plan.Settings, nodes, servers, shards));
 
-    /// <summary>
-    /// Returns the nodes of a store's replica group. See <see cref="CheckGroups"/> for the parameters.
-    /// </summary>
-    internal static GroupTopology GroupOf(
+    /// <summary>Returns the levels that callers may request. See <see cref="CheckGroups"/> for parameters.</summary>
+    internal static ConsistencyOffer OfferOf(
+        StorePlan plan,
+        IReadOnlyList<NodeSite> nodes,
+        IReadOnlyList<NodeSite> servers,
+        int? shards
+    ) => plan.Protocol.OfferOf(plan.Settings, GroupOf(plan.Settings, nodes, servers, shards));
+
+    private static GroupTopology GroupOf(
         KvStoreOptions store,
         IReadOnlyList<NodeSite> nodes,
         IReadOnlyList<NodeSite> servers,
@@ -120,23 +114,21 @@ public static class KvStore
     }
 
     /// <summary>Returns the nodes with a replica. Spreading never displaces the primary or a witness.</summary>
-    private static Node[] ChooseNodes(World world, KvStoreOptions options)
+    private static Node[] ChooseNodes(World world, StorePlan plan)
     {
+        KvStoreOptions options = plan.Settings;
         Node[] nodes = world.Topology.ServersIn(options.RunsOn);
         if (options.Raft.Layout is { } layout)
         {
             return layout.Place(nodes);
         }
 
-        if (
-            options.MultiLeader.Regional is { } regional
-            && ChooseProtocol(options).Sections.Contains("multi-leader")
-        )
+        if (options.MultiLeader.Regional is { } regional && plan.Protocol.Sections.Contains("multi-leader"))
         {
             return RegionalStore.Place(regional, nodes);
         }
 
-        if (options.Quorum.IsRegional && ChooseProtocol(options).Sections.Contains("quorum"))
+        if (options.Quorum.IsRegional && plan.Protocol.Sections.Contains("quorum"))
         {
             return Array.FindAll(nodes, node => options.Quorum.CopiesIn(node.Place.Region) > 0);
         }
@@ -197,17 +189,14 @@ internal sealed class KvStoreDefinition : ComponentDefinition<KvStoreOptions>
 
     internal override IEnumerable<ProductModel> Products => StoreModels.All();
 
-    public override Component Deploy(ComponentDeployment deployment, KvStoreOptions options)
-    {
-        KvStoreOptions resolved = options.Resolved;
-        return KvStore.Deploy(deployment, resolved, KvStore.ChooseProtocol(resolved));
-    }
+    public override Component Deploy(ComponentDeployment deployment, KvStoreOptions options) =>
+        KvStore.Deploy(deployment, StorePlan.Resolve(options));
 
     public override bool Supports(
         KvStoreOptions options,
         KvFunction function,
         Func<string, KvFunction, bool> dependencySupports
-    ) => KvStore.Serves(options.Resolved, function);
+    ) => StorePlan.Resolve(options).Serves(function);
 
     public override string? DescribeSupport(IReadOnlyList<KvFunction> functions) =>
         StoreProtocol.NamesServing(functions);
@@ -218,22 +207,20 @@ internal sealed class KvStoreDefinition : ComponentDefinition<KvStoreOptions>
         (options.RunsOn, options.Replication.Factor);
 
     public override IReadOnlyList<PlacementNeed> Placements(KvStoreOptions options) =>
-        [KvStore.PlacementOf(options.Resolved)];
+        [KvStore.PlacementOf(StorePlan.Resolve(options))];
 
     public override TopologyProblem? CheckTopology(KvStoreOptions options, IReadOnlyList<NodeSite> nodes) =>
-        KvStore.CheckGroups(options.Resolved, nodes, nodes, shards: null);
+        KvStore.CheckGroups(StorePlan.Resolve(options), nodes, nodes, shards: null);
 
-    internal override ConsistencyOffer Offer(KvStoreOptions options, IReadOnlyList<NodeSite> nodes)
-    {
-        KvStoreOptions store = options.Resolved;
-        return KvStore
-            .ChooseProtocol(store)
-            .OfferOf(store, KvStore.GroupOf(store, nodes, nodes, shards: null));
-    }
+    internal override ConsistencyOffer Offer(KvStoreOptions options, IReadOnlyList<NodeSite> nodes) =>
+        KvStore.OfferOf(StorePlan.Resolve(options), nodes, nodes, shards: null);
+
+    internal override StoreAbilities? Abilities(KvStoreOptions options) =>
+        StorePlan.Resolve(options).Abilities;
+
+    internal override IEnumerable<IgnoredOption> IgnoredOptions(KvStoreOptions options) =>
+        StorePlan.Resolve(options).FindIgnoredFactor();
 
     internal override string SelectedProtocol(KvStoreOptions options) =>
-        KvStore.ChooseProtocol(options.Resolved).Name;
-
-    internal override IReadOnlyList<string> AdditionalFaults(KvStoreOptions options) =>
-        KvStore.ChooseProtocol(options.Resolved).Faults;
+        StorePlan.Resolve(options).Protocol.Name;
 }

@@ -15,7 +15,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Stores;
 
 /// <summary>Options for a component of kind <c>kv-store</c>.</summary>
-/// <remarks>A new protocol declares its section in a part of this record, in its own folder.</remarks>
+/// <remarks>A new protocol declares its section in this record and in the options of a database.</remarks>
 public sealed partial record KvStoreOptions
     : IValidatedOptions,
         IPresetOptions,
@@ -111,7 +111,7 @@ public sealed partial record KvStoreOptions
     /// <summary>
     /// Returns the primary-backup settings after applying the failover preset and replication options.
     /// </summary>
-    public PrimaryBackupOptions EffectivePrimaryBackup() => Resolved.PrimaryBackup;
+    public PrimaryBackupOptions EffectivePrimaryBackup() => StorePlan.Resolve(this).Settings.PrimaryBackup;
 
     /// <summary>The product whose expansion these options contain, or null.</summary>
     internal ChosenProduct? Product { get; init; }
@@ -119,121 +119,12 @@ public sealed partial record KvStoreOptions
     /// <inheritdoc/>
     object IProductOptions.WithProduct(ChosenProduct product) => this with { Product = product };
 
-    /// <summary>These options with all presets and shorthands expanded.</summary>
-    internal KvStoreOptions Resolved
-    {
-        get
-        {
-            FailoverPreset? preset = FailoverPreset.Pending(Failover, Product);
-            return this with
-            {
-                Protocol =
-                    Product?.Protocol
-                    ?? preset?.ProtocolFor(Replication)
-                    ?? (Replication.UsesLogShipping ? "primary-backup" : null)
-                    ?? (Conflict == ConflictRule.Merge ? "crdt" : Protocol),
-                PrimaryBackup = Replication.ApplyTo(
-                    preset?.ApplyTo(PrimaryBackup, Replication)
-                        ?? PrimaryBackup with
-                        {
-                            Preset = Product?.Name ?? PrimaryBackup.Preset,
-                        }
-                ),
-                Raft = preset?.ApplyTo(Raft) ?? Raft with { Preset = Product?.Name ?? Raft.Preset },
-                BoundedStaleness = Staleness is { } limit
-                    ? BoundedStaleness with
-                    {
-                        MaxAge = limit.Max,
-                    }
-                    : BoundedStaleness,
-            };
-        }
-    }
+    /// <inheritdoc/>
+    IEnumerable<OptionCondition> IConditionalOptions.Conditions =>
+        StoreConditions.Of(StorePlan.Resolve(this));
 
     /// <inheritdoc/>
-    IEnumerable<OptionCondition> IConditionalOptions.Conditions => StoreConditions.Of(this);
-
-    /// <inheritdoc/>
-    public IEnumerable<(string Key, string Message)> Validate()
-    {
-        bool isImplied =
-            Failover is not null
-            || Product is not null
-            || Replication.UsesLogShipping
-            || Conflict == ConflictRule.Merge;
-        if (Consistency is null && Protocol is null && !isImplied)
-        {
-            yield return ("consistency", "a kv-store requires 'consistency', 'protocol' or both");
-        }
-
-        string? protocol =
-            Protocol ?? (Consistency is null ? null : ConsistencyLevel.Find(Consistency)?.Protocols[0]);
-        foreach (
-            (string, string) problem in FailoverPreset.Validate(
-                Failover,
-                Product,
-                protocol,
-                Protocol is null ? Consistency : null,
-                Replication,
-                PrimaryBackup,
-                Raft
-            )
-        )
-        {
-            yield return problem;
-        }
-
-        if (Replication.FindConflict(Protocol, Consistency, Product?.Name ?? Failover) is { } conflict)
-        {
-            yield return ("replication", conflict);
-        }
-
-        if (
-            Conflict == ConflictRule.Merge
-            && (Protocol ?? "crdt", Consistency ?? "eventual") != ("crdt", "eventual")
-        )
-        {
-            yield return (
-                "conflict",
-                "'conflict: merge' requires protocol 'crdt' and consistency 'eventual'"
-            );
-        }
-
-        foreach ((string, string) problem in ValidateNames())
-        {
-            yield return problem;
-        }
-    }
-
-    private IEnumerable<(string Key, string Message)> ValidateNames()
-    {
-        ConsistencyLevel? level = Consistency is null ? null : ConsistencyLevel.Find(Consistency);
-        if (Consistency is not null && level is null)
-        {
-            yield return (
-                "consistency",
-                $"unknown consistency level '{Consistency}': "
-                    + Spelling.Instead(Consistency, ConsistencyLevel.All.Select(level => level.Name))
-            );
-        }
-
-        if (Protocol is not null && StoreProtocol.Find(Protocol) is null)
-        {
-            yield return (
-                "protocol",
-                $"unknown protocol '{Protocol}': "
-                    + Spelling.Instead(Protocol, StoreProtocol.All.Select(protocol => protocol.Name))
-            );
-        }
-        else if (Protocol is not null && level is not null && !level.Protocols.Contains(Protocol))
-        {
-            yield return (
-                "protocol",
-                $"protocol '{Protocol}' does not provide consistency '{Consistency}': use "
-                    + string.Join(" or ", level.Protocols)
-            );
-        }
-    }
+    public IEnumerable<(string Key, string Message)> Validate() => StorePlan.Resolve(this).Validate();
 }
 
 /// <summary>Options for <c>staleness:</c>.</summary>

@@ -6,10 +6,10 @@ namespace Simulation.Components.Stores;
 internal static class StoreConditions
 {
     /// <summary>Returns the conditions for a store with valid options.</summary>
-    public static IEnumerable<OptionCondition> Of(KvStoreOptions options)
+    public static IEnumerable<OptionCondition> Of(StorePlan plan)
     {
-        KvStoreOptions resolved = options.Resolved;
-        string protocol = KvStore.ChooseProtocol(resolved).Name;
+        KvStoreOptions options = plan.Written;
+        string protocol = plan.Protocol.Name;
         OptionCondition ForProtocols(string key, params string[] protocols) =>
             new(
                 protocols.Contains(protocol),
@@ -26,7 +26,7 @@ internal static class StoreConditions
             select ForProtocols(readers.Key, [.. readers]),
             ForProtocols("conflict", options.Conflict == ConflictRule.Merge ? "crdt" : "multi-leader"),
             Excludes("'staleness'", options.Staleness is not null, "bounded-staleness.max-age"),
-            .. StoreProtocol.All.SelectMany(one => one.ConditionsOf(options, resolved)),
+            .. StoreProtocol.All.SelectMany(one => one.ConditionsOf(options, plan.Settings)),
         ];
     }
 }

@@ -9,6 +9,7 @@ using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Stores.Protocols;
 using Simulation.Components.Stores.Quorum;
 using Simulation.Components.Stores.Raft;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Stores;
@@ -61,8 +62,9 @@ public sealed record StoreProtocol(
     /// <inheritdoc cref="ProtocolDefinition{TSettings}.Roles"/>
     internal IReadOnlyList<string> Roles { get; private init; } = [];
 
-    /// <inheritdoc cref="ProtocolDefinition{TSettings}.Faults"/>
-    internal IReadOnlyList<string> Faults { get; private init; } = [];
+    /// <inheritdoc cref="ProtocolDefinition{TSettings}.Abilities"/>
+    internal Func<KvStoreOptions, StoreAbilities> AbilitiesOf { get; private init; } =
+        _ => StoreAbilities.None;
 
     /// <inheritdoc cref="ProtocolDefinition{TSettings}.SupportsMigration"/>
     internal bool SupportsMigration { get; private init; }
@@ -162,7 +164,7 @@ public sealed record StoreProtocol(
             Consistency = protocol.Consistency,
             Roles = protocol.Roles,
             Recovery = protocol.RecoveryEvents,
-            Faults = protocol.Faults,
+            AbilitiesOf = options => protocol.Abilities(settingsOf(options)),
             SupportsMigration = protocol.SupportsMigration,
             RepliesFromAnyReplica = protocol.RepliesFromAnyReplica,
             Serves = (options, function) => protocol.Supports(settingsOf(options), function),

@@ -42,7 +42,7 @@ public sealed class PresetOverrideTests
             Promote = new PromoteOptions { Takes = Distribution.Constant(2_000_000_000) },
         };
 
-        PrimaryBackupOptions settings = database.ToStore([]).Resolved.PrimaryBackup;
+        PrimaryBackupOptions settings = database.EffectivePrimaryBackup();
 
         Assert.Equal(("n1", 40.Seconds), (settings.Primary, settings.ElectionTimeout));
         Assert.Equal(
@@ -120,6 +120,6 @@ public sealed class PresetOverrideTests
             workload: [{name: c, target: s, rate: 10/s}]
             """
         )[0];
-        return ((KvStoreOptions)cell.Components[0].Options).Resolved;
+        return StorePlan.Resolve((KvStoreOptions)cell.Components[0].Options).Settings;
     }
 }

@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Placement;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Scenarios.Problems;
 
@@ -55,6 +56,8 @@ internal abstract class ServerDefinition<TOptions>(ServerEngine engine) : Compon
 
     public override Component Deploy(ComponentDeployment deployment, TOptions options) =>
         ServerComponent.Deploy(deployment, options);
+
+    internal override StoreAbilities? Abilities(TOptions options) => StoreAbilities.None;
 
     public override CallKinds AcceptedCalls(TOptions options) => CallKinds.None;
 

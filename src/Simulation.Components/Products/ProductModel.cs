@@ -26,6 +26,9 @@ internal sealed record ProductModel(string Name, string Title, string Summary)
     /// <summary>Whether the product's locks follow the lease rules of its protocol.</summary>
     public bool HasLocks { get; init; }
 
+    /// <summary>The name of each <see cref="Product"/> whose settings this product also has.</summary>
+    public IReadOnlyList<string> Engines { get; init; } = [];
+
     /// <summary>The component kinds that can run the product. The first is the default.</summary>
     public required IReadOnlyList<string> Kinds { get; init; }
 

@@ -42,6 +42,7 @@ public sealed class AddShard(AddShardOptions options) : Fault
         {
             Class = FaultClass.Store,
             ComponentKind = Database.Kind.Name,
+            Requires = StoreAbilities.Resharding,
             Swarm = new(draw => draw.AtAComponent()) { Order = 51 },
         };
 

@@ -53,7 +53,7 @@ public sealed class MoveReplica(MoveReplicaOptions options) : Fault
         {
             Class = FaultClass.Store,
             ComponentKind = Database.Kind.Name,
-            ChangesMembers = true,
+            Requires = StoreAbilities.ReplicaMoves,
         };
 
     /// <inheritdoc/>

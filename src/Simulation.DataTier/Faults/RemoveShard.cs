@@ -36,6 +36,7 @@ public sealed class RemoveShard(RemoveShardOptions options) : Fault
         {
             Class = FaultClass.Store,
             ComponentKind = Database.Kind.Name,
+            Requires = StoreAbilities.Resharding,
         };
 
     /// <inheritdoc/>

@@ -1,4 +1,3 @@
-using Simulation.Components.Stores;
 using Simulation.Components.Stores.Failover;
 using Simulation.Kernel.Options;
 
@@ -54,9 +53,4 @@ public sealed record ShardReplicationOptions : ReplicationOptions
         Default = "the protocol that provides 'consistency'"
     )]
     public string? Protocol { get; init; }
-
-    /// <summary>Whether the shards' protocol supports partition migration and queries.</summary>
-    internal bool SupportsMigration =>
-        (Protocol is null || StoreProtocol.Find(Protocol)?.SupportsMigration == true)
-        && Consistency is null or "linearizable";
 }

@@ -28,6 +28,7 @@ internal static class DatabaseConditions
     /// <summary>Returns the conditions for a database with valid options.</summary>
     public static IEnumerable<OptionCondition> Of(DatabaseOptions options)
     {
+        var plan = DatabasePlan.Resolve(options);
         bool hasTransactions = options.Isolation is not null;
         bool hasPrimary = options.Primary is not null;
         return
@@ -45,8 +46,6 @@ internal static class DatabaseConditions
                 "failover-wait",
                 "query-timeout"
             ),
-            // The coordinator runs in the primary's process, so it never waits for another leader.
-            Excludes("'isolation' on a primary with standbys", options.HasSinglePrimary, "failover-wait"),
             Excludes("'commit: best-effort'", options.Commit == CommitProtocol.BestEffort, "ask-after"),
             Requires(
                 "'index' if 'isolation' is set",
@@ -81,28 +80,35 @@ internal static class DatabaseConditions
                 "partition.automatic.cool-down",
                 "partition.automatic.rate"
             ),
-            .. ForReplication(options),
+            .. ForReplication(options, plan),
         ];
     }
 
-    private static IEnumerable<OptionCondition> ForReplication(DatabaseOptions options)
-    {
-        if (options.Primary is not null || options.RunsTransactionsOnPrimary)
-        {
-            return StoreConditions.Of(options.ToStore([]));
-        }
+    /// <summary>Returns the sections that a protocol ignores, except the one that validation checks.</summary>
+    private static IEnumerable<string> SectionsOfOtherProtocols(StoreProtocol protocol) =>
+        StoreProtocol
+            .All.SelectMany(one => one.Sections)
+            .Except([.. protocol.Sections, "primary-backup"], StringComparer.Ordinal);
 
-        return options.Isolation is null
-            ? StoreConditions
-                .Of(ShardedDatabase.ToStoreOptions(options) with { PrimaryBackup = options.PrimaryBackup })
-                // Witnesses affect the placement of shards in every protocol.
-                .Where(one =>
-                    one.Keys is not ["primary-backup"] || options.PrimaryBackup.Witnesses.Count == 0
-                )
-            :
+    private static IEnumerable<OptionCondition> ForReplication(DatabaseOptions options, DatabasePlan plan) =>
+        plan.Shape switch
+        {
+            DatabaseShape.RaftTransactions =>
             [
                 Excludes("'isolation'", isSet: true, "raft.forward", "raft.reads", "raft.clock-error-max"),
+                Excludes("'isolation'", isSet: true, [.. SectionsOfOtherProtocols(plan.Store.Protocol)]),
                 RaftLayout.FactorCondition(options.Raft),
-            ];
-    }
+            ],
+            DatabaseShape.PrimaryTransactions =>
+            [
+                // The coordinator runs in the primary's process, so it never waits for another leader.
+                Excludes("'isolation' on a primary with standbys", isSet: true, "failover-wait"),
+                .. StoreConditions.Of(plan.Store),
+            ],
+            // Witnesses affect the placement of shards in every protocol.
+            DatabaseShape.ShardedKeys when options.PrimaryBackup.Witnesses.Count > 0 => StoreConditions
+                .Of(plan.Store)
+                .Where(one => one.Keys is not ["primary-backup"]),
+            _ => StoreConditions.Of(plan.Store),
+        };
 }

@@ -6,7 +6,7 @@ using Simulation.Kernel.Tracing;
 namespace Simulation.Components.Transactions;
 
 /// <summary>The processes of a transactional database. It is complete before any of them starts.</summary>
-internal sealed class DatabaseLayout(DatabaseOptions options)
+internal sealed class DatabaseLayout(DatabaseOptions options, DatabasePlan plan)
 {
     /// <summary>The shard map, or null to hash keys modulo the shard count.</summary>
     private readonly ShardMap? _map =
@@ -16,6 +16,16 @@ internal sealed class DatabaseLayout(DatabaseOptions options)
     private readonly List<IReadOnlyList<ProcessRef>> _shards = [];
     private readonly List<ProcessRef> _coordinators = [];
     private readonly List<ShardMetrics> _metrics = [];
+
+    public DatabasePlan Plan => plan;
+
+    /// <summary>Whether read-only transactions read a snapshot instead of taking locks.</summary>
+    public bool ReadsSnapshots { get; } =
+        options.IsSpanner
+        || (
+            options is { Level.Name: "serializable", Concurrency: ConcurrencyControl.Locking }
+            && !plan.SpansPrimaries
+        );
 
     /// <summary>The replicas of each shard.</summary>
     public IReadOnlyList<IReadOnlyList<ProcessRef>> Shards => _shards;

@@ -1,5 +1,4 @@
 using Simulation.Components.Products;
-using Simulation.Components.Stores;
 using Simulation.Components.Stores.Failover;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Nodes;
@@ -35,7 +34,8 @@ public sealed partial record DatabaseOptions : IPrimaryBackupSettings, IProductO
     public object? StartOf(string key) => FailoverPreset.PresetDefaultsFor(Failover, key, Replication);
 
     /// <inheritdoc/>
-    public PrimaryBackupOptions EffectivePrimaryBackup() => ToStore([]).EffectivePrimaryBackup();
+    public PrimaryBackupOptions EffectivePrimaryBackup() =>
+        DatabasePlan.Resolve(this).Store.Settings.PrimaryBackup;
 
     /// <summary>The product whose expansion these options contain, or null.</summary>
     internal ChosenProduct? Product { get; init; }
@@ -46,63 +46,8 @@ public sealed partial record DatabaseOptions : IPrimaryBackupSettings, IProductO
     /// <inheritdoc/>
     object IProductOptions.WithProduct(ChosenProduct product) => this with { Product = product };
 
-    /// <summary>Whether transactions run on a primary with standbys instead of on Raft shards.</summary>
-    internal bool RunsTransactionsOnPrimary =>
-        Isolation is not null
-        && (
-            Primary is not null
-            || (ProductName is not null && Raft.Layout is null)
-            || Replication.UsesLogShipping
-            || Replication.Protocol == PrimaryBackupStore.Name
-        );
-
-    /// <summary>Whether transactions span shards that each have a primary with standbys.</summary>
-    internal bool HasStandbyShards => Shards > 1 && Primary is null && RunsTransactionsOnPrimary;
-
-    /// <summary>Whether all transactions run on one primary, which is also their coordinator.</summary>
-    internal bool HasSinglePrimary => RunsTransactionsOnPrimary && !HasStandbyShards;
-
     /// <summary>The locations of the witnesses, which vote but hold no data.</summary>
-    private IEnumerable<string> Witnesses => Promote.Quorum.Except([Primary!, .. Replicas]);
-
-    /// <summary>Returns the options of the primary-backup store that replicates the database or a shard.</summary>
-    internal KvStoreOptions ToStore(IEnumerable<Node> nodes)
-    {
-        FailoverPreset? preset = FailoverPreset.Pending(Failover, Product);
-        PrimaryBackupOptions settings =
-            preset?.ApplyTo(PrimaryBackup, Replication) ?? PrimaryBackup with { Preset = Product?.Name };
-        PromotionOptions defaults = settings.Preset is null
-            ? settings.Promotion with
-            {
-                Decision = PromotionOptions.ZeroDuration,
-                Takes = PromotionOptions.ZeroDuration,
-                ByHand = false,
-            }
-            : settings.Promotion;
-        var store = new KvStoreOptions
-        {
-            RunsOn = [.. nodes.Select(node => node.Name)],
-            Protocol = PrimaryBackupStore.Name,
-            Replication = Replication,
-            Disk = Disk,
-            PrimaryBackup = settings,
-        };
-        if (Primary is null)
-        {
-            return store with { Placement = Placement };
-        }
-
-        return store with
-        {
-            Replication = Replication with { Factor = null },
-            PrimaryBackup = settings with
-            {
-                Primary = Primary,
-                Witnesses = [.. Witnesses],
-                Promotion = Promote.ApplyTo(defaults),
-            },
-        };
-    }
+    internal IEnumerable<string> Witnesses => Promote.Quorum.Except([Primary!, .. Replicas]);
 
     /// <summary>
     /// Returns the database's nodes. With a <see cref="Primary"/>, these are the first free node of each

@@ -34,17 +34,10 @@ public sealed partial record DatabaseOptions : IStorageOwner
         };
 
     /// <summary>Returns an error if the shards of a database without transactions cannot model storage.</summary>
-    internal IEnumerable<(string Key, string Message)> ValidateStorage()
+    internal IEnumerable<(string Key, string Message)> ValidateStorage(StorePlan shard)
     {
-        string? protocol =
-            Product?.Protocol
-            ?? Replication.Protocol
-            ?? ConsistencyLevel.Find(Replication.Consistency ?? "linearizable")?.Protocols[0];
-        if (
-            Storage is not null
-            && protocol is not (null or PrimaryBackupStore.Name)
-            && protocol != new RaftProtocol().Name
-        )
+        string protocol = shard.Protocol.Name;
+        if (Storage is not null && protocol != PrimaryBackupStore.Name && protocol != new RaftProtocol().Name)
         {
             yield return (
                 "storage",

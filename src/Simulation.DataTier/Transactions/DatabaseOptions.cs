@@ -298,10 +298,6 @@ public sealed partial record DatabaseOptions
         }
     }
 
-    /// <summary>Whether clients can query by attribute or scan a key range.</summary>
-    internal bool AnswersQueries =>
-        Isolation is null ? Primary is null && Replication.SupportsMigration : Index is not null;
-
     /// <summary>Whether the shards have a limited processing capacity.</summary>
     internal bool HasProcessingLimits => !Limits.IsUnlimited;
 
@@ -318,11 +314,6 @@ public sealed partial record DatabaseOptions
     /// Whether Paxos Commit is used, so that the shards' votes decide instead of the coordinator.
     /// </summary>
     internal bool UsesPaxosCommit => Commit == CommitProtocol.PaxosCommit;
-
-    /// <summary>Whether read-only transactions read a snapshot instead of taking locks.</summary>
-    internal bool ReadsSnapshots =>
-        IsSpanner
-        || (Level.Name == "serializable" && Concurrency == ConcurrencyControl.Locking && !HasStandbyShards);
 
     /// <inheritdoc/>
     IEnumerable<OptionCondition> IConditionalOptions.Conditions => DatabaseConditions.Of(this);

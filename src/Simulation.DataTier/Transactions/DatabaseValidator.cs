@@ -1,4 +1,5 @@
 using Simulation.Components.Sharding;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Options;
 
@@ -9,14 +10,15 @@ internal static class DatabaseValidator
 {
     public static IEnumerable<(string Key, string Message)> Validate(DatabaseOptions options)
     {
-        foreach ((string, string) problem in ValidateStandbys(options))
+        var plan = DatabasePlan.Resolve(options);
+        foreach ((string, string) problem in ValidateStandbys(options).Concat(ValidateNames(options, plan)))
         {
             yield return problem;
         }
 
         if (options.Isolation is null)
         {
-            foreach ((string, string) problem in ShardedDatabase.Validate(options))
+            foreach ((string, string) problem in ShardedDatabase.Validate(options, plan))
             {
                 yield return problem;
             }
@@ -29,7 +31,7 @@ internal static class DatabaseValidator
             yield return (key, $"'{key}' applies only to a database without 'isolation': remove one of them");
         }
 
-        foreach ((string, string) problem in StandbyValidator.Validate(options))
+        foreach ((string, string) problem in StandbyValidator.Validate(options, plan))
         {
             yield return problem;
         }
@@ -44,7 +46,7 @@ internal static class DatabaseValidator
             yield break;
         }
 
-        foreach ((string, string) problem in ShardedDatabase.ValidatePartitioning(options))
+        foreach ((string, string) problem in ShardedDatabase.ValidatePartitioning(options, plan))
         {
             yield return problem;
         }
@@ -53,6 +55,31 @@ internal static class DatabaseValidator
         {
             yield return problem;
         }
+    }
+
+    /// <summary>
+    /// Returns the errors for an unknown protocol or level. With transactions, released versions accept a name that
+    /// another key overrides, so <see cref="IgnoredDatabaseOptions"/> reports that one.
+    /// </summary>
+    private static IEnumerable<(string Key, string Message)> ValidateNames(
+        DatabaseOptions options,
+        DatabasePlan plan
+    )
+    {
+        (string? protocol, string? level) = (options.Replication.Protocol, options.Replication.Consistency);
+        IEnumerable<(string Key, string Message)> errors = plan.Shape switch
+        {
+            DatabaseShape.ShardedKeys or DatabaseShape.PrimaryKeys => StorePlan.ValidateNames(
+                protocol,
+                level
+            ),
+            DatabaseShape.RaftTransactions => StorePlan.ValidateNames(
+                plan.Requested.IsSelectedByProduct ? null : protocol,
+                protocol is null ? level : null
+            ),
+            _ => [],
+        };
+        return errors.Select(error => ("replication", error.Message));
     }
 
     /// <summary>Returns the options that are set but apply only to a database without transactions.</summary>

@@ -2,9 +2,8 @@ using Simulation.Components.Sharding;
 using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Failover;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
-using Simulation.Kernel.Options;
 
 namespace Simulation.Components.Transactions;
 
@@ -15,7 +14,10 @@ namespace Simulation.Components.Transactions;
 internal static class ShardedDatabase
 {
     /// <summary>Returns the errors in the options of a database without transactions.</summary>
-    public static IEnumerable<(string Key, string Message)> Validate(DatabaseOptions options)
+    public static IEnumerable<(string Key, string Message)> Validate(
+        DatabaseOptions options,
+        DatabasePlan plan
+    )
     {
         ShardReplicationOptions replication = options.Replication;
         if (replication.Consistency is not null && replication.Protocol is not null)
@@ -26,22 +28,13 @@ internal static class ShardedDatabase
             );
         }
 
-        foreach ((string, string) problem in ValidateNames(replication).Concat(options.ValidateStorage()))
-        {
-            yield return problem;
-        }
-
-        foreach ((string, string) problem in ValidateFailover(options))
-        {
-            yield return problem;
-        }
-
-        if (
-            replication.FindConflict(replication.Protocol, replication.Consistency, options.ProductName) is
-            { } misfit
+        foreach (
+            (string, string) problem in options
+                .ValidateStorage(plan.Store)
+                .Concat(plan.Requested.FindConflicts())
         )
         {
-            yield return ("replication", misfit);
+            yield return problem;
         }
 
         if (
@@ -67,32 +60,21 @@ internal static class ShardedDatabase
             yield return ("coalesce", "only queued reads can be coalesced: set 'capacity' or 'service-time'");
         }
 
-        foreach ((string, string) problem in ValidatePartitioning(options).Concat(ValidateIndex(options)))
+        foreach (
+            (string, string) problem in ValidatePartitioning(options, plan)
+                .Concat(ValidateIndex(options, plan))
+        )
         {
             yield return problem;
         }
     }
 
-    private static IEnumerable<(string Key, string Message)> ValidateNames(
-        ShardReplicationOptions replication
+    private static IEnumerable<(string Key, string Message)> ValidateIndex(
+        DatabaseOptions options,
+        DatabasePlan plan
     )
     {
-        if (replication.Consistency is { } level && ConsistencyLevel.Find(level) is null)
-        {
-            string instead = Spelling.Instead(level, ConsistencyLevel.All.Select(known => known.Name));
-            yield return ("replication", $"'{level}' is not a supported consistency level: {instead}");
-        }
-
-        if (replication.Protocol is { } protocol && StoreProtocol.Find(protocol) is null)
-        {
-            string instead = Spelling.Instead(protocol, StoreProtocol.All.Select(known => known.Name));
-            yield return ("replication", $"'{protocol}' is not a protocol of kv-store: {instead}");
-        }
-    }
-
-    private static IEnumerable<(string Key, string Message)> ValidateIndex(DatabaseOptions options)
-    {
-        if (options.Index is not null && !options.Replication.SupportsMigration)
+        if (options is { Index: not null, Primary: null } && !plan.Accepts(StoreAbilities.Queries))
         {
             yield return ("index", "an index requires shards that are replicated by Raft");
         }
@@ -103,26 +85,11 @@ internal static class ShardedDatabase
         }
     }
 
-    /// <summary>Returns the options that conflict with the failover preset.</summary>
-    public static IEnumerable<(string Key, string Message)> ValidateFailover(DatabaseOptions options)
-    {
-        ShardReplicationOptions replication = options.Replication;
-        string? level = replication.Consistency;
-        string? given =
-            replication.Protocol ?? (level is null ? null : ConsistencyLevel.Find(level)?.Protocols[0]);
-        return FailoverPreset.Validate(
-            options.Failover,
-            options.Product,
-            given,
-            replication.Protocol is null ? level : null,
-            replication,
-            options.PrimaryBackup,
-            options.Raft
-        );
-    }
-
     /// <summary>Returns the errors in the partitioning options.</summary>
-    public static IEnumerable<(string Key, string Message)> ValidatePartitioning(DatabaseOptions options)
+    public static IEnumerable<(string Key, string Message)> ValidatePartitioning(
+        DatabaseOptions options,
+        DatabasePlan plan
+    )
     {
         IReadOnlyList<string> splitKeys = options.Partition.SplitAt;
         if (
@@ -138,7 +105,7 @@ internal static class ShardedDatabase
             yield return ("partition", "'automatic' requires 'by: range'");
         }
 
-        if (options.Partition.IsAutomatic && (options.Isolation is not null || !options.AnswersQueries))
+        if (options.Partition.IsAutomatic && !plan.Accepts(StoreAbilities.Resharding))
         {
             yield return (
                 "partition",
@@ -151,13 +118,15 @@ internal static class ShardedDatabase
     public static Component Deploy(
         ComponentDeployment deployment,
         DatabaseOptions options,
+        StorePlan shard,
         IReadOnlyList<Node> nodes
     )
     {
-        KvStoreOptions store = ToStoreOptions(options);
+        shard.AssertKnownProtocol();
+        KvStoreOptions store = shard.Settings;
         var plan = new ShardedStorePlan
         {
-            Protocol = StoreProtocol.Find(store.Protocol!)!,
+            Protocol = shard.Protocol,
             Store = store with
             {
                 Raft = store.Raft with { KeepsChanges = options.Index is { Kind: IndexKind.Global } },
@@ -175,28 +144,5 @@ internal static class ShardedDatabase
             PlantedBug = options.Planted,
         };
         return ShardedStore.Deploy(deployment, plan, nodes, options.Shards);
-    }
-
-    /// <summary>Returns the store options of each shard. The database options must be valid.</summary>
-    public static KvStoreOptions ToStoreOptions(DatabaseOptions options)
-    {
-        ShardReplicationOptions replication = options.Replication;
-        return new KvStoreOptions
-        {
-            Protocol =
-                replication.Protocol
-                ?? ConsistencyLevel.Find(replication.Consistency ?? "linearizable")!.Protocols[0],
-            Placement = options.Placement,
-            Failover = options.Failover,
-            Product = options.Product,
-            Raft = options.Raft,
-            PrimaryBackup = options.PrimaryBackup,
-            Replication = new ReplicationOptions
-            {
-                Mode = replication.Mode,
-                Lag = replication.Lag,
-                AckAcross = replication.AckAcross,
-            },
-        }.Resolved;
     }
 }

@@ -1,5 +1,4 @@
 using Simulation.Components.Sharding;
-using Simulation.Components.Stores.Failover;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Stores.Raft;
 
@@ -9,31 +8,38 @@ namespace Simulation.Components.Transactions;
 internal static class StandbyValidator
 {
     /// <summary>Returns each option that a primary with standbys, or else a Raft shard, does not support.</summary>
-    public static IEnumerable<(string Key, string Message)> Validate(DatabaseOptions options)
+    public static IEnumerable<(string Key, string Message)> Validate(
+        DatabaseOptions options,
+        DatabasePlan plan
+    )
     {
-        if (!options.RunsTransactionsOnPrimary)
+        if (plan.Shape == DatabaseShape.RaftTransactions)
         {
             return ValidateRaftShards(options);
         }
 
-        string key = options.Product?.Key ?? "failover";
         if (
-            options.ProductName is { } name
-            && (options.Product?.Protocol ?? FailoverPreset.Find(name)?.ProtocolFor(options.Replication))
-                is not (null or PrimaryBackupStore.Name)
+            plan.Requested is
+            { IsSelectedByProduct: true, SelectedBy: { } key, Protocol.Name: not PrimaryBackupStore.Name }
         )
         {
             return
             [
                 (
                     key,
-                    $"with 'isolation', the product must promote a standby, but '{name}' uses Raft: use patroni, "
-                        + $"rds-multi-az or aurora, or remove '{key}' and set the election timeouts under 'raft'"
+                    $"with 'isolation', the product must promote a standby, but '{options.ProductName}' "
+                        + $"uses Raft: use patroni, rds-multi-az or aurora, or remove '{key}' and set "
+                        + "the election timeouts under 'raft'"
                 ),
             ];
         }
 
-        return [.. ValidateReplication(options), .. ValidateFeatures(options)];
+        return
+        [
+            .. plan.Requested.FindConflicts(),
+            .. ValidateReplication(options),
+            .. ValidateFeatures(options, plan),
+        ];
     }
 
     private static IEnumerable<(string Key, string Message)> ValidateRaftShards(DatabaseOptions options)
@@ -61,20 +67,6 @@ internal static class StandbyValidator
 
     private static IEnumerable<(string Key, string Message)> ValidateReplication(DatabaseOptions options)
     {
-        ShardReplicationOptions replication = options.Replication;
-        foreach ((string, string) problem in ShardedDatabase.ValidateFailover(options))
-        {
-            yield return problem;
-        }
-
-        if (
-            replication.FindConflict(replication.Protocol, replication.Consistency, options.ProductName) is
-            { } conflict
-        )
-        {
-            yield return ("replication", conflict);
-        }
-
         if (options.ProductName is null && options.Raft != new RaftOptions())
         {
             yield return (
@@ -110,17 +102,15 @@ internal static class StandbyValidator
         }
     }
 
-    private static IEnumerable<(string Key, string Message)> ValidateFeatures(DatabaseOptions options)
+    private static IEnumerable<(string Key, string Message)> ValidateFeatures(
+        DatabaseOptions options,
+        DatabasePlan plan
+    )
     {
-        string selector =
-            options.ProductName is not null ? options.Product?.Key ?? "failover"
-            : options.Primary is not null ? "primary"
-            : options.Replication.UsesLogShipping ? "replication.mode"
-            : "replication.protocol";
         var defaults = new DatabaseOptions();
         (string Key, bool IsGiven, string Feature, string Alternative)[] features =
         [
-            .. CrossShardFeatures(options, defaults),
+            .. CrossShardFeatures(options, plan, defaults),
             ("index", options.Index is not null, "secondary indexes", "remove 'index'"),
             ("protocol", options.IsSpanner, "the Spanner protocol", "use 'protocol: locks'"),
             (
@@ -138,12 +128,12 @@ internal static class StandbyValidator
                         or PlantedDatabaseBug.LostUpdate
                         or PlantedDatabaseBug.DirtyRead
                     )
-                    && options
-                        is not {
-                            HasStandbyShards: true,
-                            Commit: CommitProtocol.TwoPhase,
-                            Planted: PlantedDatabaseBug.UnilateralAbort
-                        },
+                    && (plan.Shape, options.Commit, options.Planted)
+                        != (
+                            DatabaseShape.ShardedPrimaryTransactions,
+                            CommitProtocol.TwoPhase,
+                            PlantedDatabaseBug.UnilateralAbort
+                        ),
                 "this bug",
                 "use lost-update or dirty-read"
             ),
@@ -154,16 +144,17 @@ internal static class StandbyValidator
                 (
                     feature.Key,
                     $"a primary with standbys does not support {feature.Feature}: {feature.Alternative}, "
-                        + $"or remove '{selector}' to replicate with Raft"
+                        + $"or remove '{plan.Store.SelectedBy}' to replicate with Raft"
                 )
             );
     }
 
     private static (string, bool, string, string)[] CrossShardFeatures(
         DatabaseOptions options,
+        DatabasePlan plan,
         DatabaseOptions defaults
     ) =>
-        options.HasStandbyShards
+        plan.SpansPrimaries
             ?
             [
                 (

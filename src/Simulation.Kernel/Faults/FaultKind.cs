@@ -15,18 +15,13 @@ public sealed record FaultKind(string Name, string Summary, Type OptionsType, Fu
     /// <summary>The component kind that the fault targets, or null if it does not target a component.</summary>
     public string? ComponentKind { get; init; }
 
-    /// <summary>
-    /// The words that follow <see cref="ComponentKind"/> in an error, if the fault has other targets too.
-    /// </summary>
-    internal string OtherTargets { get; init; } = "";
+    /// <summary>The ability that a target of any kind needs. If none, <see cref="ComponentKind"/> decides.</summary>
+    internal StoreAbilities Requires { get; init; }
 
-    /// <summary>The setting that a target needs, or null if every component of its kind is a target.</summary>
-    internal string? RequiredSetting { get; init; }
+    /// <summary>The protocol that a target without the ability must name to load, or null for any.</summary>
+    internal string? ToleratedProtocol { get; init; }
 
-    /// <summary>Whether the fault replaces a member of a replica group.</summary>
-    internal bool ChangesMembers { get; init; }
-
-    /// <summary>The options that apply only to those other targets.</summary>
+    /// <summary>The options that apply only to targets that are not of <see cref="ComponentKind"/>.</summary>
     internal IReadOnlyList<string> KeysOfOtherKinds { get; init; } = [];
 
     /// <summary>How a swarm (randomized fault testing) generates this fault, or null if swarms never use it.</summary>

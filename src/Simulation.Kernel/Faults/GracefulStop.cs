@@ -16,11 +16,7 @@ internal interface IHandsOver
 
 /// <summary>An operator's request that a leader pass its role to a peer.</summary>
 /// <param name="Places">The nodes, zones, regions or clouds in which the successor must be. Empty for any.</param>
-internal sealed record HandoverRequest(IReadOnlyList<string> Places)
-{
-    /// <summary>The fault that sends the request.</summary>
-    public const string FaultName = "move-leaders";
-}
+internal sealed record HandoverRequest(IReadOnlyList<string> Places);
 
 /// <summary>Stops a draining node once its processes have handed over.</summary>
 /// <param name="stop">Stops the node.</param>

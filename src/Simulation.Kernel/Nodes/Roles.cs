@@ -17,6 +17,9 @@ public sealed class Roles(World world)
     /// <summary>Raised with the arguments of <see cref="SetStarting"/>.</summary>
     internal event Action<ProcessRef, bool>? StartUpChanged;
 
+    /// <summary>Raised for each new entry of <see cref="LeaderChanges"/>.</summary>
+    internal event Action<LeaderChange>? LeaderChanged;
+
     /// <summary>Every gain and loss of leadership, in order.</summary>
     public IReadOnlyList<LeaderChange> LeaderChanges => _leaderChanges;
 
@@ -93,6 +96,7 @@ public sealed class Roles(World world)
     private void Record(LeaderChange change)
     {
         _leaderChanges.Add(change);
+        LeaderChanged?.Invoke(change);
         if (change.Leads)
         {
             world.Happenings.Signal(Signals.NewLeader, change.Process.Node);

@@ -30,12 +30,18 @@ internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)
             return component;
         }
 
+        if (ServerSettings.Of(component.KindIn(kinds), kinds) is { } server)
+        {
+            return server.Translate(component, problems);
+        }
+
         return component with
         {
             Entries =
             [
                 .. component.Entries.Where(one =>
-                    (product is null ? null : CheckOwn(one, product)) ?? !IsForeign(one, component)
+                    (product is null ? null : CheckOwn(one, product))
+                    ?? !IsForeign(one, component, product?.Model)
                 ),
             ],
         };
@@ -157,12 +163,13 @@ internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)
     }
 
     /// <summary>Reports an entry and returns true if it is a setting of a product that is not named.</summary>
-    private bool IsForeign(YamlEntry entry, YamlMap component)
+    private bool IsForeign(YamlEntry entry, YamlMap component, ProductModel? chosen)
     {
         string key = entry.Key.Text;
         if (
             component.KindIn(kinds) is not { } kind
             || !kind.OptionsType.IsAssignableTo(typeof(IProductOptions))
+            || key is "kind" or NamedProduct.Key
             || OptionProperty.Of(kind.OptionsType).Any(option => option.Key == key)
         )
         {
@@ -174,17 +181,21 @@ internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)
 
         // Some settings are also real names of generic options, which need no product.
         if (
-            owners.Length == 0
-            || (
-                named is null
-                && RealSetting
-                    .All(kinds)
-                    .Any(real =>
-                        real.Setting is { IsAccepted: true } known
-                        && (known.Name, known.Owner) == (key, kind.Name)
-                    )
-            )
+            (owners.Length == 0 || named is null)
+            && RealSetting
+                .All(kinds)
+                .FirstOrDefault(real =>
+                    real.Setting is { IsAccepted: true } known
+                    && (known.Name, known.Owner) == (key, kind.Name)
+                )
+                is { } alias
         )
+        {
+            WarnAboutAlias(entry.Key, alias, chosen, owners);
+            return false;
+        }
+
+        if (owners.Length == 0)
         {
             return false;
         }
@@ -199,6 +210,35 @@ internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)
                 : $"(simlab explain {named})"
         );
         return true;
+    }
+
+    /// <summary>Warns if a real name belongs to another vendor, or has its full meaning only with a product.</summary>
+    private void WarnAboutAlias(
+        YamlScalar key,
+        RealSetting alias,
+        ProductModel? chosen,
+        ProductModel[] owners
+    )
+    {
+        string? option = alias.Setting.Option;
+        if (owners is [var owner, ..])
+        {
+            problems.Warning(
+                ProblemCode.DoesNotFit,
+                key.Span,
+                $"without 'product: {owner.Name}', '{key.Text}' sets '{option}' but not the rules of {owner.Title}",
+                $"add the product, or write '{option}' instead"
+            );
+        }
+        else if (chosen is not null && !chosen.Engines.Contains(alias.Product.Name, StringComparer.Ordinal))
+        {
+            problems.Warning(
+                ProblemCode.DoesNotFit,
+                key.Span,
+                $"'{key.Text}' is a setting of {alias.Product.Name}, not of {chosen.Title}",
+                $"write '{option}' instead"
+            );
+        }
     }
 
     private bool CheckValue(YamlNode value, ModelSetting setting, string title)

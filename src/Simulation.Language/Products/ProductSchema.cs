@@ -9,13 +9,21 @@ internal static class ProductSchema
 {
     public static JsonObject Add(JsonObject schema, string kind, KindCatalog kinds)
     {
+        var properties = (JsonObject)schema["properties"]!;
+        if (ServerSettings.Of(kinds.FindComponent(kind), kinds) is { } server)
+        {
+            foreach (ModelSetting setting in server.Supported)
+            {
+                Allow(properties, setting.Name, server.Title);
+            }
+        }
+
         ProductModel[] models = [.. kinds.Models.Where(model => model.Kinds.Contains(kind))];
         if (models.Length == 0)
         {
             return schema;
         }
 
-        var properties = (JsonObject)schema["properties"]!;
         properties[NamedProduct.Key] = new JsonObject
         {
             ["description"] =

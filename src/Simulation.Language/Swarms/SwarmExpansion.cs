@@ -67,6 +67,7 @@ internal static class SwarmExpansion
             return root;
         }
 
+        WarnAboutExcluded(block, field, context);
         FaultDraw draw = options.Version == 1 ? new UniformDraw(field) : new FocusedDraw(field);
         List<YamlMap> drawn = draw.DrawTrial(block["chance"] is null ? null : options.Chance, random);
         foreach (int mutation in mutations)
@@ -116,6 +117,27 @@ internal static class SwarmExpansion
                 name.Span,
                 $"'{name.Text}' is not a fault kind that a swarm can generate",
                 Suggestion.DidYouMean(name.Text, known)
+            );
+        }
+    }
+
+    private static void WarnAboutExcluded(YamlMap block, SwarmSpace space, BindContext context)
+    {
+        foreach (
+            (YamlScalar name, string? missing) in from kind in SwarmCatalog
+                .Of(context.Kinds.Faults)
+                .Except(space.Kinds)
+            from name in DeclaredNames.ScalarsOf(block["faults"])
+            where name.Text == kind.Name
+            select (name, space.MissingFor(kind))
+        )
+        {
+            context.Problems.Warning(
+                ProblemCode.DoesNotFit,
+                name.Span,
+                $"the swarm never draws '{name.Text}', because "
+                    + (missing is null ? "'without' lists it too" : $"that needs {missing}"),
+                "remove it, or write the fault under the scenario's own 'faults'"
             );
         }
     }

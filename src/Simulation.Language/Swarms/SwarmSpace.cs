@@ -21,6 +21,7 @@ internal sealed class SwarmSpace
     private readonly YamlMap _root;
     private readonly IReadOnlyList<string> _regions;
     private readonly IReadOnlyList<string> _workloads;
+    private readonly int _nodeCount;
     private readonly SourceSpan _span;
 
     /// <summary>Derives the choices from a valid scenario.</summary>
@@ -43,6 +44,7 @@ internal sealed class SwarmSpace
         IReadOnlyList<string> nodes = names.Of(NameKind.Node);
         _regions = names.Of(NameKind.Region);
         _workloads = names.Workloads;
+        _nodeCount = nodes.Count;
         _root = root;
         _span = root.Span;
         StartMilliseconds = ToMilliseconds(begin - SimTime.Zero);
@@ -54,7 +56,12 @@ internal sealed class SwarmSpace
             && kinds.FindFault(name.Text) is { } kind
             && FixedMembers.Excludes(kind)
         );
-        Kinds = [.. SwarmCatalog.Of(kinds.Faults).Where(kind => IsEligible(kind, options, nodes.Count))];
+        Kinds =
+        [
+            .. SwarmCatalog
+                .Of(kinds.Faults)
+                .Where(kind => IsSelected(kind, options) && MissingFor(kind) is null),
+        ];
     }
 
     /// <summary>When the first fault may begin, in milliseconds.</summary>
@@ -89,6 +96,16 @@ internal sealed class SwarmSpace
     /// <summary>Returns the source of the options that are specific to a fault kind.</summary>
     public SwarmDraw DrawFor(SwarmKind kind, RandomStream random) =>
         new(random, Victim, _regions, _workloads, ComponentsOf(kind));
+
+    /// <summary>Returns what the scenario lacks for a swarm to draw a fault kind, or null.</summary>
+    public string? MissingFor(SwarmKind kind) =>
+        _regions.Count < kind.Share.RegionsMin ? $"{kind.Share.RegionsMin} regions"
+        : kind.Share.NeedsWorkload && !HasWorkloads ? "a workload"
+        : kind.Share.LosesData && _nodeCount < DisksMin ? $"{DisksMin} nodes"
+        : kind.Fault.ComponentKind is { } wanted && ComponentsOf(kind).Count == 0
+            ? $"a component of kind '{wanted}'"
+                + (FixedMembers.Excludes(kind.Fault) ? $" without '{FixedMembers.Section}'" : "")
+        : null;
 
     /// <summary>Returns keys and values as a YAML map.</summary>
     public YamlMap ToMap(IEnumerable<KeyValuePair<string, string>> keys) =>
@@ -131,17 +148,12 @@ internal sealed class SwarmSpace
                 : Scalar(pair.Value)
         );
 
-    private bool IsEligible(SwarmKind kind, SwarmOptions options, int nodes) =>
+    private static bool IsSelected(SwarmKind kind, SwarmOptions options) =>
         (
             options.Faults.Count == 0
                 ? !kind.Share.IsAmnesia
                 : options.Faults.Contains(kind.Name, StringComparer.Ordinal)
-        )
-        && _regions.Count >= kind.Share.RegionsMin
-        && (!kind.Share.NeedsWorkload || _workloads.Count > 0)
-        && !options.Without.Contains(kind.Name, StringComparer.Ordinal)
-        && (!kind.Share.LosesData || nodes >= DisksMin)
-        && (kind.Fault.ComponentKind is null || ComponentsOf(kind).Count > 0);
+        ) && !options.Without.Contains(kind.Name, StringComparer.Ordinal);
 
     private static long ToMilliseconds(SimDuration length) => length.Nanoseconds / 1_000_000;
 }

@@ -45,7 +45,7 @@ public sealed class MoveLeaders(MoveLeadersOptions options) : Fault
         {
             Class = FaultClass.Store,
             ComponentKind = MessageBroker.Kind.Name,
-            OtherTargets = " or on a store whose leader can hand over",
+            Requires = StoreAbilities.Handover,
             KeysOfOtherKinds = ["to", "shards"],
             Swarm = new(draw => draw.AtAComponent()) { Order = 67 },
         };

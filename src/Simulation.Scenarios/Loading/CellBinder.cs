@@ -75,7 +75,8 @@ internal sealed class CellBinder
         IReadOnlyList<string> events = EmittedEvents.Of(names, components, workloads, _context.Kinds);
         IReadOnlyList<PlannedFault> faults = new FaultBinder(named, ReadDuration()).Bind(_root["faults"]);
         new TriggerCheck(_root, components, events, _context).Check(names.Faults, faults);
-        FaultTargetCheck.Check(_root, components, _context.Kinds, _problems);
+        IgnoredOptionCheck.Check(_root, components, _problems);
+        new FaultTargetCheck(_root, components, _context.Kinds, _problems).Check();
         var expectations = new ExpectationBinder(_root, _context, names, events);
         IReadOnlyList<PlannedExpectation> expected = expectations.Bind(settings);
         expectations.CheckHistories();

@@ -3,113 +3,153 @@ using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Faults;
 using Simulation.Scenarios.Names;
 using Simulation.Scenarios.Problems;
+using Simulation.Scenarios.Swarms;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 
-/// <summary>Reports faults that would have no effect on their <c>component</c>.</summary>
-internal static class FaultTargetCheck
+/// <summary>Reports faults that their targets cannot perform.</summary>
+internal sealed class FaultTargetCheck(
+    YamlMap root,
+    IReadOnlyList<PlannedComponent> components,
+    KindCatalog kinds,
+    ProblemList problems
+)
 {
-    public static void Check(
-        YamlMap root,
-        IReadOnlyList<PlannedComponent> components,
-        KindCatalog kinds,
-        ProblemList problems
-    )
+    public void Check()
     {
         foreach (YamlMap fault in (root["faults"] as YamlList)?.Items.OfType<YamlMap>() ?? [])
         {
-            CheckHasProcesses(fault["service"], components, problems);
-            if (
-                fault["inject"] is not YamlScalar inject
-                || fault["component"] is not YamlScalar name
-                || kinds.FindFault(inject.Text) is not { ComponentKind: { } wanted } kind
-                || components.FirstOrDefault(one => one.Name == name.Text) is not { } target
+            CheckHasProcesses(fault["service"]);
+            if (fault["inject"] is not YamlScalar inject || kinds.FindFault(inject.Text) is not { } kind)
+            {
+                continue;
+            }
+
+            if (kind.ComponentKind is null && !IsDrawn(fault))
+            {
+                CheckSomeTarget(kind, inject);
+            }
+            else if (
+                kind.ComponentKind is not null
+                && fault["component"] is YamlScalar name
+                && components.FirstOrDefault(one => one.Name == name.Text) is { } target
             )
             {
-                continue;
+                CheckTarget(kind, fault, name, target);
             }
+        }
 
-            if (target.Kind.Name == wanted && kind.RequiredSetting is null)
+        foreach (YamlScalar name in DeclaredNames.ScalarsOf(root.At("swarm.faults")))
+        {
+            if (kinds.FindFault(name.Text) is { } kind)
             {
-                CheckMembersCanChange(kind, name, root, problems);
-                foreach (YamlEntry entry in kind.KeysOfOtherKinds.Select(fault.EntryOf).OfType<YamlEntry>())
-                {
-                    problems.Error(
-                        ProblemCode.DoesNotFit,
-                        entry.Key.Span,
-                        $"'{entry.Key.Text}' has no effect on a component of kind '{wanted}'",
-                        "remove it"
-                    );
-                }
-
-                continue;
+                CheckSomeTarget(kind, name);
             }
-
-            if (target.Kind.OtherFaultsOf(target.Options).Contains(inject.Text))
-            {
-                continue;
-            }
-
-            ReportWrongTarget(kind, name, target, components, problems);
         }
     }
 
-    private static void CheckMembersCanChange(
-        FaultKind kind,
-        YamlScalar name,
-        YamlMap root,
-        ProblemList problems
-    )
+    /// <summary>Returns whether a swarm drew the fault. Swarms choose targets by kind, not by ability.</summary>
+    private static bool IsDrawn(YamlMap fault) =>
+        fault["id"] is YamlScalar id && id.Text.StartsWith(SwarmExpansion.IdPrefix, StringComparison.Ordinal);
+
+    private static bool Fits(FaultKind kind, PlannedComponent target) =>
+        kind.Requires != StoreAbilities.None && target.Kind.AbilitiesOf(target.Options) is { } abilities
+            ? abilities.HasFlag(kind.Requires)
+            : kind.ComponentKind is null || kind.ComponentKind == target.Kind.Name;
+
+    private string DescribeMismatch(FaultKind kind, PlannedComponent target)
     {
-        if (
-            FixedMembers.Excludes(kind)
-            && (root["components"] as YamlMap)?[name.Text] is YamlMap component
-            && component.At(FixedMembers.Section) is YamlMap
-        )
+        if (target.Kind.Name == kind.ComponentKind && HasFixedMembers(kind, target))
         {
-            problems.Error(
+            return $"'{kind.Name}' is not modelled for '{target.Name}', because it or its product "
+                + $"sets '{FixedMembers.Section}'";
+        }
+
+        string need = kind.Requires switch
+        {
+            StoreAbilities.Resharding or StoreAbilities.ReplicaMoves =>
+                "acts on a database with Raft shards and no 'isolation'",
+            StoreAbilities.MemberChanges => "acts on a Raft-based kv-store without bounded staleness",
+            StoreAbilities.Handover => "acts on a message-broker or store whose leader can hand over",
+            StoreAbilities.Repair => "acts on a store with the quorum protocol",
+            StoreAbilities.ForcedPromotion =>
+                "promotes a replica only in a simulated Raft or primary-backup group",
+            _ => $"acts on a component of kind '{kind.ComponentKind}'",
+        };
+        return kind.Requires == StoreAbilities.None
+            ? $"'{kind.Name}' {need}, but '{target.Name}' is of kind '{target.Kind.Name}'"
+            : $"'{kind.Name}' {need}, which '{target.Name}' is not";
+    }
+
+    /// <summary>Warns if a fault that chooses its own target has candidates, and fits none of them.</summary>
+    private void CheckSomeTarget(FaultKind kind, YamlScalar name)
+    {
+        PlannedComponent[] candidates =
+        [
+            .. components.Where(one =>
+                kind.ComponentKind is null ? one.Kind.HasLeaders : one.Kind.Name == kind.ComponentKind
+            ),
+        ];
+        if (candidates.Length > 0 && !candidates.Any(one => Fits(kind, one)))
+        {
+            problems.Warning(
                 ProblemCode.DoesNotFit,
                 name.Span,
-                $"'{kind.Name}' is not modelled for '{name.Text}', because it or its product "
-                    + $"sets '{FixedMembers.Section}'",
-                $"remove the fault, or target a component without '{FixedMembers.Section}'"
+                DescribeMismatch(kind, candidates[0]),
+                "remove the fault"
             );
         }
     }
 
-    private static void ReportWrongTarget(
-        FaultKind kind,
-        YamlScalar name,
-        PlannedComponent target,
-        IReadOnlyList<PlannedComponent> components,
-        ProblemList problems
-    )
+    private void CheckTarget(FaultKind kind, YamlMap fault, YamlScalar name, PlannedComponent target)
     {
-        string[] fitting =
-        [
-            .. components
-                .Where(one => one.Kind.Name == kind.ComponentKind && kind.RequiredSetting is null)
-                .Select(one => one.Name),
-        ];
-        problems.Error(
-            ProblemCode.DoesNotFit,
-            name.Span,
-            kind.RequiredSetting is { } setting
-                ? $"'{kind.Name}' acts on a store with {setting}, which '{name.Text}' is not"
-                : $"'{kind.Name}' acts on a component of kind '{kind.ComponentKind}'{kind.OtherTargets}, but "
-                    + $"'{name.Text}' is of kind '{target.Kind.Name}'",
-            fitting.Length == 0
-                ? "add such a component, or remove the fault"
-                : "use " + string.Join(" or ", fitting)
+        foreach (string key in target.Kind.Name == kind.ComponentKind ? kind.KeysOfOtherKinds : [])
+        {
+            if (fault.EntryOf(key) is { } entry)
+            {
+                problems.Error(
+                    ProblemCode.DoesNotFit,
+                    entry.Key.Span,
+                    $"'{key}' has no effect on a component of kind '{kind.ComponentKind}'",
+                    "remove it"
+                );
+            }
+        }
+
+        bool isTolerated = IsTolerated(kind, target);
+        if (Fits(kind, target) || (isTolerated && IsDrawn(fault)))
+        {
+            return;
+        }
+
+        string[] fitting = [.. components.Where(one => Fits(kind, one)).Select(one => one.Name)];
+        problems.Add(
+            new Problem(
+                name.Span,
+                ProblemCode.DoesNotFit,
+                isTolerated ? ProblemSeverity.Warning : ProblemSeverity.Error,
+                DescribeMismatch(kind, target),
+                fitting.Length == 0
+                    ? "add such a component, or remove the fault"
+                    : "use " + string.Join(" or ", fitting)
+            )
         );
     }
 
-    private static void CheckHasProcesses(
-        YamlNode? service,
-        IReadOnlyList<PlannedComponent> components,
-        ProblemList problems
-    )
+    /// <summary>Returns whether released versions accept the target, so that a mismatch is only a warning.</summary>
+    private bool IsTolerated(FaultKind kind, PlannedComponent target) =>
+        kind.ToleratedProtocol is { } protocol
+            ? (WrittenAt(target, target.Kind.ProtocolKey) as YamlScalar)?.Text == protocol
+            : target.Kind.Name == kind.ComponentKind && !HasFixedMembers(kind, target);
+
+    private bool HasFixedMembers(FaultKind kind, PlannedComponent target) =>
+        FixedMembers.Excludes(kind) && WrittenAt(target, FixedMembers.Section) is YamlMap;
+
+    private YamlNode? WrittenAt(PlannedComponent target, string path) =>
+        ((root["components"] as YamlMap)?[target.Name] as YamlMap)?.At(path);
+
+    private void CheckHasProcesses(YamlNode? service)
     {
         if (service is YamlScalar name && ComponentGraph.IsRouter(components, name.Text))
         {

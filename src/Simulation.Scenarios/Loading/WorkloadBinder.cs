@@ -2,6 +2,7 @@ using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
+using Simulation.Kernel.Faults;
 using Simulation.Scenarios.Names;
 using Simulation.Scenarios.Options;
 using Simulation.Scenarios.Problems;
@@ -218,18 +219,9 @@ internal sealed class WorkloadBinder(
                     )
             );
         }
-        else if (
-            kind.AsksQueries
-            && FindComponent(options.Target) is { } asked
-            && !asked.Kind.AnswersQueries(asked.Options)
-        )
+        else if (kind.AsksQueries && FindComponent(options.Target) is { } asked && !AnswersQueries(asked))
         {
-            _problems.Error(
-                ProblemCode.DoesNotFit,
-                where.Span,
-                $"'{asked.Name}' does not support queries, which a workload of kind '{kind.Name}' needs",
-                "target a database whose shards use raft, or one with 'isolation' and an 'index'"
-            );
+            ReportNoQueries(asked, kind, where.Span);
         }
         else if (
             FindComponent(options.Target) is { Kind.TakesOneKey: true } one
@@ -409,4 +401,20 @@ internal sealed class WorkloadBinder(
             );
         }
     }
+
+    private static bool AnswersQueries(PlannedComponent target) =>
+        target.Kind.AnswersQueries(target.Options)
+        && target.Kind.AbilitiesOf(target.Options)?.HasFlag(StoreAbilities.Queries) != false;
+
+    /// <summary>Reports an error, or a warning if the target accepts the workload and then fails its queries.</summary>
+    private void ReportNoQueries(PlannedComponent target, WorkloadKind kind, SourceSpan span) =>
+        _problems.Add(
+            new Problem(
+                span,
+                ProblemCode.DoesNotFit,
+                target.Kind.AnswersQueries(target.Options) ? ProblemSeverity.Warning : ProblemSeverity.Error,
+                $"'{target.Name}' does not support queries, which a workload of kind '{kind.Name}' needs",
+                "target a database whose shards use raft, or one with 'isolation' and an 'index'"
+            )
+        );
 }

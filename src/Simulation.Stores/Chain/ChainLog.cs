@@ -200,7 +200,7 @@ internal sealed class ChainLog
     public void Compact(int snapshotAfter)
     {
         if (
-            _entries.Count < snapshotAfter + RetainedCount
+            _entries.Count - RetainedCount < snapshotAfter
             || CommittedSequence < LastSequence - RetainedCount
         )
         {

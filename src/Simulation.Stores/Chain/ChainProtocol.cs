@@ -1,6 +1,7 @@
 using Simulation.Components.Placement;
 using Simulation.Components.Stores.Protocols;
 using Simulation.Components.Stores.Raft;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Stores.Chain;
@@ -32,6 +33,10 @@ internal sealed class ChainProtocol(bool isApportioned)
         StoreDeployment deployment,
         (ChainOptions Chain, RaftOptions Master) settings
     ) => ChainStore.Deploy(deployment, settings.Chain, settings.Master, isApportioned);
+
+    /// <summary>Returns the ability of the configuration master, which is the only group with a leader.</summary>
+    public override StoreAbilities Abilities((ChainOptions Chain, RaftOptions Master) settings) =>
+        StoreAbilities.ForcedPromotion;
 
     public override bool Supports((ChainOptions Chain, RaftOptions Master) settings, KvFunction function) =>
         KvFunctions.IsOfOneKey(function);

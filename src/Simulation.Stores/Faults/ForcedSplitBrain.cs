@@ -26,6 +26,7 @@ public sealed record ForcedSplitBrainOptions : NodeTarget;
 public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
 {
     private IsolateLeaderRule? _rule;
+    private Action<LeaderChange>? _onLeaderChanged;
     private IReadOnlyList<FaultedLink> _links = [];
     private string _targetLabel = "nobody";
 
@@ -39,6 +40,7 @@ public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            Requires = StoreAbilities.ForcedPromotion,
             Swarm = new(draw => draw) { Order = 45 },
         };
 
@@ -74,7 +76,7 @@ public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
         _targetLabel = $"{leader.Name} | {second.Name}";
         second.Tell(new TakeOver(), ActorRefs.NoSender);
         context.Effect.Of("leader cut off", "leaders cut off").Add();
-        context.Effect.Of("replica promoted", "replicas promoted").Add();
+        CountPromotion(world.Roles, second, context.Effect.Of("replica promoted", "replicas promoted"));
         ProcessRef[] cut =
         [
             .. others,
@@ -94,10 +96,26 @@ public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
     /// <inheritdoc/>
     public override void Heal(FaultContext context)
     {
+        context.World.Roles.LeaderChanged -= _onLeaderChanged;
         if (_rule is not null)
         {
             context.World.Network.RemoveRule(_rule);
         }
+    }
+
+    /// <summary>Counts the promotion once the replica leads. It may ignore the request, or lose its election.</summary>
+    private void CountPromotion(Roles roles, ProcessRef replica, FaultEffect.Tally promotions)
+    {
+        roles.LeaderChanged -= _onLeaderChanged;
+        _onLeaderChanged = change =>
+        {
+            if (change is { Leads: true, Partition: null } && ReferenceEquals(change.Process, replica))
+            {
+                promotions.Add();
+                roles.LeaderChanged -= _onLeaderChanged;
+            }
+        };
+        roles.LeaderChanged += _onLeaderChanged;
     }
 
     /// <summary>

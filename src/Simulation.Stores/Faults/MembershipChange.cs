@@ -46,7 +46,7 @@ public sealed class MembershipChange(MembershipChangeOptions options) : Fault
         {
             Class = FaultClass.Store,
             ComponentKind = KvStore.Kind.Name,
-            ChangesMembers = true,
+            Requires = StoreAbilities.MemberChanges,
             Swarm = new(draw => draw.AtAComponent()) { Order = 46 },
         };
 

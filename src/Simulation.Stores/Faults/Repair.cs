@@ -21,14 +21,15 @@ public sealed class Repair(RepairOptions options) : Fault
     /// <summary>The catalogue entry.</summary>
     public static FaultKind Kind { get; } =
         FaultKind.Define<RepairOptions>(
-            RepairRequest.FaultName,
+            "repair",
             "Makes the reachable replicas of a quorum store exchange their differences once, like 'nodetool repair'.",
             options => new Repair(options)
         ) with
         {
             Class = FaultClass.Store,
             ComponentKind = KvStore.Kind.Name,
-            RequiredSetting = "the quorum protocol",
+            Requires = StoreAbilities.Repair,
+            ToleratedProtocol = "quorum",
         };
 
     /// <inheritdoc/>

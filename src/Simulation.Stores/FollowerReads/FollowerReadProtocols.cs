@@ -1,4 +1,5 @@
 using Simulation.Components.Stores.Raft;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Stores.FollowerReads;
@@ -29,6 +30,10 @@ internal sealed class FollowerReadProtocol
     public override IReadOnlyList<string> Sections => ["raft", "staleness", "bounded-staleness"];
 
     public override string Consistency => "bounded-staleness";
+
+    public override StoreAbilities Abilities(
+        (RaftOptions Raft, BoundedStalenessOptions Staleness) settings
+    ) => base.Abilities(settings) & ~StoreAbilities.MemberChanges;
 
     public override IReadOnlyList<ProcessRef> Deploy(
         StoreDeployment deployment,

@@ -2,6 +2,7 @@ using Simulation.Components.Placement;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Stores.Protocols;
 using Simulation.Components.Stores.Raft;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Stores.MultiLeader;
@@ -22,6 +23,9 @@ internal sealed class MultiLeaderProtocol : ProtocolDefinition<MultiLeaderOption
 
     public override string Consistency => "eventual";
 
+    public override StoreAbilities Abilities(MultiLeaderOptions settings) =>
+        settings.Regional is null ? StoreAbilities.None : StoreAbilities.ForcedPromotion;
+
     public override IReadOnlyList<ProcessRef> Deploy(
         StoreDeployment deployment,
         MultiLeaderOptions settings
@@ -36,7 +40,9 @@ internal sealed class MultiLeaderProtocol : ProtocolDefinition<MultiLeaderOption
             };
 
     public override TopologyProblem? CheckTopology(MultiLeaderOptions settings, GroupTopology topology) =>
-        settings.Regional is { } regional ? RegionalStore.Check(regional, topology.Nodes) : null;
+        settings.Regional is not { } regional ? null
+        : topology.Shards is null ? RegionalStore.Check(regional, topology.Nodes)
+        : new([Name, "regional"], "'regional' cannot be combined with shards", "use a kv-store");
 
     /// <summary>Offers reads from a region's leader. They are strong only for the writes of that region.</summary>
     public override ConsistencyOffer Offer(MultiLeaderOptions settings, GroupTopology topology) =>

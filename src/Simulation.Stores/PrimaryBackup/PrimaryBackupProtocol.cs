@@ -24,7 +24,8 @@ internal sealed class PrimaryBackupProtocol : ProtocolDefinition<PrimaryBackupOp
 
     public override RecoveryMarks RecoveryEvents => PrimaryBackupStore.Recovery;
 
-    public override IReadOnlyList<string> Faults => [HandoverRequest.FaultName];
+    public override StoreAbilities Abilities(PrimaryBackupOptions settings) =>
+        StoreAbilities.Handover | StoreAbilities.ForcedPromotion;
 
     public override IReadOnlyList<ProcessRef> Deploy(
         StoreDeployment deployment,

@@ -32,6 +32,7 @@ internal static class AmazonDatabases
         )
         {
             Version = "the user guide of 2023",
+            Engines = ["PostgreSQL", "MySQL"],
             Source =
                 "Amazon RDS User Guide, \"Multi-AZ DB instance deployments\" and \"Rebooting a DB instance\"",
             IsPreset = true,
@@ -99,6 +100,7 @@ internal static class AmazonDatabases
         )
         {
             Version = "the user guide of 2023",
+            Engines = ["PostgreSQL", "MySQL"],
             Source = "Amazon RDS User Guide, \"Multi-AZ DB cluster deployments\"",
             IsPreset = true,
             Kinds = StoreKeys.SqlKinds,
@@ -146,6 +148,7 @@ internal static class AmazonDatabases
         )
         {
             Version = "the user guide of 2023",
+            Engines = ["PostgreSQL", "MySQL"],
             Source =
                 "Amazon Aurora User Guide, \"High availability for Amazon Aurora\" and "
                 + "\"Replication with Amazon Aurora\"",
@@ -199,6 +202,7 @@ internal static class AmazonDatabases
         )
         {
             Version = Aurora.Version,
+            Engines = ["PostgreSQL", "MySQL"],
             Source =
                 "Amazon Aurora User Guide, \"Using Amazon Aurora global databases\" and \"Using failover in an Amazon "
                 + "Aurora global database\"",

@@ -24,6 +24,7 @@ internal static class Cassandra
         )
         {
             Version = "5.0",
+            Engines = ["Cassandra"],
             Source =
                 "Cassandra documentation, \"Dynamo\", \"Hints\", \"Read repair\", \"Repair\", \"Tombstones\" and "
                 + "\"Data Definition\"; cassandra.yaml; ConsistencyLevel, ReplicaPlans, StorageProxy and Hint.java",

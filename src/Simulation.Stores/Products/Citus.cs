@@ -19,6 +19,7 @@ internal static class Citus
         )
         {
             Version = "Citus 12 with Patroni 4.1",
+            Engines = ["PostgreSQL"],
             Source =
                 "Citus, \"Transactions (2PC)\" in src/backend/distributed/README.md, and shared_library_init.c; "
                 + "Patroni documentation, \"Citus support\"",

@@ -25,6 +25,7 @@ internal static class CockroachDb
         )
         {
             Version = "with leader leases",
+            Engines = ["PostgreSQL"],
             Source =
                 "CockroachDB documentation, \"When to Use ZONE vs. REGION Survival Goals\" and \"Follower "
                 + "Reads\"; its source code for the timers (pkg/base/config.go), the closed timestamp "

@@ -18,6 +18,7 @@ internal static class Etcd
         )
         {
             Version = "3.6",
+            Engines = ["etcd"],
             Source = "etcd documentation, \"Tuning\", \"Failure modes\" and \"Configuration options\"",
             Measured = "real etcd with 3 members, leader killed; see results/validation/real-software.md",
             IsPreset = true,

@@ -25,6 +25,7 @@ internal static class MongoDb
         )
         {
             Version = "8.0",
+            Engines = ["MongoDB"],
             Source =
                 "MongoDB Manual, \"Replica Set Elections\", \"Self-Managed Replica Set Configuration\" and "
                 + "\"Default MongoDB Read Concerns/Write Concerns\"",

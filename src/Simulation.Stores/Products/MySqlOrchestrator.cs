@@ -22,6 +22,7 @@ internal static class MySqlOrchestrator
         )
         {
             Version = "MySQL 8.0 and orchestrator 3.2",
+            Engines = ["MySQL"],
             Source =
                 "MySQL Reference Manual, \"Configuring Semisynchronous Replication\"; orchestrator documentation, "
                 + "\"Failure detection\" and \"Topology recovery\"; \"MySQL High Availability at GitHub\", 2018",

@@ -17,6 +17,7 @@ internal static class Patroni
         )
         {
             Version = "4.1",
+            Engines = ["PostgreSQL"],
             Source =
                 "Patroni documentation, \"Dynamic Configuration Settings\", \"Replication modes\", \"DCS Failsafe "
                 + "Mode\" and the tags in \"YAML Configuration Settings\"",

@@ -20,6 +20,7 @@ internal static class RedisCluster
         )
         {
             Version = "7.0",
+            Engines = ["Redis"],
             Source = "Redis documentation, \"Redis cluster specification\", and redis.conf",
             Measured =
                 "a real cluster of three masters and three replicas; see results/validation/real-software.md",

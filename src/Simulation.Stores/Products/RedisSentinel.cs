@@ -18,6 +18,7 @@ internal static class RedisSentinel
         )
         {
             Version = "7.0",
+            Engines = ["Redis"],
             Source =
                 "Redis documentation, \"High availability with Redis Sentinel\", sentinel.conf and redis.conf",
             Measured = "real Redis with three Sentinels; see results/validation/real-software.md",

@@ -21,6 +21,7 @@ internal static class Vitess
         )
         {
             Version = "22",
+            Engines = ["MySQL"],
             Source =
                 "Vitess documentation, \"Distributed Transactions\", \"Replication\", \"Reparenting\", \"Durability "
                 + "Policy\", \"VTGate Buffering\" and \"MySQL Compatibility\"; the flags of vtorc; "

@@ -1,5 +1,6 @@
 using Simulation.Components.Placement;
 using Simulation.Components.Stores.Levels;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Stores.Protocols;
@@ -32,9 +33,6 @@ internal abstract class ProtocolDefinition<TSettings>
     /// <summary>The events that mark the phases of a recovery.</summary>
     public virtual RecoveryMarks RecoveryEvents => new();
 
-    /// <summary>The faults of other component kinds that also act on this protocol.</summary>
-    public virtual IReadOnlyList<string> Faults => [];
-
     /// <summary>Whether the protocol supports queries and migrating data to other stores through its log.</summary>
     public virtual bool SupportsMigration => false;
 
@@ -43,6 +41,9 @@ internal abstract class ProtocolDefinition<TSettings>
 
     /// <summary>Deploys the replicas.</summary>
     public abstract IReadOnlyList<ProcessRef> Deploy(StoreDeployment deployment, TSettings settings);
+
+    /// <summary>Returns what one replica group can do with the given settings.</summary>
+    public virtual StoreAbilities Abilities(TSettings settings) => StoreAbilities.None;
 
     /// <summary>Returns whether the protocol supports an operation.</summary>
     public virtual bool Supports(TSettings settings, KvFunction function) =>

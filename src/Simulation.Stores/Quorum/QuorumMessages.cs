@@ -63,11 +63,7 @@ internal sealed record HandedOff(long[] Ids) : ISized
 }
 
 /// <summary>An operator's request that a replica compare its data with its peers.</summary>
-internal sealed record RepairRequest
-{
-    /// <summary>The name of the fault that sends the request.</summary>
-    public const string FaultName = "repair";
-}
+internal sealed record RepairRequest;
 
 /// <summary>A node of a Merkle tree.</summary>
 internal readonly record struct TreeNode(int Index, ulong Hash);

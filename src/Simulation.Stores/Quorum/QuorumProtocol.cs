@@ -1,6 +1,7 @@
 using Simulation.Components.Placement;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Stores.Protocols;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using static Simulation.Components.OptionCondition;
 
@@ -18,7 +19,7 @@ internal sealed class QuorumProtocol : ProtocolDefinition<QuorumOptions>
 
     public override IReadOnlyList<string> Sections => ["quorum"];
 
-    public override IReadOnlyList<string> Faults => [RepairRequest.FaultName];
+    public override StoreAbilities Abilities(QuorumOptions settings) => StoreAbilities.Repair;
 
     public override IReadOnlyList<ProcessRef> Deploy(StoreDeployment deployment, QuorumOptions settings) =>
         QuorumStore.Deploy(deployment, settings);

@@ -10,8 +10,6 @@ namespace Simulation.Components.Stores.Raft;
 /// <summary>A protocol that writes through a Raft log.</summary>
 internal abstract class RaftLogProtocol<TSettings> : ProtocolDefinition<TSettings>
 {
-    public override IReadOnlyList<string> Faults => [HandoverRequest.FaultName];
-
     public override IReadOnlyList<string> Events => RaftStore.Announcements;
 
     public override IReadOnlyList<string> Sections => ["raft"];
@@ -19,6 +17,9 @@ internal abstract class RaftLogProtocol<TSettings> : ProtocolDefinition<TSetting
     public override IReadOnlyList<string> Roles => [RaftStore.LeaderRole, RaftStore.ReplicaRole];
 
     public override RecoveryMarks RecoveryEvents => RaftStore.Recovery;
+
+    public override StoreAbilities Abilities(TSettings settings) =>
+        StoreAbilities.Handover | StoreAbilities.ForcedPromotion | StoreAbilities.MemberChanges;
 
     public override bool Supports(TSettings settings, KvFunction function) =>
         KvFunctions.IsOfOneKey(function);
@@ -53,6 +54,11 @@ internal sealed class RaftProtocol : RaftLogProtocol<RaftOptions>
     public override string Consistency => "linearizable";
 
     public override bool SupportsMigration => true;
+
+    public override StoreAbilities Abilities(RaftOptions settings) =>
+        settings.Layout is null
+            ? base.Abilities(settings)
+            : base.Abilities(settings) & ~StoreAbilities.MemberChanges;
 
     public override bool Supports(RaftOptions settings, KvFunction function) =>
         base.Supports(settings, function) || LockFunctions.IsOfLock(function);

@@ -86,9 +86,15 @@ public sealed class ProductKeyTests
             {
                 KvStoreOptions[] stores =
                 [
-                    Options<KvStoreOptions>($"kind: kv-store, product: {model.Name}").Resolved,
-                    Options<KvStoreOptions>($"kind: kv-store, failover: {model.Name}").Resolved,
-                    new KvStoreOptions { Failover = FailoverPreset.Find(model.Name)!.Name }.Resolved,
+                    StorePlan
+                        .Resolve(Options<KvStoreOptions>($"kind: kv-store, product: {model.Name}"))
+                        .Settings,
+                    StorePlan
+                        .Resolve(Options<KvStoreOptions>($"kind: kv-store, failover: {model.Name}"))
+                        .Settings,
+                    StorePlan
+                        .Resolve(new KvStoreOptions { Failover = FailoverPreset.Find(model.Name)!.Name })
+                        .Settings,
                 ];
                 Assert.All(
                     stores,

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Components;
 using Simulation.Scenarios.Problems;
 using Simulation.Testing;
 using static Simulation.Tests.Applications.ApplicationScenarios;
@@ -35,6 +36,8 @@ public sealed class ServerInputTests
     [InlineData("redis", "settings: {maxmemory: 1mb --port 7000}", "needs a single value")]
     [InlineData("redis", "settings: {requirepass: x}", "without a password")]
     [InlineData("redis", "invariants: {a: {sql: table t}}", "write command:")]
+    [InlineData("redis", "replicas: 2, down-after: 5s, down-after-milliseconds: 5000", "keep one of them")]
+    [InlineData("postgres", "failsafe_mode: true", "'product: patroni'")]
     [InlineData("redis", "down-after: 5s", "has no effect")]
     public void An_invalid_option_is_reported_at_its_line(string kind, string keys, string message)
     {
@@ -42,6 +45,50 @@ public sealed class ServerInputTests
 
         Assert.Contains(message, $"{problem.Message} {problem.Suggestion}", StringComparison.Ordinal);
         Assert.Equal(ServerLine, problem.Where.Line);
+    }
+
+    [Theory]
+    [InlineData("postgres", "ttl: 40, loop_wait: 5", "ttl: 40s, loop_wait: 5s")]
+    [InlineData("postgres", "synchronous_mode: on", "synchronous_mode: true")]
+    [InlineData("postgres", "maximum_lag_on_failover: 2048", "maximum_lag_on_failover: 2KiB")]
+    [InlineData("redis", "down-after-milliseconds: 5000", "down-after: 5s")]
+    public void A_server_accepts_the_spellings_of_its_model(string kind, string vendors, string own)
+    {
+        Assert.Equal(OptionsOf(kind, own), OptionsOf(kind, vendors));
+        Assert.NotEqual(OptionsOf(kind, ""), OptionsOf(kind, vendors), StringComparer.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("postgres", "patroni", "ttl loop_wait retry_timeout maximum_lag_on_failover")]
+    [InlineData("postgres", "patroni", "synchronous_mode synchronous_mode_strict")]
+    [InlineData("redis", "redis-sentinel", "down-after-milliseconds")]
+    public void A_server_has_the_defaults_of_its_model(string kind, string product, string names)
+    {
+        IEnumerable<string> keys = names
+            .Split(' ')
+            .Select(name =>
+                $"{name}: {LabCatalog.Kinds.FindModel(product)!.Settings.Single(one => one.Name == name).Default}"
+            );
+
+        Assert.Equal(OptionsOf(kind, ""), OptionsOf(kind, string.Join(", ", keys)));
+    }
+
+    [Theory]
+    [InlineData("postgres")]
+    [InlineData("redis")]
+    public void A_forced_promotion_on_a_server_gets_a_warning(string kind)
+    {
+        string text = Script(
+            $"kind: {kind}, program: {App}, replicas: 2",
+            "faults: [{id: f, at: 1s, inject: forced-split-brain}]",
+            "a"
+        );
+
+        Assert.Contains(
+            "promotes a replica only",
+            Assert.Single(Load(text).Found).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -126,4 +173,10 @@ public sealed class ServerInputTests
 
         Assert.Contains("is not PostgreSQL 15 or later", failure.Message, StringComparison.Ordinal);
     }
+
+    private static string OptionsOf(string kind, string keys) =>
+        Load(Script($"kind: {kind}, program: {App}, replicas: 2, {keys}", "", "a"))
+            .Runs[0]
+            .Scenario!.Components.Single(one => one.Name == "db")
+            .Options.ToString()!;
 }

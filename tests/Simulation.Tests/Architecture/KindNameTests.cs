@@ -72,7 +72,6 @@ public sealed partial class KindNameTests
         "Simulation.Import/Manifests/PlacementReader.cs: operator",
         "Simulation.Import/Traces/Operation.cs: sqlite",
         "Simulation.Import/Writing/ScenarioWriter.cs: service",
-        "Simulation.Kernel/Faults/GracefulStop.cs: move-leaders",
         "Simulation.Kernel/Faults/SlowService.cs: service",
         "Simulation.Messaging/PartitionedLog.cs: partition",
         "Simulation.Platform/Clusters/Cluster.cs: rollout",
@@ -102,7 +101,6 @@ public sealed partial class KindNameTests
         "Simulation.Services/Service.cs: latency",
         "Simulation.Services/Service.cs: out-of-memory",
         "Simulation.Stores/PrimaryBackup/PrimaryBackupOptions.cs: fail-back",
-        "Simulation.Stores/Quorum/QuorumMessages.cs: repair",
     ];
 
     [Fact]

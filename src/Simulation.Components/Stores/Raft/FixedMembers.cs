@@ -9,5 +9,6 @@ internal static class FixedMembers
     public const string Section = "raft.layout";
 
     /// <summary>Returns whether a kind of fault needs to change the members.</summary>
-    public static bool Excludes(FaultKind fault) => fault.ChangesMembers;
+    public static bool Excludes(FaultKind fault) =>
+        fault.Requires is StoreAbilities.MemberChanges or StoreAbilities.ReplicaMoves;
 }

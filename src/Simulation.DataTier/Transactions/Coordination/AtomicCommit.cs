@@ -24,6 +24,7 @@ namespace Simulation.Components.Transactions.Coordination;
 internal sealed class AtomicCommit(
     IProcessContext context,
     DatabaseOptions options,
+    DatabaseLayout layout,
     SessionTable sessions,
     ShardLeaders leaders,
     Rollback rollback,
@@ -63,7 +64,7 @@ internal sealed class AtomicCommit(
         }
 
         if (
-            options.HasStandbyShards
+            layout.Plan.SpansPrimaries
             && (participants.Length == 1 || options.Commit == CommitProtocol.BestEffort)
         )
         {
@@ -176,7 +177,7 @@ internal sealed class AtomicCommit(
             return;
         }
 
-        if (isOwn && options.HasStandbyShards && session.Phase == SessionPhase.Deciding)
+        if (isOwn && layout.Plan.SpansPrimaries && session.Phase == SessionPhase.Deciding)
         {
             // Readers do not wait for prepared writes here, so an earlier reply would let the client miss its own.
             session.IsReplyDeferred = true;

@@ -60,12 +60,12 @@ internal sealed class Coordinator(
             [.. layout.Shards.Select(shard => shard.Contains(context.Address) ? [context.Address] : shard)]
         )
         {
-            ChecksHealth = options.HasStandbyShards || options.Raft.Layout is not null,
+            ChecksHealth = layout.Plan.SpansPrimaries || options.Raft.Layout is not null,
         };
         _rollback = new Rollback(context, _isolation, _sessions, _leaders, metrics);
-        _replicaReads = new ReplicaReadRouter(context, options, _leaders, _rollback);
+        _replicaReads = new ReplicaReadRouter(context, layout.Plan, _leaders, _rollback);
         _stepDispatch = new StepDispatch(layout, _leaders, _replicaReads, isParallel: options.IsSpanner);
-        _atomicCommit = new AtomicCommit(context, options, _sessions, _leaders, _rollback, metrics)
+        _atomicCommit = new AtomicCommit(context, options, layout, _sessions, _leaders, _rollback, metrics)
         {
             BestEffort = new BestEffortCommit(context, options, _sessions, _leaders, _rollback, metrics),
             DecisionShard = layout.DecisionShard,
@@ -220,7 +220,7 @@ internal sealed class Coordinator(
         bool readsOnly =
             replicaRead is not null
             || (
-                options.ReadsSnapshots
+                layout.ReadsSnapshots
                 && request.End == TransactionEnd.Commit
                 && request.Steps.All(step =>
                     step.Function is TransactionFunction.Read or TransactionFunction.ReadRange

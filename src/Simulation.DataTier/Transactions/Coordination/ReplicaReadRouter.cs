@@ -11,14 +11,14 @@ namespace Simulation.Components.Transactions.Coordination;
 /// </summary>
 internal sealed class ReplicaReadRouter(
     IProcessContext context,
-    DatabaseOptions options,
+    DatabasePlan plan,
     ShardLeaders leaders,
     Rollback rollback
 )
 {
     /// <summary>The replicas, nearest first, except that those with the wrong role have moved to the end.</summary>
     private readonly Dictionary<(int Shard, ReadFrom? From), List<ProcessRef>> _orders = [];
-    private readonly bool _sharesSnapshot = !options.RunsTransactionsOnPrimary;
+    private readonly bool _sharesSnapshot = plan.Shape == DatabaseShape.RaftTransactions;
 
     /// <summary>Sends a step to its first replica.</summary>
     public void Begin(Session session, ParticipantState part, ShardRequest.Execute read)

@@ -13,6 +13,7 @@ using Simulation.Components.Transactions.SingleKeys;
 using Simulation.Components.Transactions.Standbys;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 
@@ -110,12 +111,14 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
 
     public override CallKinds AcceptedCalls(DatabaseOptions options) => CallKinds.ReadsAndWrites;
 
-    public override bool SupportsQueries(DatabaseOptions options) => options.AnswersQueries;
+    public override bool SupportsQueries(DatabaseOptions options) =>
+        DatabasePlan.Resolve(options).Accepts(StoreAbilities.Queries);
 
     // Primary-backup shards share no snapshot, and a best-effort commit is not atomic.
     public override string Guarantee(DatabaseOptions options) =>
-        options
-            is { HasStandbyShards: true, Level.AllowsLostUpdates: false }
+        DatabasePlan.Resolve(options).SpansPrimaries
+        && options
+            is { Level.AllowsLostUpdates: false }
                 and ({ Commit: CommitProtocol.BestEffort } or { Level.Reads: ReadRule.Snapshot })
             ? "read-committed"
             : options.Isolation ?? "";
@@ -124,7 +127,7 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
         (options.RunsOn, options.Replication.Factor);
 
     public override IReadOnlyList<PlacementNeed> Placements(DatabaseOptions options) =>
-        [PlacementOf(options)];
+        [PlacementOf(options, DatabasePlan.Resolve(options))];
 
     public override IReadOnlyList<ComponentCount> ResourceCounts(DatabaseOptions options, int nodes) =>
         [
@@ -143,11 +146,14 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
         string size
     ) => written.Text("isolation") is null ? [new("record-size", size)] : [];
 
-    internal override string SelectedProtocol(DatabaseOptions options) =>
-        KvStore.ChooseProtocol(StoreOf(options)).Name;
+    internal override StoreAbilities? Abilities(DatabaseOptions options) =>
+        DatabasePlan.Resolve(options).Abilities;
 
-    internal override IReadOnlyList<string> AdditionalFaults(DatabaseOptions options) =>
-        KvStore.ChooseProtocol(StoreOf(options)).Faults;
+    internal override IEnumerable<IgnoredOption> IgnoredOptions(DatabaseOptions options) =>
+        IgnoredDatabaseOptions.Of(options);
+
+    internal override string SelectedProtocol(DatabaseOptions options) =>
+        DatabasePlan.Resolve(options).Store.Protocol.Name;
 
     public override bool Supports(
         DatabaseOptions options,
@@ -156,34 +162,23 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
     ) =>
         options is { Isolation: not null, Index: null } ? KvFunctions.IsOfOneKey(function)
         : options.Isolation is not null ? KvFunctions.IsOfRegister(function)
-        : options.Primary is not null ? KvStore.Serves(options.ToStore([]), function)
-        : ShardsServe(ShardedDatabase.ToStoreOptions(options), function);
+        : ShardsServe(DatabasePlan.Resolve(options).Store, function);
 
     /// <summary>Excludes locks on shards that migrate, because a lease's deadline does not move with its key.</summary>
-    private static bool ShardsServe(KvStoreOptions shard, KvFunction function) =>
-        KvStore.Serves(shard, function)
-        && !(LockFunctions.IsOfLock(function) && KvStore.ChooseProtocol(shard).SupportsMigration);
+    private static bool ShardsServe(StorePlan shard, KvFunction function) =>
+        shard.Serves(function) && !(LockFunctions.IsOfLock(function) && shard.Protocol.SupportsMigration);
 
-    private static PlacementNeed PlacementOf(DatabaseOptions options) =>
+    private static PlacementNeed PlacementOf(DatabaseOptions options, DatabasePlan plan) =>
         new(options.Placement, options.RunsOn, options.Replication.Factor, "replication.factor")
         {
             Excluded = options.PrimaryBackup.Witnesses,
-            HasSeveralGroups = options.Primary is not null || !options.HasSinglePrimary,
-            Counts = options.Primary is null ? [new("replication.factor", options.Replication.Factor)] : [],
+            HasSeveralGroups = options.Primary is not null || !plan.IsSingleGroup,
+            Counts = options.Primary is null ? KvStore.PlacementOf(plan.Store).Counts : [],
             Unused =
                 options.Raft.Layout is not null ? RaftLayout.ChoosesNodes
                 : options.Primary is null ? null
                 : "'primary' and 'replicas' already choose its nodes",
         };
-
-    /// <summary>Returns the resolved options of the database's single group, or of each shard.</summary>
-    private static KvStoreOptions StoreOf(DatabaseOptions options) =>
-        options.Primary is not null || options.RunsTransactionsOnPrimary
-            ? options.ToStore([]).Resolved
-            : ShardedDatabase.ToStoreOptions(options) with
-            {
-                Replication = options.Replication,
-            };
 
     private static NodeSite[] OwnNodes(DatabaseOptions options, IReadOnlyList<NodeSite> nodes) =>
         options.SelectNodes(
@@ -191,17 +186,18 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
             (NodeSite node, string place) => node.IsIn(place)
         );
 
-    /// <summary>Returns the number of shards, or null if the database is a single group.</summary>
-    private static int? ShardsOf(DatabaseOptions options) =>
-        options.Primary is null && !options.HasSinglePrimary ? options.Shards : null;
+    public override TopologyProblem? CheckTopology(DatabaseOptions options, IReadOnlyList<NodeSite> nodes)
+    {
+        var plan = DatabasePlan.Resolve(options);
+        int? shards = plan.IsSingleGroup ? null : options.Shards;
+        return KvStore.CheckGroups(plan.Store, OwnNodes(options, nodes), nodes, shards)
+            ?? CheckPrepares(options, plan);
+    }
 
-    public override TopologyProblem? CheckTopology(DatabaseOptions options, IReadOnlyList<NodeSite> nodes) =>
-        KvStore.CheckGroups(StoreOf(options), OwnNodes(options, nodes), nodes, ShardsOf(options))
-        ?? CheckPrepares(options);
-
-    private static TopologyProblem? CheckPrepares(DatabaseOptions options) =>
-        options is { HasStandbyShards: true, Commit: not CommitProtocol.BestEffort }
-        && StoreOf(options).PrimaryBackup.Mode == ReplicationMode.Async
+    private static TopologyProblem? CheckPrepares(DatabaseOptions options, DatabasePlan plan) =>
+        plan.SpansPrimaries
+        && options.Commit != CommitProtocol.BestEffort
+        && plan.Store.Settings.PrimaryBackup.Mode == ReplicationMode.Async
             ? new TopologyProblem(
                 ["shards"],
                 "with asynchronous standbys, a failover can lose a shard's prepared part of a transaction, "
@@ -215,28 +211,28 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
 
     internal override ConsistencyOffer Offer(DatabaseOptions options, IReadOnlyList<NodeSite> nodes)
     {
-        if (options.Isolation is not null && !options.RunsTransactionsOnPrimary)
+        var plan = DatabasePlan.Resolve(options);
+        if (plan.Shape == DatabaseShape.RaftTransactions)
         {
             return options.Index is null ? ClosedTimestamps.Offer : ConsistencyOffer.None;
         }
 
-        KvStoreOptions store = StoreOf(options);
-        ConsistencyOffer offer = KvStore
-            .ChooseProtocol(store)
-            .OfferOf(store, KvStore.GroupOf(store, OwnNodes(options, nodes), nodes, ShardsOf(options)));
+        int? shards = plan.IsSingleGroup ? null : options.Shards;
+        ConsistencyOffer offer = KvStore.OfferOf(plan.Store, OwnNodes(options, nodes), nodes, shards);
         return options.Isolation is null
             ? offer
             : offer with
             {
                 ReadLevels = [],
-                WriteLevels = options.HasSinglePrimary ? offer.WriteLevels : [],
+                WriteLevels = plan.IsSingleGroup ? offer.WriteLevels : [],
             };
     }
 
     public override Component Deploy(ComponentDeployment deployment, DatabaseOptions options)
     {
+        var plan = DatabasePlan.Resolve(options);
         options.DeployStorage(deployment);
-        Component database = DeployServers(deployment, options);
+        Component database = DeployServers(deployment, options, plan);
         return options is { Isolation: null } or { Index: not null }
             ? database
             : database with
@@ -244,11 +240,15 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
                 ClientFactory = context => new DatabaseClient(database.Replicas, context),
                 AcceptsOnlyTransactions = true,
                 AllowsLostUpdates = options.Level.AllowsLostUpdates,
-                CanRollBackCommits = options.RunsTransactionsOnPrimary,
+                CanRollBackCommits = plan.HasPrimaryTransactions,
             };
     }
 
-    private static Component DeployServers(ComponentDeployment deployment, DatabaseOptions options)
+    private static Component DeployServers(
+        ComponentDeployment deployment,
+        DatabaseOptions options,
+        DatabasePlan plan
+    )
     {
         Node[] nodes = options.NodesOf(deployment.World.Topology);
         foreach (Node node in nodes)
@@ -256,32 +256,24 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
             options.Disk.ApplyTo(node.Device);
         }
 
-        if (options.RunsTransactionsOnPrimary)
+        return plan.Shape switch
         {
-            return PrimaryStandbyDatabase.Deploy(deployment, options, nodes);
-        }
-
-        if (options.Primary is not null)
-        {
-            return KvStore.Kind.Deploy(deployment, options.ToStore(nodes));
-        }
-
-        if (options.Isolation is null)
-        {
-            return ShardedDatabase.Deploy(deployment, options, nodes);
-        }
-
-        return DeployTransactional(deployment, options, nodes);
+            DatabaseShape.ShardedKeys => ShardedDatabase.Deploy(deployment, options, plan.Store, nodes),
+            DatabaseShape.PrimaryKeys => KvStore.Deploy(deployment, plan.StoreOn(nodes)),
+            DatabaseShape.RaftTransactions => DeployTransactional(deployment, options, plan, nodes),
+            _ => PrimaryStandbyDatabase.Deploy(deployment, options, plan, nodes),
+        };
     }
 
     private static Component DeployTransactional(
         ComponentDeployment deployment,
         DatabaseOptions options,
+        DatabasePlan plan,
         Node[] nodes
     )
     {
         World world = deployment.World;
-        var layout = new DatabaseLayout(options);
+        var layout = new DatabaseLayout(options, plan);
         Node[][] replicaNodes = PlaceReplicas(nodes, options);
         for (int shard = 0; shard < options.Shards; shard++)
         {

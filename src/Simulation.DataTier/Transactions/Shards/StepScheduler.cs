@@ -262,7 +262,7 @@ internal sealed class StepScheduler
         {
             transaction.SnapshotTimestamp = _context.Clock.LatestTimestamp;
         }
-        else if (_context.State.IsOrderedByLog && _context.Options.HasStandbyShards)
+        else if (_context.State.IsOrderedByLog && _context.Layout.Plan.SpansPrimaries)
         {
             transaction.SnapshotTimestamp = _context.State.LastTimestamp;
         }

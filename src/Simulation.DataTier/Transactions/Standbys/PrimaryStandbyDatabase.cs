@@ -12,11 +12,15 @@ namespace Simulation.Components.Transactions.Standbys;
 internal static class PrimaryStandbyDatabase
 {
     /// <summary>Deploys the servers of all shards, and the coordinators.</summary>
-    public static Component Deploy(ComponentDeployment deployment, DatabaseOptions options, Node[] nodes)
+    public static Component Deploy(
+        ComponentDeployment deployment,
+        DatabaseOptions options,
+        DatabasePlan plan,
+        Node[] nodes
+    )
     {
-        var layout = new DatabaseLayout(options);
-        KvStoreOptions store = options.ToStore(nodes).Resolved;
-        StoreProtocol protocol = StoreProtocol.Find(PrimaryBackupStore.Name)! with
+        var layout = new DatabaseLayout(options, plan);
+        StoreProtocol protocol = plan.Store.Protocol with
         {
             Deploy = (group, resolved) =>
                 DeployGroup(
@@ -24,9 +28,9 @@ internal static class PrimaryStandbyDatabase
                     new StandbyShard(layout.Shards.Count, layout, options, resolved.PrimaryBackup)
                 ),
         };
-        Component database = options.HasStandbyShards
-            ? DeployShards(deployment, options, nodes, layout, protocol)
-            : KvStore.Deploy(deployment, store, protocol);
+        Component database = plan.IsSingleGroup
+            ? KvStore.Deploy(deployment, plan.StoreOn(nodes) with { Protocol = protocol })
+            : DeployShards(deployment, options, nodes, layout, protocol);
         return database with { Description = $"{options.Level.Name}, {database.Description}" };
     }
 
@@ -38,7 +42,7 @@ internal static class PrimaryStandbyDatabase
         StoreProtocol protocol
     )
     {
-        KvStoreOptions store = options.ToStore(nodes).Resolved;
+        KvStoreOptions store = layout.Plan.Store.Settings;
         var whole = new StoreDeployment(deployment.World, deployment.Name, nodes, deployment.Truth);
         var arbiter = Arbiter.Deploy(whole, store.PrimaryBackup);
         Node[][] groups = PlaceGroups(nodes, store, layout.DecisionShard + 1 ?? options.Shards);
@@ -137,5 +141,5 @@ internal sealed record StandbyShard(
 )
 {
     /// <summary>Whether the servers also coordinate transactions, so that clients connect to them.</summary>
-    public bool IsCoordinator => Options.HasSinglePrimary || Number == Layout.DecisionShard;
+    public bool IsCoordinator => Layout.Plan.IsSingleGroup || Number == Layout.DecisionShard;
 }

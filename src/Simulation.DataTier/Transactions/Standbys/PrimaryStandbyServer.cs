@@ -52,7 +52,7 @@ internal sealed class PrimaryStandbyServer(
         {
             _coordinator = new Coordinator(_loopback, _index, shard.Layout, shard.Options)
             {
-                LocalShard = shard.Options.HasSinglePrimary ? _state.Shard : null,
+                LocalShard = shard.Layout.Plan.IsSingleGroup ? _state.Shard : null,
             };
             _coordinator.Start();
         }
@@ -118,7 +118,7 @@ internal sealed class PrimaryStandbyServer(
         ReadRoute route =
             request.FirstStep > 0 || coordinator.HasStarted(request) ? new(IsLocal: true)
             : request.ReplicaConsistency is not { } consistency ? new(_isServing, OtherPrimary)
-            : shard.Options.HasSinglePrimary ? RouteRead(client, consistency)
+            : shard.Layout.Plan.IsSingleGroup ? RouteRead(client, consistency)
             : new(IsLocal: true);
         if (route.IsLocal)
         {

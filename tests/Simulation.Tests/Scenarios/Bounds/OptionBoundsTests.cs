@@ -96,12 +96,13 @@ public sealed class OptionBoundsTests
     public void Every_numeric_option_runs_at_its_bounds()
     {
         HashSet<OptionSite> accepted = [];
-        Assert.All(Numeric, site => _ = TryBounds(site) && accepted.Add(site));
+        OptionSite[] selected = [.. Numeric.Where(site => site.IsSelected)];
+        Assert.All(selected, site => _ = TryBounds(site) && accepted.Add(site));
 
         // A record may be used in several places, and some of them reject part of its options.
         string[] untested =
         [
-            .. Numeric
+            .. selected
                 .GroupBy(site => (site.Option.Property.DeclaringType, site.Option.Key))
                 .Where(sites => !sites.Any(accepted.Contains))
                 .Select(sites => $"{sites.First()}"),

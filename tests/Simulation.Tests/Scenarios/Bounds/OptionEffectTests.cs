@@ -24,7 +24,7 @@ public sealed class OptionEffectTests
         .. OptionSite.All.Where(site =>
             site.Block.Length > 0
             && !site.Path.Any(step => step.Type == typeof(PolicyOptions))
-            && site.Type != typeof(string)
+            && (site.Type != typeof(string) || OptionEffects.VocabularyOf(site) is not null)
             && !OptionProperty.IsRecord(site.Type)
         ),
     ];
@@ -42,15 +42,7 @@ public sealed class OptionEffectTests
     [SlowFact]
     public void Every_accepted_option_has_an_effect()
     {
-        string[] prefixes = (Environment.GetEnvironmentVariable("SIMLAB_OPTIONS") ?? "").Split(' ');
-        string[] found =
-        [
-            .. FindWithoutEffect(
-                Sites.Where(site =>
-                    prefixes.Any(prefix => $"{site}".StartsWith(prefix, StringComparison.Ordinal))
-                )
-            ),
-        ];
+        string[] found = [.. FindWithoutEffect(Sites.Where(site => site.IsSelected))];
 
         Assert.True(
             found.Length == 0,

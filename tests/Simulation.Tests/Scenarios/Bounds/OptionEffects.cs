@@ -1,5 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Simulation.Components.Stores;
+using Simulation.Components.Stores.Failover;
+using Simulation.Components.Transactions.Deployment;
 using Simulation.Kernel.Options;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Problems;
@@ -58,9 +61,29 @@ internal static class OptionEffects
     public static bool Differ(ScenarioCell[] cells, int length) =>
         cells.Select(cell => Observe(cell, length)).Distinct().Skip(1).Any();
 
+    /// <summary>Returns the valid values of a string option that selects a store's engine, or null.</summary>
+    public static IEnumerable<string>? VocabularyOf(OptionSite site) =>
+        $"{site}" switch
+        {
+            "kv-store.protocol" or "database.replication.protocol" => StoreProtocol.All.Select(one =>
+                one.Name
+            ),
+            "kv-store.consistency" or "database.replication.consistency" => ConsistencyLevel.All.Select(one =>
+                one.Name
+            ),
+            "kv-store.failover" or "database.failover" => FailoverPreset.All.Select(one => one.Name),
+            "database.isolation" => Database.IsolationNames,
+            _ => null,
+        };
+
     /// <summary>Returns the values with which an option is tried.</summary>
     public static string[] ValuesOf(OptionSite site)
     {
+        if (VocabularyOf(site) is { } words)
+        {
+            return [.. words, "typo"];
+        }
+
         if (site.Type == typeof(bool) || site.Type.IsEnum)
         {
             return site.Type.IsEnum ? [.. Enum.GetNames(site.Type).Select(KebabCase.Of)] : ["false", "true"];
@@ -86,7 +109,7 @@ internal static class OptionEffects
             .. scenarios
                 .Select(HostScenarios.Load)
                 .TakeWhile(result => !result.Problems.Any(one => IsUnused(one) && IsAboutOption(one)))
-                .Where(result => result.Problems.All(IsUnused))
+                .Where(result => result.Problems.All(one => IsUnused(one) || LacksProduct(one)))
                 .Select(result => result.Cells[0]),
         ];
     }
@@ -95,6 +118,10 @@ internal static class OptionEffects
     public static bool IsUnused(Problem problem) =>
         problem.Severity == ProblemSeverity.Warning
         && problem.Message.Contains("' has no effect ", StringComparison.Ordinal);
+
+    /// <summary>Returns whether a problem is the warning about a vendor's setting without its product.</summary>
+    private static bool LacksProduct(Problem problem) =>
+        problem.Message.StartsWith("without 'product: ", StringComparison.Ordinal);
 
     /// <summary>Returns the fingerprint and the results of a run.</summary>
     private static string Observe(ScenarioCell cell, int length) =>

@@ -31,6 +31,12 @@ internal sealed record OptionSite(string Block, string? Kind, IReadOnlyList<Opti
     /// <summary>The type of the value, or of the elements of a list or map.</summary>
     public Type Type => OptionBounds.ScalarTypeOf(Option.Type);
 
+    /// <summary>Whether <c>SIMLAB_OPTIONS</c> is unset, or lists a prefix of this option.</summary>
+    public bool IsSelected =>
+        (Environment.GetEnvironmentVariable("SIMLAB_OPTIONS") ?? "")
+            .Split(' ')
+            .Any(prefix => ToString().StartsWith(prefix, StringComparison.Ordinal));
+
     public override string ToString() =>
         string.Join('.', Path.Select(option => option.Key).Prepend(Kind ?? Block)).TrimStart('.');
 

@@ -80,14 +80,8 @@ public sealed class PresetEffectTests
     {
         KvStoreOptions store = options switch
         {
-            DatabaseOptions { Primary: null, Isolation: null } shards => ShardedDatabase.ToStoreOptions(
-                shards
-            ) with
-            {
-                Replication = shards.Replication,
-            },
-            DatabaseOptions database => database.ToStore([]).Resolved,
-            _ => ((KvStoreOptions)options).Resolved,
+            DatabaseOptions database => DatabasePlan.Resolve(database).Store.Settings,
+            _ => StorePlan.Resolve((KvStoreOptions)options).Settings,
         };
         return $"{store.Replication.Factor} {store.PrimaryBackup.AckAcross} "
             + Describe(store.Protocol == "raft" ? store.Raft : store.PrimaryBackup);

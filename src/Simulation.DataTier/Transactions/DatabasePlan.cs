@@ -1,0 +1,191 @@
+using Simulation.Components.Stores;
+using Simulation.Components.Stores.Failover;
+using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Kernel.Faults;
+using Simulation.Kernel.Nodes;
+
+namespace Simulation.Components.Transactions;
+
+/// <summary>The ways in which a <c>database</c> is deployed.</summary>
+internal enum DatabaseShape
+{
+    /// <summary>Single-key operations on one or more shards, which run any protocol.</summary>
+    ShardedKeys,
+
+    /// <summary>Single-key operations on the nodes that <c>primary</c> and <c>replicas</c> name.</summary>
+    PrimaryKeys,
+
+    /// <summary>Transactions on one or more Raft shards.</summary>
+    RaftTransactions,
+
+    /// <summary>Transactions on one primary with standbys, which is also their coordinator.</summary>
+    PrimaryTransactions,
+
+    /// <summary>Transactions across shards that each have a primary with standbys.</summary>
+    ShardedPrimaryTransactions,
+}
+
+/// <summary>The deployment that a database's options select.</summary>
+/// <param name="Shape">How the database is deployed.</param>
+/// <param name="Store">The plan of the single replica group, or of each shard.</param>
+/// <param name="Requested">The plan that the keys would select without <c>isolation</c> and <c>primary</c>.</param>
+/// <param name="Abilities">What the whole database can do.</param>
+internal sealed record DatabasePlan(
+    DatabaseShape Shape,
+    StorePlan Store,
+    StorePlan Requested,
+    StoreAbilities Abilities
+)
+{
+    /// <summary>Whether transactions run on primaries with standbys.</summary>
+    public bool HasPrimaryTransactions =>
+        Shape is DatabaseShape.PrimaryTransactions or DatabaseShape.ShardedPrimaryTransactions;
+
+    /// <summary>Whether transactions span shards that each have a primary with standbys.</summary>
+    public bool SpansPrimaries => Shape == DatabaseShape.ShardedPrimaryTransactions;
+
+    /// <summary>Whether the database is one replica group without a shard map.</summary>
+    public bool IsSingleGroup => Shape is DatabaseShape.PrimaryKeys or DatabaseShape.PrimaryTransactions;
+
+    /// <summary>
+    /// Whether a mode or preset alone selects the shards' protocol. Released versions accept Raft's features on such
+    /// shards, so a missing ability is only a warning.
+    /// </summary>
+    public bool HasImpliedProtocol =>
+        Shape == DatabaseShape.ShardedKeys && Requested.Written is { Protocol: null, Consistency: null };
+
+    /// <summary>Returns the plan, even for invalid options.</summary>
+    public static DatabasePlan Resolve(DatabaseOptions options)
+    {
+        string? standbyKey = KeySelectingStandbys(options);
+        DatabaseShape shape = options switch
+        {
+            { Isolation: null, Primary: null } => DatabaseShape.ShardedKeys,
+            { Isolation: null } => DatabaseShape.PrimaryKeys,
+            _ when standbyKey is null => DatabaseShape.RaftTransactions,
+            { Shards: > 1, Primary: null } => DatabaseShape.ShardedPrimaryTransactions,
+            _ => DatabaseShape.PrimaryTransactions,
+        };
+        var requested = StorePlan.Resolve(ShardOptions(options));
+        StorePlan store = shape switch
+        {
+            DatabaseShape.ShardedKeys => requested,
+            DatabaseShape.RaftTransactions => StorePlan.Resolve(
+                requested.Written with
+                {
+                    Protocol = null,
+                    Consistency = null,
+                }
+            ) with
+            {
+                SelectedBy = "isolation",
+            },
+            _ => StorePlan.Resolve(StandbyOptions(options)) with { SelectedBy = standbyKey },
+        };
+        return new(shape, store, requested, AbilitiesOf(options, shape, store));
+    }
+
+    /// <summary>Returns whether a scenario that needs an ability loads, possibly with a warning.</summary>
+    public bool Accepts(StoreAbilities ability) => Abilities.HasFlag(ability) || HasImpliedProtocol;
+
+    /// <summary>Returns <see cref="Store"/>, restricted to the database's nodes.</summary>
+    public StorePlan StoreOn(IEnumerable<Node> nodes) =>
+        Store with
+        {
+            Settings = Store.Settings with { RunsOn = [.. nodes.Select(node => node.Name)] },
+        };
+
+    private static StoreAbilities AbilitiesOf(DatabaseOptions options, DatabaseShape shape, StorePlan store)
+    {
+        // A shard's members change only through the shard map.
+        StoreAbilities ofGroups = store.Abilities & ~StoreAbilities.MemberChanges;
+        StoreAbilities moves = store.Abilities.HasFlag(StoreAbilities.MemberChanges)
+            ? StoreAbilities.ReplicaMoves
+            : StoreAbilities.None;
+        return shape switch
+        {
+            DatabaseShape.ShardedKeys when store.Protocol.SupportsMigration => ofGroups
+                | moves
+                | StoreAbilities.Queries
+                | StoreAbilities.Resharding,
+            DatabaseShape.RaftTransactions when options.Index is not null => ofGroups
+                | StoreAbilities.Queries,
+            _ => ofGroups,
+        };
+    }
+
+    /// <summary>Returns the key that selects a primary with standbys instead of Raft, or null.</summary>
+    private static string? KeySelectingStandbys(DatabaseOptions options) =>
+        options switch
+        {
+            { Isolation: not null, ProductName: not null, Raft.Layout: null } => options.Product?.Key
+                ?? "failover",
+            { Primary: not null } => "primary",
+            { Replication.UsesLogShipping: true } => "replication.mode",
+            { Replication.Protocol: PrimaryBackupStore.Name } => "replication.protocol",
+            _ => null,
+        };
+
+    private static KvStoreOptions ShardOptions(DatabaseOptions options) =>
+        new()
+        {
+            Protocol = options.Replication.Protocol,
+            Consistency = options.Replication.Consistency,
+            Failover = options.Failover,
+            Product = options.Product,
+            Replication = options.Replication,
+            Placement = options.Placement,
+            Raft = options.Raft,
+            PrimaryBackup = options.PrimaryBackup,
+            Quorum = options.Quorum,
+            MultiLeader = options.MultiLeader,
+            BoundedStaleness = options.BoundedStaleness,
+            Causal = options.Causal,
+            Chain = options.Chain,
+            Crdt = options.Crdt,
+            Staleness = options.Staleness,
+        };
+
+    /// <summary>Returns the options of a primary with standbys. <c>promote</c> overrides the preset.</summary>
+    private static KvStoreOptions StandbyOptions(DatabaseOptions options)
+    {
+        PrimaryBackupOptions settings =
+            FailoverPreset
+                .Pending(options.Failover, options.Product)
+                ?.ApplyTo(options.PrimaryBackup, options.Replication)
+            ?? options.PrimaryBackup with
+            {
+                Preset = options.Product?.Name,
+            };
+        var store = new KvStoreOptions
+        {
+            Protocol = PrimaryBackupStore.Name,
+            Replication = options.Replication,
+            Disk = options.Disk,
+            PrimaryBackup = settings,
+        };
+        if (options.Primary is null)
+        {
+            return store with { Placement = options.Placement };
+        }
+
+        PromotionOptions defaults = settings.Preset is null
+            ? settings.Promotion with
+            {
+                Decision = PromotionOptions.ZeroDuration,
+                Takes = PromotionOptions.ZeroDuration,
+                ByHand = false,
+            }
+            : settings.Promotion;
+        return store with
+        {
+            Replication = options.Replication with { Factor = null },
+            PrimaryBackup = settings with
+            {
+                Primary = options.Primary,
+                Witnesses = [.. options.Witnesses],
+                Promotion = options.Promote.ApplyTo(defaults),
+            },
+        };
+    }
+}

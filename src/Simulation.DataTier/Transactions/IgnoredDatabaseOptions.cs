@@ -1,0 +1,63 @@
+using Simulation.Components.Stores;
+using Simulation.Kernel.Faults;
+
+namespace Simulation.Components.Transactions;
+
+/// <summary>Finds the values in valid database options that the database's plan does not provide.</summary>
+internal static class IgnoredDatabaseOptions
+{
+    public static IEnumerable<IgnoredOption> Of(DatabaseOptions options)
+    {
+        var plan = DatabasePlan.Resolve(options);
+        StoreProtocol running = plan.Store.Protocol;
+        string? selector = plan.Store.SelectedBy;
+        IgnoredOption Ignored(string key, string value) =>
+            new(
+                key,
+                $"'{key}: {value}' is ignored, because '{selector}' selects the {running.Name} protocol",
+                $"remove '{key}' or '{selector}'"
+            );
+        IgnoredOption NeedsRaft(string key) =>
+            new(
+                key,
+                $"'{key}' needs Raft shards, but '{selector}' selects the {running.Name} protocol",
+                $"remove '{key}' or '{selector}'"
+            );
+
+        if (options.Replication.Protocol is { } protocol && protocol != running.Name)
+        {
+            yield return Ignored("replication.protocol", protocol);
+        }
+
+        if (
+            options.Replication.Consistency is { } level
+            && (ConsistencyLevel.Find(level)?.Name ?? level) != running.Consistency
+        )
+        {
+            yield return Ignored("replication.consistency", level);
+        }
+
+        if (
+            options.Failover is { } preset
+            && (!plan.Requested.IsSelectedByProduct || plan.Requested.Protocol.Name != running.Name)
+        )
+        {
+            yield return Ignored("failover", preset);
+        }
+
+        if (options.Index is not null && !plan.Abilities.HasFlag(StoreAbilities.Queries))
+        {
+            yield return NeedsRaft("index");
+        }
+
+        if (options.Partition.IsAutomatic && !plan.Abilities.HasFlag(StoreAbilities.Resharding))
+        {
+            yield return NeedsRaft("partition.automatic");
+        }
+
+        foreach (IgnoredOption factor in plan.Store.FindIgnoredFactor())
+        {
+            yield return factor;
+        }
+    }
+}

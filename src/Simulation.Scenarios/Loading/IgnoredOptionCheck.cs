@@ -1,0 +1,43 @@
+using Simulation.Components;
+using Simulation.Scenarios.Names;
+using Simulation.Scenarios.Problems;
+using Simulation.Scenarios.Yaml;
+
+namespace Simulation.Scenarios.Loading;
+
+/// <summary>Reports the values that components accept but do not honour.</summary>
+internal static class IgnoredOptionCheck
+{
+    /// <summary>Adds a warning at each ignored value.</summary>
+    public static void Check(YamlMap root, IReadOnlyList<PlannedComponent> components, ProblemList problems)
+    {
+        foreach ((_, IgnoredOption option, SourceSpan span) in Find(root, components))
+        {
+            problems.Warning(ProblemCode.DoesNotFit, span, option.Message, option.Suggestion);
+        }
+    }
+
+    /// <summary>Returns the same warnings as sentences for the run's report.</summary>
+    public static IEnumerable<string> NotesOf(ScenarioCell cell) =>
+        Find(cell.Written, cell.Components).Select(one => $"In {one.Component}, {one.Option.Message}.");
+
+    private static IEnumerable<(string Component, IgnoredOption Option, SourceSpan Span)> Find(
+        YamlMap? root,
+        IReadOnlyList<PlannedComponent> components
+    )
+    {
+        foreach (PlannedComponent component in components)
+        {
+            foreach (IgnoredOption option in component.Kind.IgnoredOptionsOf(component.Options))
+            {
+                if (
+                    (root?["components"] as YamlMap)?[component.Name] is YamlMap written
+                    && (option.UnlessSet is null || written.At(option.UnlessSet) is null)
+                )
+                {
+                    yield return (component.Name, option, (written.At(option.Key) ?? written).Span);
+                }
+            }
+        }
+    }
+}

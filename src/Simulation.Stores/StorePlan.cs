@@ -1,0 +1,198 @@
+using Simulation.Components.Stores.Failover;
+using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Kernel;
+using Simulation.Kernel.Faults;
+using Simulation.Kernel.Options;
+
+namespace Simulation.Components.Stores;
+
+/// <summary>The engine that a store's options select. Validation, faults and deployment all read the plan.</summary>
+/// <param name="Protocol">The protocol that runs. It is Raft if the options select no known protocol.</param>
+/// <param name="SelectedBy">The key that selects the protocol, or null if no key does.</param>
+/// <param name="Written">The options as the user gave them.</param>
+/// <param name="Settings">The options with all presets and shorthands expanded.</param>
+internal sealed record StorePlan(
+    StoreProtocol Protocol,
+    string? SelectedBy,
+    KvStoreOptions Written,
+    KvStoreOptions Settings
+)
+{
+    /// <summary>Whether a product or a failover preset selects the protocol.</summary>
+    public bool IsSelectedByProduct => SelectedBy is "product" or "failover";
+
+    /// <summary>What one replica group can do.</summary>
+    public StoreAbilities Abilities => Protocol.AbilitiesOf(Settings);
+
+    /// <summary>Returns the plan, even for invalid options. <see cref="Validate"/> returns their errors.</summary>
+    /// <remarks>Options must not cache their plan, because <c>with</c> would copy it.</remarks>
+    public static StorePlan Resolve(KvStoreOptions options)
+    {
+        FailoverPreset? preset = FailoverPreset.Pending(options.Failover, options.Product);
+        (string? key, string? name) = Select(options, preset);
+        string? product = options.Product?.Name;
+        KvStoreOptions settings = options with
+        {
+            Protocol = name,
+            PrimaryBackup = options.Replication.ApplyTo(
+                preset?.ApplyTo(options.PrimaryBackup, options.Replication)
+                    ?? options.PrimaryBackup with
+                    {
+                        Preset = product ?? options.PrimaryBackup.Preset,
+                    }
+            ),
+            Raft =
+                preset?.ApplyTo(options.Raft)
+                ?? options.Raft with
+                {
+                    Preset = product ?? options.Raft.Preset,
+                },
+            BoundedStaleness = options.Staleness is { } limit
+                ? options.BoundedStaleness with
+                {
+                    MaxAge = limit.Max,
+                }
+                : options.BoundedStaleness,
+        };
+        return new(StoreProtocol.Find(name ?? "") ?? StoreProtocol.All[0], key, options, settings);
+    }
+
+    /// <summary>Returns an error for each name that is set and unknown.</summary>
+    public static IEnumerable<(string Key, string Message)> ValidateNames(string? protocol, string? level)
+    {
+        if (level is not null && ConsistencyLevel.Find(level) is null)
+        {
+            string instead = Spelling.Instead(level, ConsistencyLevel.All.Select(known => known.Name));
+            yield return ("consistency", $"unknown consistency level '{level}': {instead}");
+        }
+
+        if (protocol is not null && StoreProtocol.Find(protocol) is null)
+        {
+            string instead = Spelling.Instead(protocol, StoreProtocol.All.Select(known => known.Name));
+            yield return ("protocol", $"unknown protocol '{protocol}': {instead}");
+        }
+    }
+
+    /// <summary>Returns whether the store supports an operation.</summary>
+    public bool Serves(KvFunction function) => Protocol.Serves(Settings, function);
+
+    /// <summary>Throws if the selected name is unknown. Options that a program builds may skip validation.</summary>
+    public void AssertKnownProtocol()
+    {
+        if (Settings.Protocol != Protocol.Name)
+        {
+            throw new InvariantViolation(
+                $"unknown store protocol or level '{Settings.Protocol ?? Written.Consistency}'"
+            );
+        }
+    }
+
+    /// <summary>Returns the errors in the options of a <c>kv-store</c>.</summary>
+    public IEnumerable<(string Key, string Message)> Validate()
+    {
+        (string? protocol, string? level) = (Written.Protocol, Written.Consistency);
+        if (SelectedBy is null && Written.Failover is null)
+        {
+            yield return ("consistency", "a kv-store requires 'consistency', 'protocol' or both");
+        }
+
+        foreach ((string, string) problem in FindConflicts().Concat(ValidateNames(protocol, level)))
+        {
+            yield return problem;
+        }
+
+        if (
+            StoreProtocol.Find(protocol ?? "") is { } named
+            && ConsistencyLevel.Find(level ?? "") is { } wanted
+            && named.Consistency != wanted.Name
+        )
+        {
+            yield return (
+                "protocol",
+                $"protocol '{protocol}' does not provide consistency '{level}': use "
+                    + string.Join(" or ", wanted.Protocols)
+            );
+        }
+    }
+
+    /// <summary>Returns the errors for keys that contradict the product, the mode or the conflict rule.</summary>
+    public IEnumerable<(string Key, string Message)> FindConflicts()
+    {
+        (string? protocol, string? level) = (Written.Protocol, Written.Consistency);
+        foreach (
+            (string, string) problem in FailoverPreset.Validate(
+                Written.Failover,
+                Written.Product,
+                protocol ?? DefaultProtocolOf(level),
+                protocol is null ? level : null,
+                Written.Replication,
+                Written.PrimaryBackup,
+                Written.Raft
+            )
+        )
+        {
+            yield return problem;
+        }
+
+        if (
+            Written.Replication.FindConflict(protocol, level, Written.Product?.Name ?? Written.Failover) is
+            { } conflict
+        )
+        {
+            yield return ("replication", conflict);
+        }
+
+        if (
+            Written.Conflict == ConflictRule.Merge
+            && (protocol ?? "crdt", level ?? "eventual") != ("crdt", "eventual")
+        )
+        {
+            yield return (
+                "conflict",
+                "'conflict: merge' requires protocol 'crdt' and consistency 'eventual'"
+            );
+        }
+    }
+
+    /// <summary>Returns a warning if the replication factor is above a quorum store's default copies.</summary>
+    public IEnumerable<IgnoredOption> FindIgnoredFactor()
+    {
+        if (
+            Settings
+                is {
+                    Protocol: "quorum",
+                    Product: null,
+                    Quorum.IsRegional: false,
+                    Replication.Factor: { } factor
+                }
+            && factor > Settings.Quorum.Copies
+        )
+        {
+            yield return new IgnoredOption(
+                "replication.factor",
+                $"'replication.factor' selects {factor} nodes, but the quorum protocol keeps each key on "
+                    + $"only {Settings.Quorum.Copies} of them",
+                $"write 'quorum: {{copies: {factor}}}' with its 'read-quorum' and 'write-quorum'"
+            )
+            {
+                UnlessSet = "quorum.copies",
+            };
+        }
+    }
+
+    /// <summary>Returns the key with the highest precedence, and the protocol that it selects.</summary>
+    private static (string? Key, string? Protocol) Select(KvStoreOptions options, FailoverPreset? preset) =>
+        options switch
+        {
+            { Product: { } product } => (product.Key, product.Protocol),
+            _ when preset is not null => ("failover", preset.ProtocolFor(options.Replication)),
+            { Replication.UsesLogShipping: true } => ("replication.mode", PrimaryBackupStore.Name),
+            { Conflict: ConflictRule.Merge } => ("conflict", "crdt"),
+            { Protocol: { } protocol } => ("protocol", protocol),
+            { Consistency: { } level } => ("consistency", DefaultProtocolOf(level)),
+            _ => (null, "raft"),
+        };
+
+    private static string? DefaultProtocolOf(string? level) =>
+        ConsistencyLevel.Find(level ?? "")?.Protocols[0];
+}
