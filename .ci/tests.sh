@@ -63,7 +63,7 @@ stage_recorded() { run_landing_tests Recorded; }
 # These classes only simulate and check, so their tests do not depend on real time.
 model_tests=(
     Simulation.{Checkers,Components,DataTier,Messaging,Platform,Services,Stores}.Tests.'*'
-    '*'.{LoadLaw,RandomArchitecture,OptionEffect,DataStack,TwoCopies,MessageText}Tests
+    '*'.{LoadLaw,RandomArchitecture,OptionEffect,DataStack,TwoCopies,MessageText,ReleasedVerdict}Tests
 )
 
 # Runs a part of the slow tier. A project whose tests are all in other parts ends with exit code 8.

@@ -2,6 +2,7 @@ using Simulation.Reports.Files;
 
 namespace Simulation.Tests.Cli;
 
+[Landing(LandingStage.Guards)]
 public sealed class AtomicOutputTests : IDisposable
 {
     private const int PageBytes = 4096;

@@ -6,6 +6,7 @@ using Simulation.Scenarios.Yaml;
 namespace Simulation.Tests.Releases;
 
 /// <summary>The bundled scenarios of each release still load, and their keys and parameters have an effect.</summary>
+[Landing(LandingStage.Promises)]
 public sealed class ReleasedScenarioTests
 {
     public static TheoryData<string> Scenarios => [.. Release.SubjectsOf("scenario")];
