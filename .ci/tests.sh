@@ -1,36 +1,36 @@
 # The stages that run the test projects. Sourced by .ci/run.
 
-# Tests whether the third-party inputs are present, which are not part of the repository.
-has_shared_inputs() {
-    local folder code=0
-    for folder in "${SIMLAB_SHARED_HISTORIES:-../shared/histories}" "${SIMLAB_SHARED_IMPORTS:-../shared/imports}"; do
-        [ ! -f "$folder/MANIFEST.tsv" ] || continue
-        note_skipped "the tests that read third-party files, because $folder/MANIFEST.tsv is absent"
-        code=1
-    done
-    return "$code"
-}
-
 # Tests whether something that tests need may be absent. The other programs are needed only by validate-real.
 may_skip_tests() {
     local name
-    has_shared_inputs || return 0
     for name in chromium postgres redis etcd rabbitmq privileges; do
         is_required "$name" || return 0
     done
     return 1
 }
 
+# Reports the skipped tests in the output of a test run. The third-party inputs are not part of the repository, so
+# they may always be absent.
+check_skips() {
+    local reason total
+    total=$(awk '/^ *skipped: [0-9]+$/ { print $2 }' "$1")
+    while read -r reason; do
+        note_skipped "tests, because $reason"
+        [[ $reason != 'the folder ../shared/'* ]] || total=$((total - 1))
+    done < <(sed -n '/^skipped /{n;p}' "$1")
+    [ "$total" -eq 0 ] || may_skip_tests || fail "$total tests were skipped; see SIMLAB_ALLOW_MISSING in .ci/run --help"
+}
+
 # Runs the README's test command on the release build. Tests that start simlab use the precompiled tool, if installed.
 run_tests() {
-    local options=(-c Release --no-build) log
+    local log
     log=$(mktemp -p "$scratch")
     require Simulation.sln
     [ ! -f "$scratch/built/tool" ] || { SIMLAB_PROGRAM_FOLDER=$(tool_folder) && export SIMLAB_PROGRAM_FOLDER; }
-    may_skip_tests || options+=(--fail-skips on)
     # A background job ignores SIGINT, and some tests send SIGINT to the processes they start.
-    env --default-signal=INT dotnet test "${options[@]}" "$@" | tee "$log"
+    env --default-signal=INT dotnet test -c Release --no-build "$@" | tee "$log"
     grep -qE '^ *succeeded: [1-9]' "$log" || fail "no test ran: dotnet test $*"
+    check_skips "$log"
 }
 
 # Simulates every scenario once, and checks its fingerprints, its kept summary and, for some, a second process's bytes.
