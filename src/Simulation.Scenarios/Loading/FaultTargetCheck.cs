@@ -51,7 +51,8 @@ internal sealed class FaultTargetCheck(
 
     /// <summary>Returns whether a swarm drew the fault. Swarms choose targets by kind, not by ability.</summary>
     private static bool IsDrawn(YamlMap fault) =>
-        fault["id"] is YamlScalar id && id.Text.StartsWith(SwarmExpansion.IdPrefix, StringComparison.Ordinal);
+        (fault["id"], fault["inject"]) is (YamlScalar id, YamlScalar kind)
+        && id.Text.StartsWith(SwarmExpansion.IdPrefix + kind.Text, StringComparison.Ordinal);
 
     private static bool Fits(FaultKind kind, PlannedComponent target) =>
         kind.Requires != StoreAbilities.None && target.Kind.AbilitiesOf(target.Options) is { } abilities
@@ -97,7 +98,7 @@ internal sealed class FaultTargetCheck(
                 ProblemCode.DoesNotFit,
                 name.Span,
                 DescribeMismatch(kind, candidates[0]),
-                "remove the fault"
+                "remove the fault, unless another design needs it"
             );
         }
     }
