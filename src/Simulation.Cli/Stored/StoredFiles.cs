@@ -106,8 +106,5 @@ internal static class StoredFiles
     }
 
     private static CommandFailure Unreadable(string pathAndReason) =>
-        new(
-            ExitCode.WrongInput,
-            $"cannot read {pathAndReason}. Restore the file, or run the stored scenario again."
-        );
+        new(ExitCode.WrongInput, $"cannot read {pathAndReason}. Restore the file from a backup.");
 }

@@ -215,7 +215,7 @@ internal sealed class StoredRun(string folder)
             throw new CommandFailure(
                 ExitCode.WrongInput,
                 $"cannot read {path}: {damaged.Message.TrimEnd('.')}. "
-                    + "Restore the file, or delete it so that simlab recreates it."
+                    + "Restore the file, or move it away so that simlab recreates it if the run still repeats."
             );
         }
     }

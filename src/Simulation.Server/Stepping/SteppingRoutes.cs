@@ -51,7 +51,7 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
             ? JsonResponse.SendProblemAsync(
                 context,
                 StatusCodes.Status400BadRequest,
-                "The trace query is invalid."
+                "The trace query is invalid. Use ?way=since&from=NANOSECONDS&count=100, for example."
             )
         : SendRecordsAsync(context, found.Run.Folder, query);
 
