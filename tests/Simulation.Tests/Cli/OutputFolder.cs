@@ -28,8 +28,10 @@ internal sealed class OutputFolder : IDisposable
 
     public string Read(string name) => File.ReadAllText(this[name]);
 
-    /// <summary>Runs a command in this process, checks its exit code, and returns its standard error.</summary>
-    /// <param name="stopAtRun">The one-based number of the run at whose start the time limit is reached.</param>
+    /// <summary>
+    /// Runs a command in this process, checks its exit code, and returns its standard error. The time limit is reached
+    /// at the start of run number <paramref name="stopAtRun"/>, counted from one.
+    /// </summary>
     public string Expect(int exit, string line, int? stopAtRun = null)
     {
         int runs = 0;

@@ -98,6 +98,7 @@ public sealed class ReleasedBehaviourTests
         using Process process = Process.Start(
             new ProcessStartInfo("dotnet", [site.PathOf("Runner.dll")])
             {
+                UseShellExecute = false,
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
             }

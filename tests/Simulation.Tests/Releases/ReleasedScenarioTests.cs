@@ -9,6 +9,9 @@ namespace Simulation.Tests.Releases;
 [Landing(LandingStage.Promises)]
 public sealed class ReleasedScenarioTests
 {
+    /// <summary>The values that the releases' own executables refuse as the only <c>--set</c>.</summary>
+    private static readonly string[] RefusedByRelease = [];
+
     public static TheoryData<string> Scenarios => [.. Release.SubjectsOf("scenario")];
 
     public static TheoryData<string> Swarms => [.. Release.SubjectsOf("swarm")];
@@ -40,7 +43,7 @@ public sealed class ReleasedScenarioTests
             release => release.Scenario(name)?.Load().Problems.Select(Describe) ?? []
         );
 
-    /// <summary>A value can contradict other cells, so the released file's problems do not count.</summary>
+    /// <summary>A value can contradict other cells, so the released file's warnings do not count.</summary>
     [SlowTheory]
     [MemberData(nameof(Scenarios))]
     public void The_current_file_takes_every_released_parameter_value(string name)
@@ -49,7 +52,16 @@ public sealed class ReleasedScenarioTests
         IEnumerable<string> NewProblems(ScenarioVersion released) =>
             from set in released.ParameterValues
             from problem in current.Load(set).Problems.Select(Describe)
-            where !released.Load(set).Problems.Any(one => Describe(one) == problem)
+            where
+                !released
+                    .Load(set)
+                    .Problems.Any(one =>
+                        Describe(one) == problem
+                        && (
+                            one.Severity == ProblemSeverity.Warning
+                            || RefusedByRelease.Contains($"{name} {set}")
+                        )
+                    )
             select $"{set}: {problem}";
 
         Corrections.AssertListed(
