@@ -136,7 +136,7 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
                     context,
                     StatusCodes.Status404NotFound,
                     runs.FindReport(key)?.Problem
-                        ?? "Node states are not available for this run. They need its scenario.resolved.yaml."
+                        ?? "Node states are not available. They need a known run with its scenario.resolved.yaml."
                 )
                 .ConfigureAwait(false);
             return;
