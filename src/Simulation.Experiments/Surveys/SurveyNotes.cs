@@ -94,7 +94,7 @@ internal static class SurveyNotes
                     + $"{schedule.Window + schedule.Recovery} of a permanent loss. Use --recover-for to wait longer."
             ),
             (
-                cell => cell.EarlyRecovery.Length > 0,
+                cell => cell.RecoversEarly,
                 "'*' marks a recovery before the repair, timed from the start of the fault."
             ),
             (

@@ -149,21 +149,27 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
     /// <summary>Whether any of the runs ended without a recovery.</summary>
     public bool NeverRecovers => Effects.Any(effect => effect.Recovery is { IsComplete: false });
 
-    /// <summary>The time to recover as a value or range, or an empty string if the recovery was immediate.</summary>
+    /// <summary>
+    /// The time to recover as a value or range, or an empty string if the recovery was immediate. An outage that
+    /// ended before the repair is written as <c>30 s*</c>.
+    /// </summary>
     public string Recovery =>
-        !NeverRecovers && Effects.Any(effect => effect.Recovery is null)
-            ? "unknown"
-            : FormatRecoveries(Effects.Select(effect => effect.Recovery));
+        RecoversEarly ? FormatRecoveries(Effects.Select(ShownRecoveryOf), "until repair") + "*"
+        : !NeverRecovers && Effects.Any(effect => effect.Recovery is null) ? "unknown"
+        : FormatRecoveries(Effects.Select(ShownRecoveryOf));
 
-    /// <summary>The duration of an outage that ended before the repair, as <c>30 s*</c>, or an empty string.</summary>
-    public string EarlyRecovery =>
-        Recovery.Length == 0
-        && Effects.Any(effect => effect.EarlyRecovery is { IsComplete: true, Time.Nanoseconds: > 0 })
-            ? FormatRecoveries(
-                Effects.Select(effect => effect.EarlyRecovery ?? effect.Recovery),
-                "until repair"
-            ) + "*"
-            : "";
+    /// <summary>The time from the repair until requests succeed again, as a value or range.</summary>
+    public string ClientRecovery => FormatRecoveries(Effects.Select(effect => effect.Recovery));
+
+    /// <summary>Whether an outage that ended before the repair is noticeably longer than any after it.</summary>
+    public bool RecoversEarly =>
+        Effects.All(effect => effect.Recovery is { IsComplete: true })
+        && Effects.Select(effect => effect.Recovery!).MaxBy(one => one.Time) is { } late
+        && Effects.Any(effect =>
+            effect.EarlyRecovery is { IsComplete: true } early
+            && early.Time > late.Time
+            && (late.Time == SimDuration.Zero || RecoveriesDiffer(early, late))
+        );
 
     /// <summary>The models that any of the runs violates.</summary>
     public IReadOnlyList<string> Violated =>
@@ -177,6 +183,10 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
 
     /// <summary>The ids of the assumptions in parentheses, or an empty string.</summary>
     public string AssumptionIds => Assumptions.Count == 0 ? "" : $"({string.Join(',', Assumptions)})";
+
+    /// <summary>Returns the recovery of one run that the table shows and a gate judges.</summary>
+    public SurveyRecovery? ShownRecoveryOf(WorkloadEffect effect) =>
+        RecoversEarly ? effect.EarlyRecovery ?? effect.Recovery : effect.Recovery;
 
     /// <summary>Returns whether two error rates differ by at least one percentage point.</summary>
     public static bool ErrorsDiffer(WorkloadEffect one, WorkloadEffect other) =>

@@ -13,10 +13,7 @@ internal static class SurveyGrid
     public static IReadOnlyList<SurveyGridMeasure> Measures { get; } =
     [
         new("p99", cell => cell.P99),
-        new("recovery", cell => Cell.BadIf(cell.NeverRecovers, cell.Recovery + cell.EarlyRecovery))
-        {
-            IsLasting = true,
-        },
+        new("recovery", cell => Cell.BadIf(cell.NeverRecovers, cell.Recovery)) { IsLasting = true },
         new("lost writes", cell => Alarm(cell.LostWrites)) { IsLasting = true },
         new("consistency", cell => Alarm(cell.Consistency)) { IsLasting = true, IsText = true },
     ];

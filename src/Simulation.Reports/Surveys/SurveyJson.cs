@@ -73,20 +73,21 @@ internal static class SurveyJson
         new JsonMap()
             .With("are_all_losses_known", effect.AreAllLossesKnown)
             .With("checked_models", effect.Checked)
+            .With("early_recovery_ns", NanosecondsOf(effect.EarlyRecovery))
             .With("error_ratio", Math.Round(effect.ErrorRatio, 6))
             .With("failed", effect.Failed)
             .With("latency_p99_ns", effect.P99?.Nanoseconds)
             .With("lost_writes", effect.LostWrites)
             .With("recovered", effect.Recovery?.IsComplete)
-            .With(
-                "recovery_ns",
-                effect.Recovery is { IsComplete: true } recovery ? recovery.Time.Nanoseconds : null
-            )
+            .With("recovery_ns", NanosecondsOf(effect.Recovery))
             .With("requests", effect.Requests)
             .With("silent_clients", effect.SilentClients)
             .With("stale_reads", effect.StaleReads)
             .With("undecided_models", effect.Undecided)
             .With("violated_models", effect.Violated);
+
+    private static long? NanosecondsOf(SurveyRecovery? recovery) =>
+        recovery is { IsComplete: true } ? recovery.Time.Nanoseconds : null;
 
     private static string Word(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 }

@@ -30,6 +30,9 @@ internal enum SurveyMeasure
 
     /// <summary>The time to recover, in nanoseconds.</summary>
     Recovery,
+
+    /// <summary>The time from the repair until requests succeed again, in nanoseconds.</summary>
+    ClientRecovery,
 }
 
 /// <summary>A rule of <c>simlab survey --fail-on</c>, such as <c>errors(buyers) &gt; 1%</c>.</summary>
@@ -74,6 +77,9 @@ internal sealed partial record SurveyRule(string Text, SurveyMeasure Measure, st
             "recovery"
                 when QuantityText.TryDuration(limit, out SimDuration time, out _)
                     && time >= SimDuration.Zero => (SurveyMeasure.Recovery, time.Nanoseconds),
+            "client_recovery"
+                when QuantityText.TryDuration(limit, out SimDuration time, out _)
+                    && time >= SimDuration.Zero => (SurveyMeasure.ClientRecovery, time.Nanoseconds),
             "consistency" when limit.Length == 0 => (SurveyMeasure.Consistency, 0),
             _ => null,
         };
@@ -143,10 +149,14 @@ internal sealed partial record SurveyRule(string Text, SurveyMeasure Measure, st
 
     private GateVerdict Check(SurveyCell cell)
     {
-        Judgement[] runs = [.. cell.Effects.Select(Check).Distinct()];
+        Judgement[] runs = [.. cell.Effects.Select(effect => Check(cell, effect)).Distinct()];
         bool isBound =
             cell.Certainty == Certainty.LowerBound
-            && Measure is SurveyMeasure.Errors or SurveyMeasure.Latency or SurveyMeasure.Recovery;
+            && Measure
+                is SurveyMeasure.Errors
+                    or SurveyMeasure.Latency
+                    or SurveyMeasure.Recovery
+                    or SurveyMeasure.ClientRecovery;
         Judgement judgement =
             runs is not [var only] || cell.Certainty == Certainty.Suspect ? Judgement.Unknown
             : only == Judgement.Held && isBound ? Judgement.Unknown
@@ -159,7 +169,7 @@ internal sealed partial record SurveyRule(string Text, SurveyMeasure Measure, st
         );
     }
 
-    private Judgement Check(WorkloadEffect effect)
+    private Judgement Check(SurveyCell cell, WorkloadEffect effect)
     {
         (double? value, bool isComplete) = Measure switch
         {
@@ -176,14 +186,15 @@ internal sealed partial record SurveyRule(string Text, SurveyMeasure Measure, st
                     }
             ),
             SurveyMeasure.LostWrites => (effect.LostWrites, effect.AreAllLossesKnown),
-            SurveyMeasure.Recovery => (
-                effect.Recovery?.Time.Nanoseconds,
-                effect.Recovery is { IsComplete: true }
-            ),
+            SurveyMeasure.Recovery => ValueOf(cell.ShownRecoveryOf(effect)),
+            SurveyMeasure.ClientRecovery => ValueOf(effect.Recovery),
             _ => (effect.Violated.Count, effect.Undecided.Count == 0),
         };
         return Check(value, isComplete);
     }
+
+    private static (double? Value, bool IsComplete) ValueOf(SurveyRecovery? recovery) =>
+        (recovery?.Time.Nanoseconds, recovery is { IsComplete: true });
 
     private Judgement Check(double? value, bool isComplete) =>
         value > Limit ? Judgement.Failed
@@ -196,13 +207,17 @@ internal sealed partial record SurveyRule(string Text, SurveyMeasure Measure, st
             _ when cell.Effects.Count == 0 => "unknown",
             SurveyMeasure.Errors
                 when cell.Effects[0].Requests < RequestsToPass
-                    && Check(cell.Effects[0]) == Judgement.Unknown =>
+                    && Check(cell, cell.Effects[0]) == Judgement.Unknown =>
                 $"only {Figures.Some(cell.Effects[0].Requests, "request")}, and the rule needs {RequestsToPass}",
             SurveyMeasure.Errors => $"errors {cell.Errors}",
             SurveyMeasure.Latency => DescribeLatency(cell),
-            SurveyMeasure.Recovery when cell.NeverRecovers && Check(cell.Effects[0]) == Judgement.Unknown =>
+            SurveyMeasure.Recovery
+            or SurveyMeasure.ClientRecovery
+                when cell.NeverRecovers && Check(cell, cell.Effects[0]) == Judgement.Unknown =>
                 "no recovery yet, and the rule needs a longer --recover-for",
             SurveyMeasure.Recovery => $"recovery {(cell.Recovery.Length == 0 ? "0 s" : cell.Recovery)}",
+            SurveyMeasure.ClientRecovery =>
+                $"client recovery {(cell.ClientRecovery.Length == 0 ? "unknown" : cell.ClientRecovery)}",
             SurveyMeasure.LostWrites =>
                 $"lost writes {(cell.LostWrites.Length == 0 ? "0" : cell.LostWrites)}",
             _ => cell.Violated.Count > 0
@@ -216,7 +231,7 @@ internal sealed partial record SurveyRule(string Text, SurveyMeasure Measure, st
             { Succeeded: 0 } => "no request succeeded",
             { IsMinority: true } sample => $"only {sample.Text}",
             { Succeeded: < LatencySample.SuccessesForP99 } sample
-                when Check(cell.Effects[0]) == Judgement.Unknown =>
+                when Check(cell, cell.Effects[0]) == Judgement.Unknown =>
                 $"{sample.Text}, and a p99 needs {LatencySample.SuccessesForP99}",
             _ => $"p99 {cell.P99}",
         };
