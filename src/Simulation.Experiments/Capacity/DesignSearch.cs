@@ -1,9 +1,11 @@
 using Simulation.Cli.Lab;
 using Simulation.Cli.Runs;
+using Simulation.Kernel.Time;
 using Simulation.Reports.Capacity;
 using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Capacity;
 
@@ -159,20 +161,22 @@ internal sealed class DesignSearch : ILoadSearch
         }
 
         Stall stall = new(found.Bottleneck?.Component, _options.Stall ?? Stall.DefaultLength);
-        DerivedRun RunAt(double rate)
+        IReadOnlyList<DerivedRun> RunsAt(double rate)
         {
             var (settling, measured) = _length.Of(new Probe(rate, IsPrecise: false), _bracket);
-            return new(
-                _design,
-                _scenario.Stalled(rate, settling, measured, stall),
-                $"{found.Label} stall at {CapacityText.Rate(rate)}".TrimStart()
-            );
+            DerivedRun Run(string label, ScenarioDocument scenario) =>
+                new(_design, scenario, $"{found.Label} {label} at {CapacityText.Rate(rate)}".TrimStart());
+            DerivedRun stalled = Run("stall", _scenario.Stalled(rate, settling, measured, stall));
+            SimDuration sameStart = settling + stall.Length + stall.Deadline;
+            return _bracket.Low!.Outcome.Backlogs.Any(backlog => backlog.Level.Mean > 0)
+                ? [stalled, Run("no stall", _scenario.At(rate, sameStart, measured, 0))]
+                : [stalled];
         }
 
         double capacity = _bracket.Low!.Rate;
         bool isCostly =
             _options.Stall is null && capacity * stall.Deadline.TotalSeconds > RecoveryRequestsMax;
-        return _recovery = new RecoverySearch(stall, capacity, RunAt, _criterion)
+        return _recovery = new RecoverySearch(stall, capacity, RunsAt, _criterion)
         {
             Obstacle = isCostly
                 ? $"it is slow to simulate at this load, so it needs --stall {stall.Length}"

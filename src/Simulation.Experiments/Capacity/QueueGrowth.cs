@@ -32,6 +32,14 @@ internal static class QueueGrowth
                     .Select(workload => $"the latency of {workload.Name} keeps growing")
             );
 
+    /// <summary>Describes a backlog that starts well above its level in a baseline run, or returns null.</summary>
+    public static string? DescribeUndrained(LoadOutcome run, LoadOutcome baseline) =>
+        run
+            .Backlogs.Zip(baseline.Backlogs, (now, usual) => (Now: now, Usual: usual))
+            .Where(pair => pair.Now.Level.First > (1.5 * pair.Usual.Level.First) + GrowthMin)
+            .Select(pair => $"the backlog {pair.Now.Component}.{pair.Now.Metric} has not drained")
+            .FirstOrDefault();
+
     /// <summary>Returns whether the queue of a resource grows.</summary>
     public static bool Grows(ResourceLoad resource) =>
         IsRising(resource.Queue, resource.Jobs, ResourceDeviations);

@@ -6,12 +6,12 @@ namespace Simulation.Cli.Capacity;
 /// <summary>Finds the highest load that a design sustains again soon after a stall.</summary>
 /// <param name="stall">The stall.</param>
 /// <param name="capacity">The highest load that is sustained without it.</param>
-/// <param name="runAt">Returns the run with the stall at a load.</param>
+/// <param name="runsAt">Returns the run with the stall at a load, then one without it if there are backlogs.</param>
 /// <param name="criterion">Decides whether the load was sustained after the stall.</param>
 internal sealed class RecoverySearch(
     Stall stall,
     double capacity,
-    Func<double, DerivedRun> runAt,
+    Func<double, IReadOnlyList<DerivedRun>> runsAt,
     LoadCriterion criterion
 ) : ILoadSearch
 {
@@ -42,7 +42,7 @@ internal sealed class RecoverySearch(
         };
 
     /// <inheritdoc/>
-    public IReadOnlyList<DerivedRun> NextRuns() => [runAt(NextRate!.Value)];
+    public IReadOnlyList<DerivedRun> NextRuns() => runsAt(NextRate!.Value);
 
     /// <inheritdoc/>
     public void Record(IReadOnlyList<DerivedOutcome<LoadSample>> outcomes)
@@ -51,7 +51,17 @@ internal sealed class RecoverySearch(
         {
             Obstacle = outcomes[0].Value is null ? outcomes[0].Problem : "the stall had no effect";
         }
-        else if (criterion.ViolationOf(sample.Load) is { } violation)
+        else if (outcomes[^1].Value is not { } baseline)
+        {
+            Obstacle = outcomes[^1].Problem;
+        }
+        else if (
+            (
+                criterion.ViolationOf(sample.Load)
+                ?? QueueGrowth.DescribeUndrained(sample.Load, baseline.Load)
+            ) is
+            { } violation
+        )
         {
             _stuck = (NextRate!.Value, violation);
         }

@@ -1,6 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Surveys;
+using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Surveys;
@@ -17,8 +18,8 @@ internal sealed record FaultMeasurement(
     IReadOnlyList<string> Broken
 )
 {
-    /// <summary>The number of undelivered messages that can be in flight by chance.</summary>
-    private const int InFlightMax = 10;
+    /// <summary>The backlogs, such as consumer lag.</summary>
+    public IReadOnlyList<BacklogTimeline> Backlogs { get; private init; } = [];
 
     /// <summary>For each workload, the violated models whose checks have the severity <c>warn</c>.</summary>
     private IReadOnlyList<string[]> Tolerated { get; init; } = [];
@@ -36,7 +37,12 @@ internal sealed record FaultMeasurement(
     public LostWork? LostWork { get; private init; }
 
     /// <summary>Measures the requests that started in the window of a schedule.</summary>
-    public static FaultMeasurement Of(RunResult run, SurveySchedule schedule, SingleFault fault) =>
+    public static FaultMeasurement Of(
+        RunResult run,
+        ScenarioCell cell,
+        SurveySchedule schedule,
+        SingleFault fault
+    ) =>
         new(
             [.. run.Workloads.Select(workload => EffectOf(run, workload, schedule))],
             run.Faults.Count(one => one.TouchedNothing) >= fault.Injected.Count,
@@ -66,6 +72,14 @@ internal sealed record FaultMeasurement(
                     (schedule.Start, schedule.End)
                 )),
             ],
+            Backlogs =
+            [
+                .. run.Backlogs.Select(one => new BacklogTimeline(
+                    one,
+                    schedule.RecoveryPeriodOf(fault),
+                    BacklogTimeline.WorkloadsOf(one.Component, cell, run)
+                )),
+            ],
             PendingCount = run.Writes.Sum(one => one.Pending ?? 0),
             LostWork = LostWorkOf(run, schedule),
             Tolerated =
@@ -85,9 +99,12 @@ internal sealed record FaultMeasurement(
     /// Adds the recovery times, and ignores the models that the scenario does not require and that even the baseline
     /// violates. The lost work is incomplete if a backlog remains.
     /// </summary>
-    public FaultMeasurement RelativeTo(FaultMeasurement baseline) =>
-        this with
+    public FaultMeasurement RelativeTo(FaultMeasurement baseline)
+    {
+        BacklogTimeline[] backlogs = [.. Backlogs.Select(one => one.RelativeTo(baseline.Backlogs))];
+        return this with
         {
+            Backlogs = backlogs,
             Workloads =
             [
                 .. from one in Workloads.Index()
@@ -97,20 +114,26 @@ internal sealed record FaultMeasurement(
                     Checked = [.. one.Item.Checked.Except(ignored, StringComparer.Ordinal)],
                     Violated = [.. one.Item.Violated.Except(ignored, StringComparer.Ordinal)],
                     Undecided = [.. one.Item.Undecided.Except(ignored, StringComparer.Ordinal)],
-                    Recovery = Timelines[one.Index].RelativeTo(baseline.Timelines[one.Index]),
+                    BacklogRecovery = SurveyRecovery.Slowest(
+                        from backlog in backlogs
+                        where backlog.Workloads.Contains(one.Index)
+                        select backlog.Recovery
+                    ),
+                    ClientRecovery = Timelines[one.Index].RelativeTo(baseline.Timelines[one.Index]),
                     EarlyRecovery = SurveyCell.ErrorsDiffer(one.Item, baseline.Workloads[one.Index])
                         ? Windows[one.Index].RelativeTo(baseline.Windows[one.Index])
                         : null,
                 },
             ],
             LostWork =
-                PendingCount > (2 * baseline.PendingCount) + InFlightMax
+                PendingCount > (2 * baseline.PendingCount) + BacklogTimeline.InFlightMax
                     ? LostWork! with
                     {
                         IsComplete = false,
                     }
                     : LostWork,
         };
+    }
 
     /// <summary>Leaves out the steps that start after the window, which may be running when the run ends.</summary>
     private static LostWork? LostWorkOf(RunResult run, SurveySchedule schedule)
@@ -133,7 +156,7 @@ internal sealed record FaultMeasurement(
     /// <summary>A lost message may or may not have been delivered, and a large backlog may never be.</summary>
     private static bool IsAccountedFor(WritesOutcome sender) =>
         sender is { UnknownBecause: null, Lost: 0 }
-        && (sender.Pending ?? 0) <= InFlightMax + (sender.Acknowledged / 10);
+        && (sender.Pending ?? 0) <= BacklogTimeline.InFlightMax + (sender.Acknowledged / 10);
 
     private static bool IsDelay(MetricOutcome metric) =>
         !metric.Name.StartsWith("client.", StringComparison.Ordinal)

@@ -49,6 +49,11 @@ internal static class SurveyNotes
             }
         }
 
+        foreach (string backlog in run.Backlogs.Select(DescribeDrain).OfType<string>())
+        {
+            yield return backlog;
+        }
+
         foreach (string expectation in run.Broken.Except(baseline.Broken, StringComparer.Ordinal))
         {
             yield return $"breaks '{expectation}'";
@@ -192,6 +197,15 @@ internal static class SurveyNotes
             }
         }
     }
+
+    private static string? DescribeDrain(BacklogTimeline timeline) =>
+        timeline.Recovery switch
+        {
+            { IsComplete: false } => $"{timeline.Backlog.Name} has not drained",
+            { Time: { TotalSeconds: >= 1 } time } =>
+                $"{timeline.Backlog.Name} drains in {Figures.Length(time)}",
+            _ => null,
+        };
 
     /// <summary>Describes the background delay or backlog that grew the most, such as a consumer's lag.</summary>
     private static string? LargestDelay(FaultMeasurement run, FaultMeasurement baseline)

@@ -172,7 +172,7 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
                 runs.Run(
                         batch,
                         (index, result) =>
-                            FaultMeasurement.Of(result, plan.Schedule, faults[index / sets.Length])
+                            FaultMeasurement.Of(result, plan.Cell, plan.Schedule, faults[index / sets.Length])
                     )
                     .Chunk(sets.Length)
             )

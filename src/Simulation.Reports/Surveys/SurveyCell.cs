@@ -21,8 +21,15 @@ internal sealed record WorkloadEffect(int Requests, int Failed, SimDuration? P99
     /// <summary>The number of reads in the measured window that returned an overwritten value.</summary>
     public int StaleReads { get; init; }
 
-    /// <summary>The recovery from the fault, or null if it could not be measured.</summary>
-    public SurveyRecovery? Recovery { get; init; }
+    /// <summary>The recovery of errors and latency, or null if it could not be measured.</summary>
+    public SurveyRecovery? ClientRecovery { get; init; }
+
+    /// <summary>The recovery of the slowest backlog that the workload feeds, or null if it feeds none.</summary>
+    public SurveyRecovery? BacklogRecovery { get; init; }
+
+    /// <summary>The recovery of both the clients and the backlogs, or null if it could not be measured.</summary>
+    public SurveyRecovery? Recovery =>
+        ClientRecovery is null ? null : SurveyRecovery.Slowest([ClientRecovery, BacklogRecovery]);
 
     /// <summary>The recovery while the fault lasts, measured from its start, or null without an outage.</summary>
     public SurveyRecovery? EarlyRecovery { get; init; }
@@ -47,9 +54,16 @@ internal sealed record WorkloadEffect(int Requests, int Failed, SimDuration? P99
 }
 
 /// <summary>The recovery of a workload.</summary>
-/// <param name="Time">The time from the repair, or from a permanent loss, to the last request of the outage.</param>
+/// <param name="Time">The time from the repair, or from a permanent loss, to the end of the outage.</param>
 /// <param name="IsComplete">False if the outage lasted to the end of the run, so the time is a lower bound.</param>
-internal sealed record SurveyRecovery(SimDuration Time, bool IsComplete);
+internal sealed record SurveyRecovery(SimDuration Time, bool IsComplete)
+{
+    /// <summary>Returns the recovery of a whole from those of its parts, or null if none is known.</summary>
+    public static SurveyRecovery? Slowest(IEnumerable<SurveyRecovery?> parts) =>
+        parts.OfType<SurveyRecovery>().ToList() is [_, ..] known
+            ? new(known.Max(one => one.Time), known.TrueForAll(one => one.IsComplete))
+            : null;
+}
 
 /// <summary>The degree to which the numbers of a cell can be trusted.</summary>
 internal enum Certainty
@@ -159,7 +173,7 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
         : FormatRecoveries(Effects.Select(ShownRecoveryOf));
 
     /// <summary>The time from the repair until requests succeed again, as a value or range.</summary>
-    public string ClientRecovery => FormatRecoveries(Effects.Select(effect => effect.Recovery));
+    public string ClientRecovery => FormatRecoveries(Effects.Select(effect => effect.ClientRecovery));
 
     /// <summary>Whether an outage that ended before the repair is noticeably longer than any after it.</summary>
     public bool RecoversEarly =>

@@ -73,6 +73,7 @@ internal static class SurveyJson
         new JsonMap()
             .With("are_all_losses_known", effect.AreAllLossesKnown)
             .With("checked_models", effect.Checked)
+            .With("client_recovery_ns", NanosecondsOf(effect.ClientRecovery))
             .With("early_recovery_ns", NanosecondsOf(effect.EarlyRecovery))
             .With("error_ratio", Math.Round(effect.ErrorRatio, 6))
             .With("failed", effect.Failed)

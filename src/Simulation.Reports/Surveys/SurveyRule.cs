@@ -187,7 +187,7 @@ internal sealed partial record SurveyRule(string Text, SurveyMeasure Measure, st
             ),
             SurveyMeasure.LostWrites => (effect.LostWrites, effect.AreAllLossesKnown),
             SurveyMeasure.Recovery => ValueOf(cell.ShownRecoveryOf(effect)),
-            SurveyMeasure.ClientRecovery => ValueOf(effect.Recovery),
+            SurveyMeasure.ClientRecovery => ValueOf(effect.ClientRecovery),
             _ => (effect.Violated.Count, effect.Undecided.Count == 0),
         };
         return Check(value, isComplete);

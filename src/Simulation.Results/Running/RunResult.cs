@@ -161,6 +161,9 @@ public sealed record RunResult
     /// <summary>The <c>async</c> steps that did not succeed, by the second of their start. Empty if none ran.</summary>
     internal IReadOnlyList<int> UnfinishedAsyncSteps { get; init; } = [];
 
+    /// <summary>The components' unfinished work over time.</summary>
+    internal IReadOnlyList<BacklogOutcome> Backlogs { get; init; } = [];
+
     /// <summary>The abstract states of the replicas, or null if the run did not record them.</summary>
     internal ReplicaStatesOutcome? ReplicaStates { get; init; }
 

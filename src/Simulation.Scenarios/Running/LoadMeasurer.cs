@@ -114,11 +114,8 @@ internal static class LoadMeasurer
         List<Tally> tallies
     )
     {
-        foreach (ComponentMetric metric in component.Kind.Metrics.Where(metric => metric.IsBacklog))
+        foreach ((string metric, LevelSeries[] series) in BacklogMeasurer.GaugesOf(component, facts))
         {
-            IEnumerable<LevelSeries> series = facts
-                .Series.OfType<LevelSeries>()
-                .Where(one => one.Identity.Component == component.Name && one.Identity.Metric == metric.Name);
             SimDuration third = window.Length / 3;
             double Mean(int index) =>
                 series.Sum(one =>
@@ -129,7 +126,7 @@ internal static class LoadMeasurer
                 .Workloads.Zip(tallies)
                 .Where(pair => connected.Contains(pair.First.Target))
                 .Sum(pair => pair.Second.Writes);
-            yield return new BacklogLoad(component.Name, metric.Name, new(Mean(0), Mean(1), Mean(2)), writes);
+            yield return new BacklogLoad(component.Name, metric, new(Mean(0), Mean(1), Mean(2)), writes);
         }
     }
 

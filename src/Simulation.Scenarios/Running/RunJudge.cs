@@ -70,6 +70,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             Notes = [.. IgnoredOptionCheck.NotesOf(cell), .. WriteTargets(), .. facts.Notes],
             Assumptions = Assumptions.OutcomesOf(cell, facts.Assumptions),
             Writes = facts.Audit?.ToOutcomes() ?? [],
+            Backlogs = BacklogMeasurer.Measure(cell, facts),
             Slos = slos,
             Cost = facts.Cost,
             Unlinked = facts.Unlinked,

@@ -162,8 +162,8 @@ public sealed class AssumptionTests
     [Fact]
     public void A_range_shows_its_favourable_end_and_is_not_called_a_lower_bound()
     {
-        WorkloadEffect good = new(100, 5, null) { Recovery = new(12.Seconds, IsComplete: true) };
-        WorkloadEffect bad = new(100, 98, null) { Recovery = new(60.Seconds, IsComplete: false) };
+        WorkloadEffect good = new(100, 5, null) { ClientRecovery = new(12.Seconds, IsComplete: true) };
+        WorkloadEffect bad = new(100, 98, null) { ClientRecovery = new(60.Seconds, IsComplete: false) };
 
         SurveyCell cell = new("users", [bad, good], Certainty.LowerBound);
 

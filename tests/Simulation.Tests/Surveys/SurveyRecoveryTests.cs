@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Surveys;
 using Simulation.Scenarios.Running;
@@ -14,6 +15,47 @@ public sealed class SurveyRecoveryTests
         components: {db: {product: patroni}}
         workload: [{name: users, target: db, rate: 20/s}]
         """;
+
+    /// <summary>The consumer handles 50 messages per second, and gets 40.</summary>
+    private const string Billing = """
+        scenario: v1
+        name: billing
+        duration: 30s
+        components:
+          kafka: {kind: message-broker, partitions: 1}
+          billing: {kind: consumers, of: kafka, members: 1, work: 20ms, start: earliest}
+          api: {kind: service, calls: [kafka]}
+          web: {kind: service}
+        workload:
+          - {name: buyers, target: api, rate: 40/s, timeout: 1s, mix: {write: 100%}}
+          - {name: visitors, target: web, rate: 10/s, timeout: 1s}
+        """;
+
+    // A pause of 7 s queues 280 messages, which drain at 10/s.
+    [SlowTheory]
+    [InlineData("recovery > 10s", "60s", 1)]
+    [InlineData("recovery > 45s", "60s", 0)]
+    [InlineData("recovery > 45s", "10s", 2)]
+    [InlineData("recovery(visitors) > 1s", "10s", 0)]
+    [InlineData("client_recovery > 1s", "10s", 0)]
+    public void A_recovery_lasts_until_the_consumer_has_caught_up(string rule, string observed, int exit)
+    {
+        var result = Survey(Billing, "--fault=billing:hung", "--recover-for", observed, "--fail-on", rule);
+
+        Assert.Equal(exit, result.Exit);
+        Assert.Matches("billing.lag (drains in|has not drained)", result.Output);
+    }
+
+    // A backlog drains in ten times the stall only below 10/11 of the limit, which is 62.5/s for both workloads.
+    [SlowFact]
+    public void A_saturated_consumer_does_not_recover_from_a_stall()
+    {
+        string output = Simlab(Billing, "capacity", "-", "--stall=10s", "-o", "json").Output;
+
+        JsonElement recovery = JsonElement.Parse(output).GetProperty("designs")[0].GetProperty("recovery");
+        Assert.Contains("billing.lag has not drained", recovery.GetRawText(), StringComparison.Ordinal);
+        Assert.InRange(recovery.GetProperty("rate").GetDouble(), 50, 62.5 * 10 / 11);
+    }
 
     // The leader key expires 20 to 30 s after the crash.
     [Theory]
@@ -43,7 +85,7 @@ public sealed class SurveyRecoveryTests
         WorkloadEffect effect = new(1000, 100, null)
         {
             EarlyRecovery = new(early.Seconds, IsComplete: true),
-            Recovery = new(late.Seconds, IsComplete: true),
+            ClientRecovery = new(late.Seconds, IsComplete: true),
         };
         SurveyRow row = new(
             "db:down",

@@ -1,0 +1,66 @@
+using Simulation.Kernel.Time;
+using Simulation.Reports.Surveys;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Cli.Surveys;
+
+/// <summary>A backlog in the period in which it should drain after a fault.</summary>
+/// <param name="Backlog">The backlog in the whole run.</param>
+/// <param name="Period">The recovery period.</param>
+/// <param name="Workloads">The indexes of the workloads whose recovery includes the backlog.</param>
+internal sealed record BacklogTimeline(
+    BacklogOutcome Backlog,
+    (SimDuration Start, SimDuration End) Period,
+    IReadOnlyList<int> Workloads
+)
+{
+    /// <summary>The number of undelivered messages that can be in flight by chance.</summary>
+    public const int InFlightMax = 10;
+
+    /// <summary>The time that the backlog took to drain, or null before it is compared with the baseline.</summary>
+    public SurveyRecovery? Recovery { get; private init; }
+
+    /// <summary>The steps that end in the period, each with the time from the period's start to its end.</summary>
+    private IEnumerable<(SimDuration Time, double Level)> Steps =>
+        from step in Backlog.Levels.Index()
+        let end = Backlog.Step * (step.Index + 1)
+        where end > Period.Start && end <= Period.End
+        select (end - Period.Start, step.Item);
+
+    /// <summary>
+    /// Returns the workloads that feed a component: those that reach it or its sources, and of these the ones that
+    /// write. A condition that no workload meets is ignored, so that every backlog counts.
+    /// </summary>
+    public static int[] WorkloadsOf(string component, ScenarioCell cell, RunResult run)
+    {
+        static int[] Prefer(int[] all, Predicate<int> condition) =>
+            Array.FindAll(all, condition) is [_, ..] found ? found : all;
+
+        string[] entries = [component, .. ComponentGraph.ReachableFrom(cell.Components, component)];
+        int[] reaching = Prefer(
+            [.. Enumerable.Range(0, run.Workloads.Count)],
+            index => entries.Any(entry => WorkloadReach.Includes(cell, cell.Workloads[index], entry))
+        );
+        return Prefer(reaching, index => run.Workloads[index].History.Operations.Any(one => !one.OnlyReads));
+    }
+
+    /// <summary>Adds the time after which the backlog stays near its highest level in the baseline.</summary>
+    public BacklogTimeline RelativeTo(IEnumerable<BacklogTimeline> baseline)
+    {
+        double usual = baseline
+            .Where(one => one.Backlog.Name == Backlog.Name)
+            .SelectMany(one => (one with { Period = Period }).Steps)
+            .Select(step => step.Level)
+            .DefaultIfEmpty()
+            .Max();
+        double tolerated = (2 * usual) + InFlightMax;
+        return this with
+        {
+            Recovery = new(
+                Steps.LastOrDefault(step => step.Level > tolerated).Time,
+                IsComplete: Steps.LastOrDefault().Level <= tolerated
+            ),
+        };
+    }
+}
