@@ -72,6 +72,9 @@ public sealed class GroundTruth
     /// </summary>
     public Func<string, IReadOnlyList<int>>? HomesOf { get; set; }
 
+    /// <summary>Returns the name of the shard that owns a client's key. Null if the store has no shards.</summary>
+    public Func<string, string>? ShardOf { get; set; }
+
     /// <summary>
     /// The prefix that the store adds to client keys after a rebuilt copy has replaced the original. Empty
     /// otherwise.

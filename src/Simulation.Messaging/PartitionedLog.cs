@@ -58,6 +58,7 @@ internal static class PartitionedLog
         // A write that a cache still buffers has its client's key and no partition yet, so any broker may get it.
         int[] anyBroker = [.. nodes.Select(node => node.Index)];
         deployment.Truth.HomesOf = key => homes.GetValueOrDefault(key, anyBroker);
+        deployment.Truth.ShardOf = key => $"partition {layout.PartitionOf(key, null)} of {deployment.Name}";
         return new Component(
             deployment.Name,
             string.Create(

@@ -145,6 +145,7 @@ internal sealed class ShardedStore
             plan.Store
         );
         store.DeployMap(shards);
+        deployment.Truth.ShardOf = key => $"shard {store.CurrentMap.OwnerOf(key)} of {deployment.Name}";
         deployment.Truth.HomesOf = key =>
             [
                 .. store

@@ -65,8 +65,13 @@ public sealed record LivenessOptions
 
     [Option(
         "The time after 'heal-at' within which every workload must start and successfully complete "
-            + "an operation.",
+            + "an operation of each kind on each shard that it requests. A kind or shard fails the check if at "
+            + "least three of its requests fail and the failures last until the deadline. An abort or a "
+            + "compare-and-set mismatch counts as progress.",
         Min = "1ns"
     )]
     public required SimDuration MustProgressWithin { get; init; }
+
+    [Option("Whether one successful operation per workload is enough, whatever its kind and shard.")]
+    public bool AnyOperation { get; init; }
 }

@@ -1,5 +1,6 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
@@ -12,10 +13,52 @@ internal static class LivenessChecker
     /// <summary>Returns one outcome per workload, or none if the scenario has no <c>liveness:</c>.</summary>
     public static IEnumerable<ExpectationOutcome> Check(ScenarioCell cell, RunFacts facts) =>
         cell.Options.Liveness is { } liveness
-            ? facts.Records.Select(record => Check(cell, liveness, record.History))
+            ? facts.Records.Select(record => Check(cell, liveness, record))
             : [];
 
-    private static ExpectationOutcome Check(ScenarioCell cell, LivenessOptions liveness, History history)
+    /// <summary>Checks the workload as a whole, and then each kind of operation on each shard.</summary>
+    private static ExpectationOutcome Check(
+        ScenarioCell cell,
+        LivenessOptions liveness,
+        WorkloadRecord record
+    )
+    {
+        ExpectationOutcome whole = CheckAnyOperation(cell, liveness, record.History);
+        if (whole.Judgement != Judgement.Held || liveness.AnyOperation)
+        {
+            return whole;
+        }
+
+        SimTime heal = SimTime.Zero + liveness.HealAt;
+        SimTime deadline = heal + liveness.MustProgressWithin;
+        RequestProgress? stuck = RequestProgress
+            .Of(record, new Window(heal, deadline))
+            .Where(one => one.Judgement != Judgement.Held)
+            .MaxBy(one => (one.Judgement == Judgement.Failed, one.Failures));
+        if (stuck is null)
+        {
+            return whole;
+        }
+
+        bool hasFailed = stuck.Judgement == Judgement.Failed;
+        return whole with
+        {
+            Judgement = stuck.Judgement,
+            Was = FormatDelay(stuck.FirstAnswer, heal),
+            Because =
+                $"All faults healed at {heal}, but no {stuck.Name} succeeded in time, and {stuck.Failures} failed."
+                + (
+                    hasFailed ? "" : " None was sent near the deadline, so extend the load or raise its rate."
+                ),
+            At = hasFailed ? deadline : null,
+        };
+    }
+
+    private static ExpectationOutcome CheckAnyOperation(
+        ScenarioCell cell,
+        LivenessOptions liveness,
+        History history
+    )
     {
         SimTime heal = SimTime.Zero + liveness.HealAt;
         SimTime deadline = heal + liveness.MustProgressWithin;

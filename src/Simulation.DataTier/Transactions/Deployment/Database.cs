@@ -298,6 +298,7 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
         IReadOnlyList<ProcessRef> endpoints = servesKeyOperations
             ? DeployKeyFrontends(deployment, nodes, layout, options)
             : layout.Coordinators;
+        deployment.Truth.ShardOf = key => $"shard {layout.ShardOf(key)} of {deployment.Name}";
         deployment.Truth.HomesOf = key => [.. replicaNodes[layout.ShardOf(key)].Select(node => node.Index)];
         return new Component(deployment.Name, Describe(nodes, options), endpoints, deployment.Truth)
         {

@@ -64,6 +64,7 @@ internal static class PrimaryStandbyDatabase
         }
 
         whole.Truth.HasIndependentShards = true;
+        whole.Truth.ShardOf = key => $"shard {layout.ShardOf(key)} of {whole.Name}";
         whole.Truth.HomesOf = key =>
             [.. layout.Shards[layout.ShardOf(key)].Select(server => server.Node.Index)];
         string description =

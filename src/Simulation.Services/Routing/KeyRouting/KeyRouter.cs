@@ -58,6 +58,10 @@ internal sealed class KeyRouterDefinition : ComponentDefinition<KeyRouterOptions
             deployment.Truth.AddShard(store.Truth, key => routes.StoreOf(key) == store.Name);
         }
 
+        deployment.Truth.ShardOf = key =>
+            Array.Find(stores, one => one.Name == routes.StoreOf(key)) is { } owner
+                ? owner.Truth.ShardOf?.Invoke(key) ?? owner.Name
+                : deployment.Name;
         return new Component(
             deployment.Name,
             string.Join(
