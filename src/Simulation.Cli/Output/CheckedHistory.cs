@@ -12,6 +12,9 @@ internal sealed record CheckedHistory(string Name, IReadOnlyList<ModelVerdict> V
     /// <summary>Whether the operations have timestamps. If not, only the order of events is known.</summary>
     public required bool HasTimes { get; init; }
 
+    /// <summary>The operations on which the verdicts rest.</summary>
+    public required OutcomeCounts Outcomes { get; init; }
+
     /// <summary>The first violation, or null.</summary>
     public ModelVerdict? FirstViolation =>
         Verdicts.FirstOrDefault(found => found.Verdict is Verdict.Violated);
@@ -38,7 +41,23 @@ internal sealed record CheckedHistory(string Name, IReadOnlyList<ModelVerdict> V
             verdicts = special.Count > 0 ? special : verdicts;
         }
 
-        return new CheckedHistory(history.Name, verdicts, options.Axioms) { HasTimes = history.HasTimes };
+        OutcomeCounts outcomes = OutcomeCounts.Of(history);
+        if (outcomes.Succeeded == 0)
+        {
+            Verdict unknown = new Verdict.Undecided("no operation succeeded, so there is nothing to check");
+            verdicts =
+            [
+                .. verdicts.Select(found =>
+                    found.Verdict is Verdict.Holds ? found with { Verdict = unknown } : found
+                ),
+            ];
+        }
+
+        return new CheckedHistory(history.Name, verdicts, options.Axioms)
+        {
+            HasTimes = history.HasTimes,
+            Outcomes = outcomes,
+        };
     }
 
     private static bool IsUndecided(ModelVerdict found) => found.Verdict is Verdict.Undecided;

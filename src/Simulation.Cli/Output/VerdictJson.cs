@@ -24,6 +24,13 @@ internal static class VerdictJson
         new JsonMap()
             .With("name", one.Name)
             .With("observed", one.StrongestObserved.Select(model => (object?)model.Name))
+            .With(
+                "outcomes",
+                new JsonMap()
+                    .With("fail", one.Outcomes.Failed)
+                    .With("info", one.Outcomes.Indeterminate)
+                    .With("ok", one.Outcomes.Succeeded)
+            )
             .With("with", one.Axioms.With.Select(axiom => (object?)axiom.Name))
             .With("without", one.Axioms.Without.Select(axiom => (object?)axiom.Name));
 

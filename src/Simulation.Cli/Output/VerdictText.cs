@@ -36,13 +36,13 @@ internal static class VerdictText
         switch (found.Verdict)
         {
             case Verdict.Holds:
-                text.Append($"{name}: {model}\n");
+                text.Append($"{name}: {model} ({one.Outcomes})\n");
                 break;
             case Verdict.Undecided undecided:
-                text.Append($"{name}: unknown whether {model}: {undecided.Reason}\n");
+                text.Append($"{name}: unknown whether {model} ({one.Outcomes}): {undecided.Reason}\n");
                 break;
             case Verdict.Violated violated:
-                text.Append($"{name}: not {model}, {violated.Anomaly}\n");
+                text.Append($"{name}: not {model}, {violated.Anomaly} ({one.Outcomes})\n");
                 AppendViolation(text, violated, one.HasTimes);
                 break;
             default:
@@ -57,7 +57,7 @@ internal static class VerdictText
                 ? "none of the requested models holds"
                 : "observed " + string.Join(" + ", one.StrongestObserved.Select(model => model.Name));
         observed += one.Axioms.IsNone ? "" : $"; every model {one.Axioms}";
-        text.Append($"{one.Name}: {observed}\n");
+        text.Append($"{one.Name}: {observed} ({one.Outcomes})\n");
         int width = one.Verdicts.Max(found => found.Model.Name.Length);
         foreach (ModelVerdict found in one.Verdicts)
         {

@@ -36,6 +36,23 @@ public sealed class CheckCommandTests : IDisposable
         Assert.Contains(problem, Assert.Single(Lines(_error)), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("fail", ExitCode.Unknown, "(0 ok, 1 fail, 1 info): no operation succeeded")]
+    [InlineData("info", ExitCode.Unknown, "(0 ok, 0 fail, 2 info): no operation succeeded")]
+    [InlineData("ok", ExitCode.Held, ": serializable (1 ok, 0 fail, 1 info)")]
+    public void A_model_holds_only_if_an_operation_succeeded(string type, ExitCode exit, string verdict)
+    {
+        string history = $$"""
+            {:type :invoke, :f :txn, :value [[:w 1 5] [:r 2 nil]], :process 0}
+            {:type :info, :f :txn, :value [[:w 1 5] [:r 2 nil]], :process 0}
+            {:type :invoke, :f :txn, :value [[:r 1 nil]], :process 1}
+            {:type :{{type}}, :f :txn, :value [[:r 1 nil]], :process 1}
+            """;
+
+        Assert.Equal((int)exit, Check(WriteFile("history.edn", history), "--model", "serializable"));
+        Assert.Contains(verdict, _out.ToString(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Invalid_UTF_8_is_rejected_with_line_and_column()
     {
