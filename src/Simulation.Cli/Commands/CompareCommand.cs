@@ -77,7 +77,7 @@ internal sealed class CompareCommand : Command
         Description =
             "Exit with 1 on a significant regression, or with 2 if the evidence is inconclusive. Takes "
             + $"{FailureRule.Form}, with any metric that --metric takes. Use 'higher' or 'lower' instead of 'worse' "
-            + "to set the direction. Can be repeated.",
+            + "to set the direction. A rule such as 'lost_writes > 0' limits the mean instead. Can be repeated.",
         HelpName = "RULE",
         DefaultValueFactory = _ => [],
     };

@@ -47,7 +47,8 @@ internal sealed class SurveyCommand : Command
     private readonly Option<string[]> _failOn = Repeatable(
         "--fail-on",
         "RULE",
-        $"Exit with 1 if a row breaks this rule, and with 2 if a row cannot be decided: {SurveyRule.Examples}."
+        $"Exit with 1 if a row breaks this rule, and with 2 if a row cannot be decided: {SurveyRule.Examples}. "
+            + "Also takes any metric of 'expect', as in 'availability < 99%'."
     );
     private readonly Option<bool> _all = CommonOptions.Flag(
         "--all",
@@ -111,7 +112,7 @@ internal sealed class SurveyCommand : Command
     private ExitCode Run(ParseResult parsed)
     {
         ReportPrinter printer = _output.Read(parsed, _shell);
-        IReadOnlyList<SurveyRule> rules = ReadRules(parsed, printer);
+        string[] written = ReadRules(parsed, printer);
         SurveySettings settings = _settings.Read(parsed);
         BatchRunner runner = _batch.Start(parsed, _shell);
         ScenarioSource source = CreateSource(parsed);
@@ -127,8 +128,8 @@ internal sealed class SurveyCommand : Command
         [
             .. SeedSeries.RunsByCell(scenario, seeds).Select(run => new SurveyPlan(run, settings)),
         ];
-        CheckWorkloads(rules, plans);
-        DerivedRuns runs = new(runner, _laboratory, source);
+        SurveyRule[] rules = Array.ConvertAll(written, text => SurveyRuleReader.Read(text, plans));
+        DerivedRuns runs = new(runner, _laboratory, SurveyRuleReader.Measuring(source, rules, plans));
         Surveyor surveyor = new(_laboratory, source, runs) { ShowsSeeds = seeds?.Count > 1 };
         IReadOnlyList<SurveyTarget> targets = surveyor.FindTargets(
             plans,
@@ -180,8 +181,8 @@ internal sealed class SurveyCommand : Command
         }
     }
 
-    /// <summary>Parses the rules, and rejects the options that do not apply.</summary>
-    private SurveyRule[] ReadRules(ParseResult parsed, ReportPrinter printer)
+    /// <summary>Returns the rules as written, and rejects the options that do not apply.</summary>
+    private string[] ReadRules(ParseResult parsed, ReportPrinter printer)
     {
         if (parsed.GetValue(_list))
         {
@@ -203,47 +204,13 @@ internal sealed class SurveyCommand : Command
         }
 
         string[] rules = parsed.GetValue(_failOn)!;
+        Array.ForEach(rules, SurveyRuleReader.CheckForm);
         return printer.Format == OutputFormat.JUnit && rules.Length == 0
             ? throw new CommandFailure(
                 ExitCode.WrongCommand,
                 "-o junit needs --fail-on, which decides each test case"
             )
-            :
-            [
-                .. rules.Select(text =>
-                    SurveyRule.Parse(text)
-                    ?? throw new CommandFailure(
-                        ExitCode.WrongCommand,
-                        $"--fail-on takes a rule such as {SurveyRule.Examples}, not '{text}'"
-                    )
-                ),
-            ];
-    }
-
-    private static void CheckWorkloads(IReadOnlyList<SurveyRule> rules, IEnumerable<SurveyPlan> plans)
-    {
-        string[] known =
-        [
-            .. plans
-                .SelectMany(plan => plan.Cell.Workloads)
-                .Select(one => one.Name)
-                .Distinct(StringComparer.Ordinal),
-        ];
-        if (
-            rules
-                .Select(rule => rule.Workload)
-                .OfType<string>()
-                .Except(known, StringComparer.Ordinal)
-                .FirstOrDefault() is
-            { } name
-        )
-        {
-            throw new CommandFailure(
-                ExitCode.WrongCommand,
-                $"--fail-on names the unknown workload '{name}'; the scenario has "
-                    + string.Join(", ", known.DefaultIfEmpty("none"))
-            );
-        }
+            : rules;
     }
 
     private ScenarioSource CreateSource(ParseResult parsed) =>

@@ -1,12 +1,9 @@
-using System.Globalization;
 using Simulation.Cli.Invocation;
-using Simulation.Kernel.Metrics;
 using Simulation.Reports;
 using Simulation.Reports.Comparisons;
 using Simulation.Reports.Designs;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Comparisons;
@@ -18,22 +15,6 @@ namespace Simulation.Cli.Comparisons;
 /// </remarks>
 internal sealed class MetricSelection
 {
-    /// <summary>The equivalent expression of each standard metric, with a placeholder for the workload.</summary>
-    private static readonly (Measure Measure, string Expression)[] StandardExpressions =
-    [
-        (Measure.Availability, "availability{workload=?}"),
-        (Measure.Throughput, "throughput{workload=?}"),
-        (Measure.LatencyP50, "p50(latency{workload=?})"),
-        (Measure.LatencyP99, "p99(latency{workload=?})"),
-        (Measure.StaleReads, "stale_reads{workload=?} / count(staleness{workload=?})"),
-        (Measure.LostWrites, "lost_writes{workload=?}"),
-        (Measure.Aborts, "aborted{workload=?}"),
-        (Measure.Messages, "messages_sent / operations"),
-    ];
-
-    private static readonly string[] HigherIsBetter = ["availability", "throughput"];
-    private static readonly string[] WithoutDirection = ["operations", "keys_moved"];
-
     /// <summary>The metrics to show, in order.</summary>
     private readonly List<MetricRequest> _selected;
 
@@ -52,7 +33,8 @@ internal sealed class MetricSelection
             MetricRequest request = MetricRequest.Parse(text);
             request = request with
             {
-                Expression = Measure.Find(request.Expression)?.Name ?? request.Expression,
+                Expression =
+                    Measure.Find(request.Expression)?.Name ?? GateMetrics.ExpressionOf(request.Expression),
             };
             return request.HasWindow ? request : request with { During = during };
         }
@@ -119,12 +101,16 @@ internal sealed class MetricSelection
             }
 
             _measures[selected] =
-                standard is null ? MeasureOf(selected, (Expectation.Compare)valid!.Expectation)
+                standard is null ? GateMetrics.MeasureOf(selected, (Expectation.Compare)valid!.Expectation)
                 : selected.HasWindow ? standard with { Name = $"{selected}" }
                 : standard;
         }
 
         RequireDirections();
+        foreach (FailureRule rule in Rules.Where(rule => rule.Bound is not null))
+        {
+            _ = GateMetrics.LimitOf(rule.Bound!, _measures[MetricRequest.Parse(rule.Measure!)]);
+        }
     }
 
     /// <summary>Returns a run with exactly the selected metrics. Call <see cref="Validate"/> first.</summary>
@@ -213,7 +199,7 @@ internal sealed class MetricSelection
     ) =>
         Measure.Find(selected.Expression) is not { } standard
             ? [("", selected)]
-            : from entry in StandardExpressions
+            : from entry in GateMetrics.StandardExpressions
             where selected.HasWindow && entry.Measure == standard
             from workload in entry.Expression.Contains('?') ? workloads : [""]
             select (
@@ -223,35 +209,6 @@ internal sealed class MetricSelection
                     Expression = entry.Expression.Replace("?", workload, StringComparison.Ordinal),
                 }
             );
-
-    private static Measure MeasureOf(MetricRequest selected, Expectation.Compare metric)
-    {
-        MetricUnit unit = metric.Limit.Unit;
-        string name = metric.Metric.Metric;
-        bool isBuiltIn = MetricCatalog.Find(name) is not null;
-        bool countsSamples =
-            metric.Metric.Aggregate is Aggregate.Count or Aggregate.Rate
-            && MetricCatalog.Find(name) is not { IsDistribution: false };
-        return new Measure($"{selected}", HigherIsBetter.Contains(name), value => Show(unit, value))
-        {
-            HasDirection =
-                metric.Divisor is null
-                && !countsSamples
-                && (isBuiltIn ? !WithoutDirection.Contains(name) : unit == MetricUnit.Duration),
-            Most = unit == MetricUnit.Ratio && name != "budget_used" ? 1 : double.PositiveInfinity,
-        };
-    }
-
-    private static string Show(MetricUnit unit, double value) =>
-        unit switch
-        {
-            MetricUnit.Duration => Measure.LatencyP99.Show(value),
-            MetricUnit.Ratio => Measure.Availability.Show(value),
-            MetricUnit.Bytes => Measure.MessageBytes.Show(value),
-            MetricUnit.Money => Figures.Amount(new((long)value)),
-            _ => value.ToString(Math.Abs(value) < 10 ? "0.###" : "#,0.#", CultureInfo.InvariantCulture)
-                + (unit == MetricUnit.Rate ? "/s" : ""),
-        };
 
     private static CommandFailure NotStored(MetricRequest selected) =>
         Refuse(selected, StoredMetrics.NotStored);

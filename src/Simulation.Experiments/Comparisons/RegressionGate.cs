@@ -122,11 +122,10 @@ internal static class RegressionGate
             $"{metric} is {measure.Measure.Show(after)} in {design} and {measure.Measure.Show(before)} in "
             + $"{comparison.Baseline} ({Describe(contrast)}, "
             + $"{Figures.Some(Math.Min(measured, baselineMeasured), "seed")})";
-        bool isPastThreshold =
-            contrast.Told != Told.Same
-            && rule.Forbids(measure.Measure, before, after)
-            && (contrast.Change is not { } change || Math.Abs(change) >= rule.By);
-        if (isPastThreshold && contrast.Told != Told.CannotTell && contrast.LeastProbability <= level)
+        bool isPastThreshold = rule.Bound is { } bound
+            ? bound.IsBrokenBy(after, GateMetrics.LimitOf(bound, measure.Measure))
+            : rule.Forbids(measure.Measure, before, after) && Reaches(contrast, rule.By);
+        if (isPastThreshold && (rule.Bound is not null || IsSignificant(contrast, level)))
         {
             return Verdict(Judgement.Failed, figures);
         }
@@ -153,6 +152,12 @@ internal static class RegressionGate
                 NeedsSeeds = true,
             };
     }
+
+    private static bool Reaches(Contrast contrast, double threshold) =>
+        contrast.Told != Told.Same && (contrast.Change is not { } change || Math.Abs(change) >= threshold);
+
+    private static bool IsSignificant(Contrast contrast, double level) =>
+        contrast.Told != Told.CannotTell && contrast.LeastProbability <= level;
 
     private static string NoteOn(double level) =>
         level < Contrast.Level ? FormattableString.Invariant($" (added seeds need p<={level:0.####})") : "";
@@ -235,7 +240,9 @@ internal static class RegressionGate
         return (runs.Count - gaps.Count, gaps);
     }
 
-    private static string FormatRule(FailureRule rule) =>
+    private static string FormatRule(FailureRule rule) => rule.Bound?.ToString() ?? FormatChange(rule);
+
+    private static string FormatChange(FailureRule rule) =>
         $"{rule.Measure ?? "any"} {(rule.Direction is { } direction ? ComparisonPage.Word(direction) : "worse")}"
         + (rule.By == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $" by {rule.By * 100:0.######}%"));
 }

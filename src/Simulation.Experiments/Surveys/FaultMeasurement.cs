@@ -18,6 +18,9 @@ internal sealed record FaultMeasurement(
     IReadOnlyList<string> Broken
 )
 {
+    /// <summary>The values of the metrics that rules add.</summary>
+    public IReadOnlyList<(MetricRequest Request, MetricValue Value)> Metrics { get; private init; } = [];
+
     /// <summary>The backlogs, such as consumer lag.</summary>
     public IReadOnlyList<BacklogTimeline> Backlogs { get; private init; } = [];
 
@@ -80,6 +83,7 @@ internal sealed record FaultMeasurement(
                     BacklogTimeline.WorkloadsOf(one.Component, cell, run)
                 )),
             ],
+            Metrics = run.RequestedMetrics,
             PendingCount = run.Writes.Sum(one => one.Pending ?? 0),
             LostWork = LostWorkOf(run, schedule),
             Tolerated =

@@ -1,6 +1,7 @@
 using Simulation.Cli.Runs;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Surveys;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Surveys;
 
@@ -108,6 +109,7 @@ internal sealed class SurveyRows(
         return Row(fault, RowStatus.Measured, cells) with
         {
             Notes = notes,
+            Metrics = [.. MetricsOf(fault, runs)],
             BrokenChecks = [.. runs.SelectMany(run => run.Broken)],
             IsHarmful = isHarmful,
             LostWork = [.. runs.Select(run => run.LostWork).OfType<LostWork>()],
@@ -115,6 +117,23 @@ internal sealed class SurveyRows(
                 pairs.Sum(pair => Shortfall(pair.Now, pair.Before)) / plan.Schedule.Window.TotalSeconds,
         };
     }
+
+    private IEnumerable<SurveyMetricValues> MetricsOf(SingleFault fault, FaultMeasurement[] runs) =>
+        from metric in rules
+            .Select(rule => rule.Metric)
+            .OfType<SurveyMetric>()
+            .DistinctBy(one => one.Measure.Name, StringComparer.Ordinal)
+        let request = SurveyRuleReader.RequestOf(metric, plan.Schedule)
+        let values = Array.ConvertAll(
+            runs,
+            run =>
+                run.Metrics.FirstOrDefault(
+                    one => one.Request == request,
+                    (Request: request, Value: MetricValue.Missing("The run was cut short."))
+                ).Value
+        )
+        where fault != SingleFault.None || values[0].Value is not null
+        select new SurveyMetricValues(metric.Measure, values);
 
     private SurveyRow Row(SingleFault fault, RowStatus status, IReadOnlyList<SurveyCell> cells) =>
         new(fault.Id, fault.Description, commandOf(fault), status, cells);

@@ -16,6 +16,9 @@ public sealed record FailureRule(string? Measure, double By)
     /// </summary>
     internal Told? Direction { get; init; }
 
+    /// <summary>The limit on a design's mean, or null if the rule compares the design with the baseline.</summary>
+    internal Designs.MetricBound? Bound { get; init; }
+
     /// <summary>
     /// Parses a rule of the form <see cref="Form"/> for a standard metric. Returns null for any other text.
     /// </summary>
@@ -26,10 +29,20 @@ public sealed record FailureRule(string? Measure, double By)
             : null;
 
     /// <summary>
-    /// Parses <c>METRIC worse|higher|lower [by N%]</c> without checking the metric. Returns null if invalid.
+    /// Parses <c>METRIC worse|higher|lower [by N%]</c> or a bound without checking the metric.
+    /// Returns null if invalid.
     /// </summary>
     internal static FailureRule? ParseAnyMetric(string text)
     {
+        if (Designs.MetricBound.Parse(text) is { } bound)
+        {
+            return new FailureRule(bound.Metric, 0)
+            {
+                Bound = bound,
+                Direction = bound.IsUpper ? Told.Higher : Told.Lower,
+            };
+        }
+
         string[] words = text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         double percent = 0;
         if (words is [.. var rest, "by", [.. var number, '%']])

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Reports.Designs;
@@ -15,20 +16,28 @@ public sealed record Measure(string Name, bool IsMoreBetter, Func<double, string
     /// <summary>Whether one direction is better. If not, a difference is reported as higher or lower.</summary>
     internal bool HasDirection { get; init; } = true;
 
+    /// <summary>The units in which a limit may be written. A quotient has two.</summary>
+    internal (MetricUnit Usual, MetricUnit? Other) Units { get; init; } = (MetricUnit.Count, null);
+
     /// <summary>The fraction of operations that succeeded.</summary>
-    public static Measure Availability { get; } = new("availability", true, FormatPercent) { Most = 1 };
+    public static Measure Availability { get; } =
+        new("availability", true, FormatPercent) { Most = 1, Units = (MetricUnit.Ratio, null) };
 
     /// <summary>The successful operations per second of simulated time.</summary>
-    public static Measure Throughput { get; } = new("throughput", true, value => FormatNumber(value) + "/s");
+    public static Measure Throughput { get; } =
+        new("throughput", true, value => FormatNumber(value) + "/s") { Units = (MetricUnit.Rate, null) };
 
     /// <summary>The median latency in nanoseconds.</summary>
-    public static Measure LatencyP50 { get; } = new("p50", false, FormatNanoseconds);
+    public static Measure LatencyP50 { get; } =
+        new("p50", false, FormatNanoseconds) { Units = (MetricUnit.Duration, null) };
 
     /// <summary>The 99th percentile latency in nanoseconds.</summary>
-    public static Measure LatencyP99 { get; } = new("p99", false, FormatNanoseconds);
+    public static Measure LatencyP99 { get; } =
+        new("p99", false, FormatNanoseconds) { Units = (MetricUnit.Duration, null) };
 
     /// <summary>The fraction of reads that were stale.</summary>
-    public static Measure StaleReads { get; } = new("stale-reads", false, FormatPercent) { Most = 1 };
+    public static Measure StaleReads { get; } =
+        new("stale-reads", false, FormatPercent) { Most = 1, Units = (MetricUnit.Ratio, null) };
 
     /// <summary>The number of acknowledged writes that were lost.</summary>
     public static Measure LostWrites { get; } = new("lost-writes", false, FormatNumber);
@@ -40,7 +49,8 @@ public sealed record Measure(string Name, bool IsMoreBetter, Func<double, string
     public static Measure Messages { get; } = new("messages-per-operation", false, FormatNumber);
 
     /// <summary>The bytes sent per client operation.</summary>
-    public static Measure MessageBytes { get; } = new("bytes-per-operation", false, FormatBytes);
+    public static Measure MessageBytes { get; } =
+        new("bytes-per-operation", false, FormatBytes) { Units = (MetricUnit.Bytes, null) };
 
     /// <summary>All metrics, in display order.</summary>
     public static IReadOnlyList<Measure> All { get; } =

@@ -26,6 +26,12 @@ internal static class SurveyGrid
             Column.Names("fault", rows, row => row.Fault),
             Column.Text("gate", rows, row => GateCell(row.Verdict)),
             Column.Numbers("lost work", rows, row => Alarm(row.LostWorkText)),
+            .. rows.SelectMany(row => row.Metrics)
+                .Select(one => one.Measure.Name)
+                .Distinct(StringComparer.Ordinal)
+                .Select(name =>
+                    Column.Numbers(name, rows, row => new Cell(row.MetricNamed(name)?.Text ?? ""))
+                ),
         ];
         foreach ((int index, SurveyColumn workload) in variant.Workloads.Index())
         {

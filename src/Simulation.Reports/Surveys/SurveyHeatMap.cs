@@ -74,7 +74,8 @@ internal static class SurveyHeatMap
             html.Element("b", $"lost work {row.LostWorkText}", HtmlRenderer.ClassOf(Tone.Bad));
         }
 
-        html.Text(string.Join("; ", SurveyGrid.NotesOf(row))).Raw("</td></tr>\n");
+        IEnumerable<string> metrics = row.Metrics.Select(one => $"{one.Measure.Name} {one.Text}");
+        html.Text(string.Join("; ", metrics.Concat(SurveyGrid.NotesOf(row)))).Raw("</td></tr>\n");
     }
 
     /// <summary>Returns the CSS class for the worst result of a cell.</summary>

@@ -52,6 +52,13 @@ internal static class SurveyJson
                     ? new JsonMap().With("count", lost.Count).With("is_complete", lost.IsComplete)
                     : null
             )
+            .With(
+                "metrics",
+                RunJson.ToJsonList(
+                    row.Metrics,
+                    one => new JsonMap().With("name", one.Measure.Name).With("value", one.Runs[0].Value)
+                )
+            )
             .With("notes", row.Notes)
             .With("status", Word(row.Status))
             .With("workloads", RunJson.ToJsonList(row.Cells, CellJson));

@@ -138,6 +138,9 @@ internal sealed record SurveyRow(
     /// <summary>The lost background work as written and with each alternative. Empty without such work.</summary>
     public IReadOnlyList<LostWork> LostWork { get; init; } = [];
 
+    /// <summary>The metrics that rules add. The baseline omits those that need a fault, such as <c>rto</c>.</summary>
+    public IReadOnlyList<SurveyMetricValues> Metrics { get; init; } = [];
+
     /// <summary>The lost background work as text, or an empty string if none was lost.</summary>
     public string LostWorkText =>
         SurveyCell.FormatLosses([.. LostWork.Select(one => (one.Count, one.IsComplete))]);
@@ -150,4 +153,8 @@ internal sealed record SurveyRow(
 
     /// <summary>The verdict of the gate, or null if there are no rules.</summary>
     public GateVerdict? Verdict { get; init; }
+
+    /// <summary>Returns the values of an added metric, or null if the row has none.</summary>
+    public SurveyMetricValues? MetricNamed(string name) =>
+        Metrics.FirstOrDefault(one => one.Measure.Name == name);
 }

@@ -33,23 +33,29 @@ internal enum SurveyMeasure
 
     /// <summary>The time from the repair until requests succeed again, in nanoseconds.</summary>
     ClientRecovery,
+
+    /// <summary>Another metric of <c>expect</c>.</summary>
+    Metric,
 }
 
 /// <summary>A rule of <c>simlab survey --fail-on</c>, such as <c>errors(buyers) &gt; 1%</c>.</summary>
 /// <param name="Text">The rule as written.</param>
 /// <param name="Workload">The only workload to which the rule applies, or null for all.</param>
-/// <param name="Limit">The highest value that passes, in the unit of the measure.</param>
+/// <param name="Limit">The last value that passes, in the unit of the measure.</param>
 internal sealed partial record SurveyRule(string Text, SurveyMeasure Measure, string? Workload, double Limit)
 {
-    /// <summary>Examples of all forms of a rule, for help and error messages.</summary>
+    /// <summary>Examples of rules, for help and error messages.</summary>
     public const string Examples =
         "'errors > 1%', 'p99 > 500ms', 'lost_writes > 0', 'lost_work > 0', 'recovery > 10s', 'consistency' "
         + "or 'errors(WORKLOAD) > 1%'";
 
+    /// <summary>The metric that the rule adds to the table, or null if it names a standard column.</summary>
+    public SurveyMetric? Metric { get; init; }
+
     /// <summary>The fewest requests that can show an error rate within the limit, from 20 to 100.</summary>
     private int RequestsToPass => (int)Math.Clamp(Math.Round(1 / Limit), 20, 100);
 
-    /// <summary>Parses a rule, or returns null if it is invalid.</summary>
+    /// <summary>Parses a rule that names a column, or returns null for any other text.</summary>
     public static SurveyRule? Parse(string text)
     {
         Match match = RuleRegex().Match(text.Trim());
@@ -118,12 +124,43 @@ internal sealed partial record SurveyRule(string Text, SurveyMeasure Measure, st
     /// <summary>Returns a verdict for each cell that has the measure, or unknown if no cell has it.</summary>
     private IEnumerable<GateVerdict> Check(SurveyRow row) =>
         (
-            Measure == SurveyMeasure.LostWork
-                ? CheckLostWork(row)
-                : row
-                    .Cells.Where(cell => (Workload ?? cell.Workload) == cell.Workload && HasMeasure(cell))
-                    .Select(Check)
+            Metric is { } metric ? [CheckMetric(row, metric)]
+            : Measure == SurveyMeasure.LostWork ? CheckLostWork(row)
+            : row
+                .Cells.Where(cell => (Workload ?? cell.Workload) == cell.Workload && HasMeasure(cell))
+                .Select(Check)
         ).DefaultIfEmpty(new GateVerdict(Judgement.Unknown, $"nothing was measured for '{Text}'"));
+
+    private GateVerdict CheckMetric(SurveyRow row, SurveyMetric metric)
+    {
+        if (row.MetricNamed(metric.Measure.Name) is not { } values)
+        {
+            return new(Judgement.Held, "");
+        }
+
+        bool?[] broken =
+        [
+            .. values
+                .Runs.Select(run =>
+                    run.Value is { } value ? metric.Bound.IsBrokenBy(value, Limit) : (bool?)null
+                )
+                .Distinct(),
+        ];
+        string reason = $"{metric.Measure.Name} {values.Text}";
+        return broken switch
+        {
+            [true] when row.Cells.All(cell => cell.Certainty != Certainty.Suspect) => new(
+                Judgement.Failed,
+                reason
+            ),
+            [false] when row.Cells.All(cell => cell.Certainty == Certainty.Measured) => new(
+                Judgement.Held,
+                ""
+            ),
+            [null, ..] => new(Judgement.Unknown, $"{reason}. {values.Runs[0].WhyMissing}"),
+            _ => new(Judgement.Unknown, $"{reason}, but a workload's results are uncertain"),
+        };
+    }
 
     private GateVerdict[] CheckLostWork(SurveyRow row) =>
         row.LostWork.Select(one => Check(one.Count, one.IsComplete)).Distinct().ToList() switch

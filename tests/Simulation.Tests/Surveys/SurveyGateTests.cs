@@ -28,6 +28,23 @@ public sealed class SurveyGateTests
             ).Exit
         );
 
+    [Theory]
+    [InlineData("orders:down", "availability < 95%", 1)]
+    [InlineData("orders:down", "availability{workload=product} < 95%", 0)]
+    [InlineData("orders:down", "error_rate(checkout) > 95%", 1)]
+    [InlineData("orders:slow", "p99(latency) > 100ms", 1)]
+    [InlineData("orders:slow", "p99(latency) > 1s", 0)]
+    [InlineData("orders:slow", "p50(latency, workload=checkout) > 100ms", 1)]
+    [InlineData("orders:down", "throughput(checkout) < 1/s", 1)]
+    [InlineData("orders:down", "throughput(product) < 1/s", 0)]
+    [InlineData("orders:down", "p50(latency, workload=checkout) > 1s", 2)]
+    [InlineData("orders:down", "rto > 3s", 1)]
+    [InlineData("orders:down", "rto > 20s", 0)]
+    [InlineData("orders:down", "throughput < 1s", 64)]
+    [InlineData("orders:down", "thruput < 1/s", 64)]
+    public void A_rule_takes_the_metrics_of_expectations(string fault, string rule, int exit) =>
+        Assert.Equal(exit, Survey(Shop, "--fault", fault, "--fail-on", rule).Exit);
+
     [Fact]
     public void A_workload_that_only_reads_is_no_evidence_that_writes_survive()
     {

@@ -1,0 +1,101 @@
+using System.Globalization;
+using Simulation.Cli.Invocation;
+using Simulation.Kernel.Metrics;
+using Simulation.Reports;
+using Simulation.Reports.Designs;
+using Simulation.Scenarios.Expectations;
+using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Measuring;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Cli.Comparisons;
+
+/// <summary>Resolves the metrics and limits of both <c>--fail-on</c> flags as <c>expect</c> does.</summary>
+internal static class GateMetrics
+{
+    /// <summary>The equivalent expression of each standard metric, with a placeholder for the workload.</summary>
+    public static IReadOnlyList<(Measure Measure, string Expression)> StandardExpressions { get; } =
+    [
+        (Measure.Availability, "availability{workload=?}"),
+        (Measure.Throughput, "throughput{workload=?}"),
+        (Measure.LatencyP50, "p50(latency{workload=?})"),
+        (Measure.LatencyP99, "p99(latency{workload=?})"),
+        (Measure.StaleReads, "stale_reads{workload=?} / count(staleness{workload=?})"),
+        (Measure.LostWrites, "lost_writes{workload=?}"),
+        (Measure.Aborts, "aborted{workload=?}"),
+        (Measure.Messages, "messages_sent / operations"),
+    ];
+
+    private static readonly string[] HigherIsBetter = ["availability", "throughput"];
+    private static readonly string[] WithoutDirection = ["operations", "keys_moved"];
+
+    /// <summary>Returns the expression for a short name such as <c>p50</c>, and any other text unchanged.</summary>
+    public static string ExpressionOf(string name) =>
+        name == "errors"
+            ? "error_rate"
+            : StandardExpressions
+                .Where(one => one.Measure.Name == name)
+                .Select(one => one.Expression.Replace("{workload=?}", "", StringComparison.Ordinal))
+                .FirstOrDefault(name);
+
+    /// <summary>Returns a rule's limit in the unit of a metric's values.</summary>
+    /// <exception cref="CommandFailure">The limit is malformed or has another unit.</exception>
+    public static double LimitOf(MetricBound bound, Measure measure)
+    {
+        ParsedExpectation Parse(MetricUnit unit) =>
+            ExpectationParser.Parse(
+                $"metric > {bound.Limit}",
+                new MetricVocabulary
+                {
+                    Metrics = [new("metric", [], unit, "", IsDistribution: false, [])],
+                    Models = [],
+                    Events = [],
+                    Workloads = [],
+                }
+            );
+
+        ParsedExpectation usual = Parse(measure.Units.Usual);
+        Expectation? parsed =
+            usual.Expectation ?? (measure.Units.Other is { } other ? Parse(other).Expectation : null);
+        return parsed is Expectation.Compare { Limit: var limit }
+            ? (double)(limit.Numerator / limit.Denominator)
+            : throw Refuse(
+                bound,
+                $"{usual.Problems[0].Message}; {usual.Problems[0].Suggestion}".TrimEnd(';', ' ')
+            );
+    }
+
+    private static CommandFailure Refuse(MetricBound bound, string reason) =>
+        new(ExitCode.WrongCommand, $"--fail-on '{bound}': {reason}");
+
+    /// <summary>Returns the name, direction, unit and format of a parsed metric.</summary>
+    public static Measure MeasureOf(MetricRequest selected, Expectation.Compare metric)
+    {
+        MetricUnit unit = metric.Limit.Unit;
+        string name = metric.Metric.Metric;
+        bool isBuiltIn = MetricCatalog.Find(name) is not null;
+        bool countsSamples =
+            metric.Metric.Aggregate is Aggregate.Count or Aggregate.Rate
+            && MetricCatalog.Find(name) is not { IsDistribution: false };
+        return new Measure($"{selected}", HigherIsBetter.Contains(name), value => Show(unit, value))
+        {
+            HasDirection =
+                metric.Divisor is null
+                && !countsSamples
+                && (isBuiltIn ? !WithoutDirection.Contains(name) : unit == MetricUnit.Duration),
+            Units = (unit, metric.Divisor is null ? null : MetricUnit.Ratio),
+            Most = unit == MetricUnit.Ratio && name != "budget_used" ? 1 : double.PositiveInfinity,
+        };
+    }
+
+    private static string Show(MetricUnit unit, double value) =>
+        unit switch
+        {
+            MetricUnit.Duration => Measure.LatencyP99.Show(value),
+            MetricUnit.Ratio => Measure.Availability.Show(value),
+            MetricUnit.Bytes => Measure.MessageBytes.Show(value),
+            MetricUnit.Money => Figures.Amount(new((long)value)),
+            _ => value.ToString(Math.Abs(value) < 10 ? "0.###" : "#,0.#", CultureInfo.InvariantCulture)
+                + (unit == MetricUnit.Rate ? "/s" : ""),
+        };
+}

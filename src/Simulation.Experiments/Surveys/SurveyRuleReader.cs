@@ -1,0 +1,139 @@
+using Simulation.Cli.Comparisons;
+using Simulation.Cli.Invocation;
+using Simulation.Cli.Lab;
+using Simulation.Reports;
+using Simulation.Reports.Designs;
+using Simulation.Reports.Surveys;
+using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Measuring;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Cli.Surveys;
+
+/// <summary>Reads a survey's rules, which name a column of its table or any metric of <c>expect</c>.</summary>
+internal static class SurveyRuleReader
+{
+    /// <summary>Rejects a rule that is invalid in every scenario.</summary>
+    public static void CheckForm(string text)
+    {
+        if (SurveyRule.Parse(text) is null && MetricBound.Parse(text) is null)
+        {
+            throw Malformed(text);
+        }
+    }
+
+    /// <summary>Resolves a rule that has passed <see cref="CheckForm"/>.</summary>
+    /// <exception cref="CommandFailure">The rule is valid in no cell.</exception>
+    public static SurveyRule Read(string text, IReadOnlyList<SurveyPlan> plans)
+    {
+        string[] known =
+        [
+            .. plans
+                .SelectMany(plan => plan.Cell.Workloads)
+                .Select(one => one.Name)
+                .Distinct(StringComparer.Ordinal),
+        ];
+        SurveyRule? column = SurveyRule.Parse(text);
+        if (
+            column is not null
+            && (column.Workload is null || known.Contains(column.Workload, StringComparer.Ordinal))
+        )
+        {
+            return column;
+        }
+
+        string? problem = null;
+        if (MetricBound.Parse(text) is { } bound)
+        {
+            MetricRequest request = new(GateMetrics.ExpressionOf(bound.Metric));
+            foreach (
+                PlannedMetric planned in plans.Select(plan =>
+                    plan.Cell.Measuring([request]).RequestedMetrics[0]
+                )
+            )
+            {
+                if (planned.Planned?.Expectation is Expectation.Compare metric)
+                {
+                    return RuleOf(text.Trim(), bound, GateMetrics.MeasureOf(request, metric), metric);
+                }
+
+                problem ??= planned.Problem;
+            }
+        }
+
+        throw column is null
+            ? Malformed(text, problem)
+            : new CommandFailure(
+                ExitCode.WrongCommand,
+                $"--fail-on names the unknown workload '{column.Workload}'; the scenario has "
+                    + string.Join(", ", known.DefaultIfEmpty("none"))
+            );
+    }
+
+    /// <summary>Returns a source whose runs also measure the metrics that rules add.</summary>
+    public static ScenarioSource Measuring(
+        ScenarioSource source,
+        IEnumerable<SurveyRule> rules,
+        IReadOnlyList<SurveyPlan> plans
+    ) =>
+        source with
+        {
+            Metrics =
+            [
+                .. rules
+                    .Select(rule => rule.Metric)
+                    .OfType<SurveyMetric>()
+                    .SelectMany(metric => plans.Select(plan => RequestOf(metric, plan.Schedule)))
+                    .Distinct(),
+            ],
+        };
+
+    /// <summary>Returns the request that measures a rule's metric in the runs of a schedule.</summary>
+    public static MetricRequest RequestOf(SurveyMetric metric, SurveySchedule schedule) =>
+        new(metric.Measure.Name, metric.IsOfRequests ? $"{schedule.Start}..{schedule.End}" : null);
+
+    /// <summary>A metric that the table already shows is judged by that column, with its rules for evidence.</summary>
+    private static SurveyRule RuleOf(
+        string text,
+        MetricBound bound,
+        Measure measure,
+        Expectation.Compare metric
+    )
+    {
+        double limit = GateMetrics.LimitOf(bound, measure);
+        MetricCall call = metric.Metric;
+        (SurveyMeasure Measure, double Limit)? column = (call.Aggregate, call.Metric, bound.IsUpper) switch
+        {
+            _ when metric.Divisor is not null || call.Filters is not ([] or [("workload", _)]) => null,
+            (null, "error_rate", true) => (SurveyMeasure.Errors, limit),
+            (null, "availability", false) => (SurveyMeasure.Errors, Math.Round(1 - limit, 12)),
+            (Aggregate.P99, "latency", true) => (SurveyMeasure.Latency, limit),
+            (null, "lost_writes", true) => (SurveyMeasure.LostWrites, limit),
+            _ => null,
+        };
+        bool isOfRequests =
+            MetricCatalog.Find(call.Metric)?.FilterKeys.Contains("op", StringComparer.Ordinal) == true;
+        return column switch
+        {
+            (SurveyMeasure.Errors, >= 1) or (SurveyMeasure.Latency, 0) or (_, < 0) => throw Malformed(text),
+            { } shown => new(
+                text,
+                shown.Measure,
+                call.Filters is [var only] ? only.Value : null,
+                shown.Limit
+            ),
+            null => new(text, SurveyMeasure.Metric, null, limit)
+            {
+                Metric = new(measure, bound, isOfRequests),
+            },
+        };
+    }
+
+    private static CommandFailure Malformed(string text, string? problem = null) =>
+        new(
+            ExitCode.WrongCommand,
+            (problem is null ? "" : problem + "\n")
+                + $"--fail-on takes a rule such as {SurveyRule.Examples}, not '{text}'"
+        );
+}
