@@ -2,6 +2,7 @@ using System.Globalization;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Yaml;
+using Simulation.Testing;
 
 namespace Simulation.Tests.Releases;
 
@@ -9,8 +10,9 @@ namespace Simulation.Tests.Releases;
 [Landing(LandingStage.Promises)]
 public sealed class ReleasedScenarioTests
 {
-    /// <summary>The values that the releases' own executables refuse as the only <c>--set</c>.</summary>
-    private static readonly string[] RefusedByRelease = [];
+    private static readonly string[] RefusedByRelease = File.ReadAllLines(
+        Repository.PathOf("tests", "data", "releases", "refused-values.txt")
+    );
 
     public static TheoryData<string> Scenarios => [.. Release.SubjectsOf("scenario")];
 

@@ -6,6 +6,7 @@ using static Simulation.Tests.Surveys.SurveyScenarios;
 
 namespace Simulation.Tests.Surveys;
 
+[Landing(LandingStage.Contracts)]
 public sealed class SurveyRecoveryTests
 {
     private const string Patroni = """
