@@ -24,7 +24,7 @@ public sealed class SentinelTests
             )
             .MustReplace("duration: 40s", "duration: 14s")
             .MustReplace("at: 8s, for: 15s", "at: 3s, for: 8s")
-            .MustReplace("election-timeout: 5s", "election-timeout: 2s")
+            .MustReplace("milliseconds: 5000", "milliseconds: 2000")
             .MustReplace("milliseconds=5000", "milliseconds=2000")
             .MustReplace("count: 20000", "count: 2000")
             .MustReplace(Cut, fault);
