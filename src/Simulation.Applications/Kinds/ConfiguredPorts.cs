@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Simulation.Applications.Kinds;
 
-/// <summary>Finds the ports on which a scenario tells an application to listen.</summary>
+/// <summary>Finds the ports that a scenario configures for an application.</summary>
 internal static class ConfiguredPorts
 {
     private static readonly string[] HostPrefixes = ["", "ASPNETCORE_", "DOTNET_"];

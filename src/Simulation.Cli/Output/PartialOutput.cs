@@ -23,7 +23,7 @@ internal static class PartialOutput
     public static string WriteScenario(Shell shell, string path, string yaml, bool isPartial) =>
         Write(shell, path, yaml, isPartial ? $"# {Marker}\n" : null);
 
-    /// <summary>Returns the path for a partial result, and tells the user if it is not the usual one.</summary>
+    /// <summary>Returns the path for a partial result, and prints it if it is not the usual one.</summary>
     /// <param name="isComplete">Returns whether the text of an existing file is a complete result.</param>
     public static string ChoosePath(Shell shell, string path, Func<string, bool> isComplete)
     {

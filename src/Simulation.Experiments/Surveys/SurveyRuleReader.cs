@@ -93,7 +93,7 @@ internal static class SurveyRuleReader
     public static MetricRequest RequestOf(SurveyMetric metric, SurveySchedule schedule) =>
         new(metric.Measure.Name, metric.IsOfRequests ? $"{schedule.Start}..{schedule.End}" : null);
 
-    /// <summary>A metric that the table already shows is judged by that column, with its rules for evidence.</summary>
+    /// <summary>A metric that the table shows is checked by that column, with its rules for evidence.</summary>
     private static SurveyRule RuleOf(
         string text,
         MetricBound bound,

@@ -41,7 +41,7 @@ internal sealed class ServiceModel(string name, string label)
     /// <summary>Whether the service holds data, but is modelled as if any replica served any request.</summary>
     public bool HasUnmodelledState { get; set; }
 
-    /// <summary>The name of the deployment or service whose replicas this store stands for, or null.</summary>
+    /// <summary>The name of the deployment or service whose replicas this store represents, or null.</summary>
     public string? Alias { get; set; }
 
     /// <summary>The <c>db.system.name</c> of the calls to the service, in lowercase, or null.</summary>

@@ -139,6 +139,6 @@ public enum AssumptionMark
     /// <summary>The component shares its servers with others, as the topics of one broker do.</summary>
     PartOf,
 
-    /// <summary>The component stands for something with another name, which also selects its faults.</summary>
+    /// <summary>The component represents something with another name, which also selects its faults.</summary>
     Alias,
 }
