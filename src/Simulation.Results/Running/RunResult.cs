@@ -237,6 +237,19 @@ public sealed record FaultOutcome(
     /// <summary>The total number of items affected, such as messages, nodes or records.</summary>
     public long Touched { get; init; }
 
+    /// <summary>Whether the fault took place.</summary>
+    internal FaultStatus Status { get; init; } =
+        TouchedNothing ? FaultStatus.NotApplied : FaultStatus.Applied;
+
+    /// <summary>Why the fault was not applied or is unfinished, as a lower-case clause. Otherwise empty.</summary>
+    internal string Reason { get; init; } = "";
+
+    /// <summary>The change that would make the fault take place, as a lower-case imperative, or empty.</summary>
+    internal string Remedy { get; init; } = "";
+
+    /// <summary>The events and metrics by which an expectation can test that the fault's action has ended.</summary>
+    internal IReadOnlyList<string> CompletionNames { get; init; } = [];
+
     /// <summary>
     /// Returns whether the fault was active at any time in an interval, including both ends.
     /// </summary>
