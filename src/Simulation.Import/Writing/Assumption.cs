@@ -154,7 +154,7 @@ internal sealed record Assumption(string Id, string Reason, string? Effect = nul
     public static readonly Assumption Procedures = new("S11", "Stored procedures and scripts write.");
     public static readonly Assumption StoreAlias = new(
         "S12",
-        "A store stands for the pods or instances that run it.",
+        "A store represents the pods or instances that run it.",
         Marks: "alias"
     );
 

@@ -198,7 +198,7 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
     /// <summary>The ids of the assumptions in parentheses, or an empty string.</summary>
     public string AssumptionIds => Assumptions.Count == 0 ? "" : $"({string.Join(',', Assumptions)})";
 
-    /// <summary>Returns the recovery of one run that the table shows and a gate judges.</summary>
+    /// <summary>Returns the recovery of one run that the table shows and a gate checks.</summary>
     public SurveyRecovery? ShownRecoveryOf(WorkloadEffect effect) =>
         RecoversEarly ? effect.EarlyRecovery ?? effect.Recovery : effect.Recovery;
 

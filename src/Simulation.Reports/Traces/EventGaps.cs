@@ -34,7 +34,7 @@ internal sealed class EventGaps
         }
     }
 
-    /// <summary>Returns a sentence that tells the user which events are stored.</summary>
+    /// <summary>Returns a sentence that describes the stored events.</summary>
     public string Describe()
     {
         List<string> parts = _start > SimTime.Zero ? [$"all events before {Format(_start)}"] : [];
