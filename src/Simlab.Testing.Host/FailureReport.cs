@@ -47,7 +47,7 @@ internal sealed class FailureReport(HostRequest request, TrialRunner runner)
         SimTime? moment = FailureSignature.MomentOf(result);
         Section(
             $"First failure: {trial.Label}{(moment is { } at ? $", at {FaultText.Format(at)}" : "")}",
-            Verdicts(result)
+            Verdicts(EvidenceRule.WithEvidenceAssumed(result))
         );
         AppendFaults(reply);
         AppendOutput(result, moment);

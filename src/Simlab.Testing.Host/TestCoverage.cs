@@ -2,6 +2,7 @@ using Simulation.Applications.Kinds;
 using Simulation.Applications.Servers;
 using Simulation.Applications.Workers;
 using Simulation.Kernel.Time;
+using Simulation.Reports;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
@@ -18,9 +19,11 @@ internal sealed class TestCoverage(bool hasBody)
     private readonly HashSet<string> _startedFaults = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _warnings = new(StringComparer.Ordinal);
     private readonly SweepCoverage _swarmCoverage = new();
+    private readonly SortedDictionary<int, (string Design, Dictionary<string, string> Untested)> _trials = [];
     private ScenarioCell? _cell;
     private SimTime _lastReturn;
     private bool _hasAssertion;
+    private bool _hasUnknownTrial;
 
     /// <summary>The warnings that an application was not fully tested.</summary>
     public IEnumerable<string> Warnings => _warnings;
@@ -34,6 +37,11 @@ internal sealed class TestCoverage(bool hasBody)
         RunResult result = reply.Result;
         _cell = cell;
         _hasAssertion |= HasAssertion(cell, result);
+        _hasUnknownTrial |= Verdicts.Exit([result]) == ExitCode.Unknown;
+        _trials[trial] = (
+            string.Concat(cell.Cell.Select(one => $" {one.Key}={one.Value}")),
+            EvidenceRule.UntestedIn(result)
+        );
         _warnings.UnionWith(
             result
                 .Expectations.Where(one => one is { IsOfComponent: true, IsWarning: true })
@@ -58,7 +66,20 @@ internal sealed class TestCoverage(bool hasBody)
 
     /// <summary>Returns why the trials are not evidence for a pass, or null if they are.</summary>
     /// <param name="isOneSeed">Whether the user has chosen one seed, which a swarm may leave without faults.</param>
-    public string? FindGap(bool isOneSeed)
+    public string? FindGap(bool isOneSeed) =>
+        FindGapInTest(isOneSeed) ?? (isOneSeed && !_hasUnknownTrial ? null : FindNeverTested());
+
+    private string? FindNeverTested() =>
+        _trials
+            .Values.GroupBy(trial => trial.Design, trial => trial.Untested, StringComparer.Ordinal)
+            .Select(design =>
+                EvidenceRule.FindNeverTested([.. design]) is var (claim, because)
+                    ? $"The result is unknown, because no{design.Key} run shows that {claim}. {because}"
+                    : null
+            )
+            .FirstOrDefault(message => message is not null);
+
+    private string? FindGapInTest(bool isOneSeed)
     {
         if (!hasBody)
         {

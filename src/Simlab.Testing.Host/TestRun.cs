@@ -91,6 +91,10 @@ internal sealed class TestRun(HostRequest request, TrialRunner runner)
         return _coverage.FindGap(isOneSeed: onlySeed is not null);
     }
 
+    /// <summary>Returns whether a trial passed. <see cref="TestCoverage"/> checks the evidence of all trials.</summary>
+    private static bool HasPassed(RunReply reply) =>
+        Verdicts.Exit([EvidenceRule.WithEvidenceAssumed(reply.Result)]) == ExitCode.Held;
+
     private static void Warn(string message) => Console.Error.WriteLine("simlab: warning: " + message);
 
     private static ulong? ReadSeedVariable()
@@ -146,7 +150,7 @@ internal sealed class TestRun(HostRequest request, TrialRunner runner)
     {
         RunReply reply = runner.Run(item.Trial);
         CheckUsage(reply);
-        bool hasPassed = Verdicts.Exit([reply.Result]) == ExitCode.Held;
+        bool hasPassed = HasPassed(reply);
         if (
             !reply.IsAborted
             && reply.TestFiles?.GetValueOrDefault(BodyProtocol.Scenario) is { } text
@@ -203,7 +207,7 @@ internal sealed class TestRun(HostRequest request, TrialRunner runner)
             },
             checksRepeat: true
         );
-        if (Verdicts.Exit([reply.Result]) != ExitCode.Held)
+        if (!HasPassed(reply))
         {
             failure = reply;
         }

@@ -74,6 +74,10 @@ public sealed record TrialReach(string[] Injected, string[] InForce, string[] Ha
     /// </summary>
     public string? StatesAtFaults { get; init; }
 
+    /// <summary>The faults and checks for which the trial has no evidence, each with the reason. Null if none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Dictionary<string, string>? Untested { get; init; }
+
     /// <summary>An upper bound on the serialized size.</summary>
     [JsonIgnore]
     internal int BytesMax =>
@@ -83,6 +87,7 @@ public sealed record TrialReach(string[] Injected, string[] InForce, string[] Ha
             * (
                 Coverage.Length
                 + (StatesAtFaults?.Length ?? 0)
+                + (Untested?.Sum(one => one.Key.Length + one.Value.Length + 4) ?? 0)
                 + new[] { Injected, InForce, Happened, Affected, States, MissedStates }.Sum(all =>
                     all?.Sum(one => one.Length + 1) ?? 0
                 )

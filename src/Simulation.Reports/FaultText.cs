@@ -6,6 +6,15 @@ namespace Simulation.Reports;
 /// <summary>Formats faults for display.</summary>
 internal static class FaultText
 {
+    /// <summary>Returns whether a fault was <c>applied</c>, <c>not applied</c> or <c>unfinished</c>.</summary>
+    internal static string StatusOf(FaultOutcome fault) =>
+        fault.Status switch
+        {
+            FaultStatus.Applied => "applied",
+            FaultStatus.Unfinished => "unfinished",
+            _ => "not applied",
+        };
+
     private const int ClientNamesMax = 2;
 
     /// <summary>Returns the interval in which the fault was active. An open interval ends with the run.</summary>

@@ -21,15 +21,54 @@ public static class Verdicts
             return ExitCode.NotDeterministic;
         }
 
-        bool expects = runs.Any(run => run.Expectations.Any(expectation => !expectation.IsOfComponent));
-        if (HasJudgement(runs, Judgement.Failed, models: !expects))
-        {
-            return ExitCode.Failed;
-        }
-
-        return HasJudgement(runs, Judgement.Unknown, models: true) || NothingMeasured(runs)
-            ? ExitCode.Unknown
+        Judgement[] verdicts =
+        [
+            .. ChecksOf(runs)
+                .SelectMany(checks => checks)
+                .Where(one => !one.IsWarning)
+                .Select(one => one.Judgement),
+        ];
+        return verdicts.Contains(Judgement.Failed) ? ExitCode.Failed
+            : verdicts.Contains(Judgement.Unknown) || runs.Count == 0 ? ExitCode.Unknown
             : ExitCode.Held;
+    }
+
+    /// <summary>
+    /// Returns everything that decides the exit code, for each run in order. These are its expectations, followed by
+    /// its other checks that did not pass. Every output format lists these, so that none disagrees with the exit code.
+    /// </summary>
+    internal static IEnumerable<IReadOnlyList<ExpectationOutcome>> ChecksOf(IReadOnlyList<RunResult> runs)
+    {
+        bool expects = runs.Any(run => run.Expectations.Any(expectation => !expectation.IsOfComponent));
+        bool isEmpty = NothingMeasured(runs);
+        foreach (RunResult run in runs)
+        {
+            List<ExpectationOutcome> checks =
+            [
+                .. run.Expectations,
+                .. EvidenceRule.Obstacles(run),
+                .. from model in run.Models
+                where
+                    !model.IsWarning
+                    && (
+                        model.Judgement == Judgement.Unknown
+                        || (model.Judgement == Judgement.Failed && !expects)
+                    )
+                select model.ToExpectation() into check
+                where !run.Expectations.Any(expectation => Covers(expectation, check))
+                select check,
+            ];
+            if (isEmpty && checks.TrueForAll(one => one.IsWarning || one.Judgement == Judgement.Held))
+            {
+                const string Because =
+                    "No operation was sent. Add a workload, or raise its rate or the duration.";
+                checks.Add(
+                    new("the run measures something", "", 0, false, Judgement.Unknown, "", Because, At: null)
+                );
+            }
+
+            yield return checks;
+        }
     }
 
     /// <summary>Describes an exit code.</summary>
@@ -70,16 +109,16 @@ public static class Verdicts
             : Meaning(
                 exit,
                 exit == ExitCode.Failed
-                    ? HasJudgement(runs, Judgement.Failed, models: false)
+                    ? expectations.Exists(one => one is { IsWarning: false, Judgement: Judgement.Failed })
                     : expectations.Count > 0
             );
     }
 
-    private static bool HasJudgement(IReadOnlyList<RunResult> runs, Judgement judgement, bool models) =>
-        runs.Any(run =>
-            run.Expectations.Any(expectation => !expectation.IsWarning && expectation.Judgement == judgement)
-            || (models && run.Models.Any(model => !model.IsWarning && model.Judgement == judgement))
-        );
+    /// <summary>Returns whether an expectation already reports the verdict on a model.</summary>
+    private static bool Covers(ExpectationOutcome expectation, ExpectationOutcome model) =>
+        !expectation.IsWarning
+        && expectation.Judgement == model.Judgement
+        && (expectation.That == model.That || expectation.Because == model.Because);
 
     /// <summary>
     /// Returns whether the workloads sent no operations, or there are no workloads and no expectation passed.

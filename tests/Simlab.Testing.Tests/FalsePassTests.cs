@@ -28,6 +28,27 @@ public sealed class FalsePassTests
     }
 
     [SlowFact]
+    public async Task Fault_that_is_not_applied_does_not_pass()
+    {
+        Task simulation = Simulate.Run(
+            1,
+            lab =>
+            {
+                lab.Node("server", () => Task.Delay(Timeout.Infinite));
+                lab.Faults.Inject(
+                    "crash",
+                    TimeSpan.FromSeconds(2),
+                    TimeSpan.FromSeconds(1),
+                    "roles: [leader]"
+                );
+                return Task.Delay(3000);
+            }
+        );
+
+        Assert.Contains("was not applied", await Failure.Of(simulation));
+    }
+
+    [SlowFact]
     public async Task Swarm_that_starts_no_fault_does_not_pass()
     {
         Task simulation = Simulate.Run(

@@ -71,7 +71,10 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
 
             reply = _deployed!.Host.IsolationProblem is { } problem
                 ? Aborted(cell, problem)
-                : new RunReply(new MissingEvidence(cell).ApplyTo(WithVerdicts(result)), _states);
+                : new RunReply(
+                    EvidenceRule.WithholdPasses(new MissingEvidence(cell).ApplyTo(WithVerdicts(result))),
+                    _states
+                );
         }
         catch (SimulationFailure failure) when (failure.InnerException is ApplicationBlockedException)
         {

@@ -221,7 +221,9 @@ internal sealed class CompareCommand : Command
                 ? ComparisonSet.AcrossInputs(inputs, parsed.GetValue(_baseline))
                 : ComparisonSet.ByKey(inputs[0].Runs, by, parsed.GetValue(_baseline));
             checks =
-                selection.Rules.Count == 0 ? [] : RegressionGate.Check(set, selection.Rules, rounds.Level);
+                selection.Rules.Count == 0
+                    ? RegressionGate.CheckPreconditions(set)
+                    : RegressionGate.Check(set, selection.Rules, rounds.Level);
         } while (!runner.Stop.IsStopped && rounds.TryAdvance(checks));
 
         if (files.Count > 0)

@@ -375,6 +375,7 @@ internal sealed class SweepCommand : Command
         ParseResult parsed
     )
     {
+        results = SweepEvidence.Apply(plan, results);
         bool isIncomplete = results.Recorded.Length < trials;
         SweepSummary summary = new(plan, results, _laboratory.Kinds, scenario.Runs);
         ExitCode exit =

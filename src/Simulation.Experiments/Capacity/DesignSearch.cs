@@ -12,13 +12,19 @@ namespace Simulation.Cli.Capacity;
 /// <summary>The part of a run's result that a capacity search needs.</summary>
 internal sealed record LoadSample(LoadOutcome Load, double EventsPerSecond, bool HasIdleFault)
 {
+    /// <summary>Why none of the run's faults was applied, or null.</summary>
+    public string? WhyNotApplied { get; private init; }
+
     /// <summary>Extracts the sample from a run that measured its load.</summary>
     public static LoadSample Of(RunResult run) =>
         new(
             run.Load!,
             run.EventCount / run.Duration.TotalSeconds,
             run.Faults is [.., { TouchedNothing: true }]
-        );
+        )
+        {
+            WhyNotApplied = EvidenceRule.WhyNoFaultWasApplied(run),
+        };
 }
 
 /// <summary>The capacity search of one design. The other designs do not affect its steps.</summary>
@@ -47,6 +53,7 @@ internal sealed class DesignSearch : ILoadSearch
     private LoadBracket _bracket;
     private RecoverySearch? _recovery;
     private string? _whyUnknown;
+    private string? _whyNotApplied;
     private bool _hasFaultEffect;
 
     /// <summary>The first point, while it waits for the run that measures the errors at a light load.</summary>
@@ -144,6 +151,7 @@ internal sealed class DesignSearch : ILoadSearch
             return;
         }
 
+        _whyNotApplied ??= samples.Select(sample => sample.WhyNotApplied).OfType<string>().FirstOrDefault();
         Vote(_bracket.Next()!.Value, samples);
         if (IdsOf(AssumptionMark.LowerBound) is { } ids && !samples[0].Load.Resources.Any(IsKnown))
         {
@@ -257,6 +265,10 @@ internal sealed class DesignSearch : ILoadSearch
         (_whyUnknown, _bracket.Low, _bracket.High) switch
         {
             ({ } reason, _, _) => (CapacityVerdict.Unknown, reason),
+            (_, not null, _) when _whyNotApplied is not null => (
+                CapacityVerdict.Unknown,
+                $"The fault {_options.Fault} was not applied: {_whyNotApplied}. Correct it, or omit --fault."
+            ),
             (_, { Requests: 0 }, null) when IsComplete && _options.Fault is { } fault => (
                 CapacityVerdict.Unknown,
                 $"No client sent a request under the fault {fault}. Use 'clients' to place some outside its reach."

@@ -38,6 +38,21 @@ internal static class RegressionGate
             select check,
         ];
 
+    /// <summary>Returns the checks of a comparison without rules: one for each design that missed a fault.</summary>
+    public static List<GateCheck> CheckPreconditions(ComparisonSet set) =>
+        [
+            .. from comparison in set.Comparisons
+            from design in comparison.Designs
+            let missed = DescribeMissedFault(design)
+            where missed is not null
+            select new GateCheck(
+                comparison.Title,
+                $"the faults take place in {design.Label}",
+                Judgement.Unknown,
+                missed
+            ),
+        ];
+
     /// <summary>Returns the exit code. A regression takes precedence over an unknown verdict.</summary>
     public static ExitCode ExitCodeOf(IReadOnlyList<GateCheck> checks) =>
         checks.Any(check => check.Judgement == Judgement.Failed) ? ExitCode.Failed
@@ -165,8 +180,26 @@ internal static class RegressionGate
     /// <summary>Returns why a design's value is no evidence for a pass, or null if it is.</summary>
     private static string? DescribeDoubt(Comparison comparison, string workload, ComparedValue value) =>
         DescribeOneSidedStop(comparison, value.Design)
+        ?? DescribeMissedFault(comparison, value.Design)
         ?? DescribeThinSample(value)
         ?? DescribeNoSuccess(comparison, workload, value.Design);
+
+    private static string? DescribeMissedFault(Comparison comparison, string label)
+    {
+        ComparedDesign design = comparison.Designs.First(one => one.Label == label);
+        return DescribeMissedFault(design)
+            ?? DescribeMissedFault(comparison.Designs.First(one => one.Label == comparison.Baseline))
+            ?? (
+                design.Runs.FirstOrDefault(run => run.UnconfirmedFault is not null) is { } stored
+                    ? $"fault {stored.UnconfirmedFault} had no effect in {label}. Run that scenario again."
+                    : null
+            );
+    }
+
+    private static string? DescribeMissedFault(ComparedDesign design) =>
+        design.Runs.FirstOrDefault(run => run.UnmetPrecondition is not null) is { } missed
+            ? $"{design.Label} was not tested with seed {missed.Seed}. {missed.UnmetPrecondition}"
+            : null;
 
     private static string? DescribeThinSample(ComparedValue value) =>
         value.ThinSample is { } sample ? $"only {sample.Text} in a run of {value.Design}" : null;

@@ -36,6 +36,9 @@ internal sealed record FaultMeasurement(
     /// <summary>The number of messages that still waited for delivery at the end of the run.</summary>
     private int PendingCount { get; init; }
 
+    /// <summary>Why the fault was not applied, or null if it was.</summary>
+    public string? WhyNotApplied { get; private init; }
+
     /// <summary>The background work that was not done, or null if the run had none.</summary>
     public LostWork? LostWork { get; private init; }
 
@@ -61,6 +64,7 @@ internal sealed record FaultMeasurement(
             ]
         )
         {
+            WhyNotApplied = EvidenceRule.WhyNoFaultWasApplied(run),
             Timelines =
             [
                 .. run.Workloads.Select(one => new RecoveryTimeline(

@@ -75,11 +75,15 @@ internal sealed class SurveyRows(
         }
 
         runs = [.. runs.Select(run => run.RelativeTo(baseline))];
-        if (runs[0].TouchedNothing)
+        if (runs[0] is { TouchedNothing: true } or { WhyNotApplied: not null })
         {
             return Row(fault, RowStatus.NoEffect, _cells.Unknown()) with
             {
-                Notes = ["the fault had no effect on its target"],
+                Notes =
+                [
+                    "the fault had no effect on its target"
+                        + (runs[0].WhyNotApplied is { } why ? $": {why}" : ""),
+                ],
             };
         }
 

@@ -14,6 +14,9 @@ internal static class TrialResults
     /// <summary>The stored signature of a trial in which no check failed, but one was unknown.</summary>
     public const string NoVerdict = "nobody can tell";
 
+    /// <summary>The stored signature of a trial that passes if other trials test what it did not.</summary>
+    public const string NoEvidence = "no evidence in this trial";
+
     /// <summary>Returns the result of a trial that ran to completion.</summary>
     /// <param name="trial">The trial number.</param>
     /// <param name="run">The run's result.</param>
@@ -40,13 +43,19 @@ internal static class TrialResults
             ExitCode.Failed => TrialVerdict.Failed,
             _ => TrialVerdict.Unknown,
         };
+        RunResult assumed = EvidenceRule.WithEvidenceAssumed(run);
+        bool needsOnlyEvidence = verdict == TrialVerdict.Unknown && Verdicts.Exit([assumed]) == ExitCode.Held;
         return new TrialResult(
             trial,
             verdict,
             run.Id,
             Figures.Hash(run.Fingerprint),
-            verdict == TrialVerdict.Held ? "" : signature?.ToString() ?? NoVerdict,
-            verdict == TrialVerdict.Held ? DescribeWarning(run) : DescribeFailure(run),
+            verdict == TrialVerdict.Held ? ""
+                : needsOnlyEvidence ? NoEvidence
+                : signature?.ToString() ?? NoVerdict,
+            verdict == TrialVerdict.Held
+                ? DescribeWarning(run)
+                : DescribeFailure(needsOnlyEvidence ? run : assumed),
             run.EventCount
         )
         {
@@ -81,6 +90,7 @@ internal static class TrialResults
             States = [.. covered.States],
             MissedStates = [.. covered.MissedStates],
             StatesAtFaults = RunCoverage.Write(coverage.StatesAtFaults),
+            Untested = EvidenceRule.UntestedIn(run) is { Count: > 0 } untested ? untested : null,
         };
     }
 
@@ -92,9 +102,11 @@ internal static class TrialResults
                 ?? "";
 
     private static string DescribeFailure(RunResult run) =>
-        run
-            .Expectations.Where(one => one is { Judgement: not Judgement.Held, IsWarning: false })
-            .Select(one => one.Because)
-            .Concat(run.Models.Where(one => one.Judgement != Judgement.Held).Select(one => one.Because))
-            .FirstOrDefault("");
+        Verdicts
+            .ChecksOf([run])
+            .Single()
+            .Where(one => one is { Judgement: not Judgement.Held, IsWarning: false })
+            .MinBy(one => one.Judgement)
+            ?.Because
+        ?? "";
 }

@@ -33,6 +33,12 @@ public sealed record PlannedFault(
     /// The trigger that starts the fault at or after <see cref="At"/>, or null to start exactly at that time.
     /// </summary>
     public FaultTrigger? Upon { get; init; }
+
+    /// <summary>Whether a run can pass although the fault did not take place.</summary>
+    internal bool IsOptional { get; init; }
+
+    /// <summary>The one-based line of the fault in its scenario, or 0.</summary>
+    internal int Line { get; init; }
 }
 
 /// <summary>Runs a <see cref="PlannedFault"/> and records when it was active and what it affected.</summary>

@@ -54,6 +54,12 @@ public sealed record FaultOptions : IValidatedOptions
     )]
     public SimDuration Jitter { get; init; }
 
+    [Option(
+        "Whether the run can pass although the fault was not applied, or its action did not finish. Otherwise the "
+            + "verdict is then unknown."
+    )]
+    public bool Optional { get; init; }
+
     /// <inheritdoc/>
     public IEnumerable<(string Key, string Message)> Validate()
     {

@@ -22,6 +22,10 @@ internal static class SwarmExpansion
 
     private const string BlockKey = "swarm";
 
+    /// <summary>Returns whether a fault has an id that a swarm gives to faults of its kind.</summary>
+    public static bool IsDrawn(string id, string kind) =>
+        id.StartsWith(IdPrefix + kind, StringComparison.Ordinal);
+
     /// <summary>Adds a <c>swarm:</c> block if the scenario has none.</summary>
     /// <param name="root">The scenario.</param>
     /// <param name="version">The version of the draw that replaces the block's own, or null.</param>

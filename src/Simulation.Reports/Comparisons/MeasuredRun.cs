@@ -36,6 +36,12 @@ public sealed record MeasuredRun
     /// <summary>The measured value of each workload and metric.</summary>
     public required IReadOnlyList<(string Workload, Measure Measure, double Value)> Values { get; init; }
 
+    /// <summary>Why a fault of the run did not take place and what to do about it, or null if all did.</summary>
+    internal string? UnmetPrecondition { get; init; }
+
+    /// <summary>A written fault without effect in a stored run that predates fault statuses, or null.</summary>
+    internal string? UnconfirmedFault { get; init; }
+
     /// <summary>The names of the workloads.</summary>
     internal IReadOnlyList<string> Workloads { get; init; } = [];
 
@@ -103,19 +109,14 @@ public sealed record MeasuredRun
             FaultFingerprint = run.TryGetProperty("fault_fingerprint", out JsonElement faults)
                 ? faults.GetString()!
                 : "",
-            Faults =
-            [
-                .. run.GetProperty("faults")
-                    .EnumerateArray()
-                    .Select(fault => new MeasuredFault(
-                        ReadString(fault, "id"),
-                        ReadString(fault, "effect"),
-                        !fault.GetProperty("touched_nothing").GetBoolean()
-                    )),
-            ],
+            Faults = [.. run.GetProperty("faults").EnumerateArray().Select(FaultOf)],
             StoppedBecause = run.TryGetProperty("stopped_because", out JsonElement stop)
                 ? stop.GetString()
                 : null,
+            UnmetPrecondition = run.TryGetProperty("unmet_preconditions", out JsonElement unmet)
+                ? ReadString(unmet[0], "because")
+                : null,
+            UnconfirmedFault = UnconfirmedFaultOf(run),
             Values = values,
             Failures = FailuresOf(run, workloads),
             Samples =
@@ -133,6 +134,23 @@ public sealed record MeasuredRun
             ],
         };
     }
+
+    private static MeasuredFault FaultOf(JsonElement fault) =>
+        new(
+            ReadString(fault, "id"),
+            ReadString(fault, "effect"),
+            !fault.GetProperty("touched_nothing").GetBoolean()
+        );
+
+    private static string? UnconfirmedFaultOf(JsonElement run) =>
+        run.GetProperty("faults")
+            .EnumerateArray()
+            .Where(fault => !fault.TryGetProperty("status", out _))
+            .Select(FaultOf)
+            .FirstOrDefault(fault =>
+                !fault.HasTouched && !fault.Id.StartsWith("swarm-", StringComparison.Ordinal)
+            )
+            ?.Id;
 
     private static List<(string Cause, int Failed)>? FailuresOf(
         JsonElement run,

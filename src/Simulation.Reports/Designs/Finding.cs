@@ -15,24 +15,33 @@ public sealed record Finding(
 )
 {
     /// <summary>
-    /// Returns all failed and unknown expectations, in file order and then by design, followed by undecided
-    /// model checks.
+    /// Returns all failed and unknown expectations, in file order and then by design, followed by the other checks
+    /// that did not pass. A fault that did not take place is listed instead of the passes that it made unknown.
     /// </summary>
     public static IReadOnlyList<Finding> Of(Report report)
     {
-        List<Finding> findings = [];
-        foreach (ExpectationKey key in Keys(report))
-        {
-            foreach (Design design in report.Designs)
-            {
-                findings.AddRange(Of(design, key));
-            }
-        }
-
-        findings.AddRange([
-            .. report.Designs.SelectMany(UndecidedFindings).Where(model => !findings.Exists(model.Repeats)),
-        ]);
-        return findings;
+        var open = (
+            from one in report.Checks
+            from check in one.Checks
+            where check.Judgement != Judgement.Held && !EvidenceRule.IsWithheld(one.Run, check)
+            select (one.Run, Check: check)
+        ).ToLookup(one => ExpectationKey.Of(one.Check));
+        return
+        [
+            .. from key in Keys(report).Union(open.Select(same => same.Key))
+            let checksOfRun = open[key].ToLookup(one => (object)one.Run, ReferenceEqualityComparer.Instance)
+            from design in report.Designs
+            from same in design
+                .Runs.SelectMany(run => checksOfRun[run])
+                .GroupBy(one => one.Check.Judgement)
+                .OrderBy(same => same.Key)
+            select new Finding(
+                design.Title,
+                same.First().Run,
+                same.First().Check,
+                [.. same.Skip(1).Select(one => one.Run.Seed)]
+            ),
+        ];
     }
 
     /// <summary>Returns the distinct expectations in file order.</summary>
@@ -82,54 +91,6 @@ public sealed record Finding(
                 : "";
         return $"simlab replay {run.Id}{instant}{focus}";
     }
-
-    /// <summary>Returns whether an unknown expectation already reports this undecided model check.</summary>
-    private bool Repeats(Finding other) =>
-        other.Design == Design
-        && other.Expectation is { Judgement: Judgement.Unknown, IsWarning: false }
-        && (other.Sentence == Sentence || other.Expectation.Because == Expectation.Because);
-
-    private static IEnumerable<Finding> Of(Design design, ExpectationKey key) =>
-        design
-            .Runs.SelectMany(run =>
-                run.Expectations.Where(expectation => ExpectationKey.Of(expectation) == key)
-                    .Select(expectation => (Run: run, Expectation: expectation))
-            )
-            .Where(pair => pair.Expectation.Judgement != Judgement.Held)
-            .GroupBy(pair => pair.Expectation.Judgement)
-            .OrderBy(group => group.Key)
-            .Select(group => new Finding(
-                design.Title,
-                group.First().Run,
-                group.First().Expectation,
-                [.. group.Skip(1).Select(pair => pair.Run.Seed)]
-            ));
-
-    private static IEnumerable<Finding> UndecidedFindings(Design design) =>
-        design
-            .Runs.SelectMany(run =>
-                run.Models.Where(model => !model.IsWarning && model.Judgement == Judgement.Unknown)
-                    .Select(model => (Run: run, Model: model))
-            )
-            .GroupBy(pair => (pair.Model.Workload, pair.Model.Model))
-            .Select(group => new Finding(
-                design.Title,
-                group.First().Run,
-                AsExpectation(group.First().Model),
-                [.. group.Skip(1).Select(pair => pair.Run.Seed)]
-            ));
-
-    private static ExpectationOutcome AsExpectation(ModelOutcome model) =>
-        new(
-            $"history({model.Workload}) is {model.Model}",
-            "",
-            0,
-            false,
-            model.Judgement,
-            "",
-            model.Because,
-            null
-        );
 }
 
 /// <summary>Identifies an expectation across runs.</summary>

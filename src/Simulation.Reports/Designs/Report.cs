@@ -57,6 +57,10 @@ public sealed class Report
     /// <summary>Whether any run has an expectation.</summary>
     internal bool HasExpectations => Runs.Any(run => run.Expectations.Count > 0);
 
+    /// <summary>Each run with the checks that decide the exit code.</summary>
+    internal IEnumerable<(RunResult Run, IReadOnlyList<ExpectationOutcome> Checks)> Checks =>
+        Runs.Zip(Verdicts.ChecksOf(Runs));
+
     /// <summary>The cache of <see cref="Timeline.Of"/>, by workload.</summary>
     internal Dictionary<string, IReadOnlyList<Timeline>> Timelines { get; } = new(StringComparer.Ordinal);
 

@@ -41,13 +41,13 @@ public static class JUnitXml
 
     private static IEnumerable<TestSuite> SuitesOf(Report report, string prefix)
     {
-        foreach (RunResult run in report.Runs)
+        foreach ((RunResult run, IReadOnlyList<ExpectationOutcome> checks) in report.Checks)
         {
             HashSet<string> names = new(StringComparer.Ordinal);
             yield return new TestSuite(
                 $"{prefix}{Design.Name(run)}, seed {run.Seed}",
                 [
-                    .. run.Expectations.Select(one =>
+                    .. checks.Select(one =>
                         CaseOf(
                             UniqueTestName(one, names),
                             one,
@@ -78,7 +78,12 @@ public static class JUnitXml
         bool warns = expectation is { IsWarning: true, Judgement: not Judgement.Held };
         return new TestCase(name, warns ? Judgement.Held : expectation.Judgement, message, detail)
         {
-            Output = $"{FileName.Last(expectation.File)}:{expectation.Line}\n{(warns ? detail : "")}",
+            Output =
+                (
+                    expectation.File.Length == 0
+                        ? ""
+                        : $"{FileName.Last(expectation.File)}:{expectation.Line}\n"
+                ) + (warns ? detail : ""),
         };
     }
 

@@ -46,6 +46,11 @@ public static class RunJson
             .With("title", run.Title)
             .With("warmup_ns", run.Warmup.Nanoseconds)
             .With("workloads", ToJsonList(run.Workloads, workload => WorkloadJson(run, workload)))
+            .WithOnly(
+                EvidenceRule.Obstacles(run).Any(),
+                "unmet_preconditions",
+                ToJsonList([.. EvidenceRule.Obstacles(run)], ExpectationJson)
+            )
             .WithOnly(run.Headlines.Count > 0, "headlines", ToJsonList(run.Headlines, HeadlineJson.Of))
             .WithOnly(run.Causes.Count > 0, "causes", ToJsonList(run.Causes, CausesJson.Of))
             .WithOnly(run.Inactions.Count > 0, "inactions", ToJsonList(run.Inactions, CausesJson.Of))
@@ -132,6 +137,8 @@ public static class RunJson
             .With("id", fault.Id)
             .With("kind", fault.Kind)
             .With("start_ns", fault.Start.Nanoseconds)
+            .WithOnly(fault.Reason.Length > 0, "reason", fault.Reason)
+            .With("status", FaultText.StatusOf(fault).Replace(' ', '-'))
             .With("target", fault.Target)
             .With("touched_nothing", fault.TouchedNothing);
 

@@ -105,7 +105,7 @@ internal sealed partial record SurveyRule(string Text, SurveyMeasure Measure, st
             Judgement.Unknown,
             row.Status switch
             {
-                RowStatus.NoEffect => "the fault had no effect on its target",
+                RowStatus.NoEffect when row.Notes is [string why, ..] => why,
                 RowStatus.Skeleton => "the scenario is a skeleton",
                 _ => "the row did not run",
             }

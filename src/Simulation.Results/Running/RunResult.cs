@@ -85,6 +85,11 @@ public sealed record RunResult
     public required IReadOnlyList<ExpectationOutcome> Expectations { get; init; }
 
     /// <summary>
+    /// The faults that did not take place, as unknown verdicts. One that the scenario leaves to chance is a warning.
+    /// </summary>
+    internal IReadOnlyList<ExpectationOutcome> UnmetPreconditions { get; init; } = [];
+
+    /// <summary>
     /// The data loss and downtime that the first fault caused for each workload. Empty unless the scenario
     /// has an expectation about recovery.
     /// </summary>
@@ -349,6 +354,15 @@ public sealed record ModelOutcome(
         Operations.Select(one => one.Key).Distinct(StringComparer.Ordinal).ToList() is [var only]
             ? only
             : null;
+
+    internal bool LacksEvidence { get; init; } // TEMP
+
+    /// <summary>Returns the verdict in the form of an expectation without a source position.</summary>
+    internal ExpectationOutcome ToExpectation() =>
+        new($"history({Workload}) is {Model}", "", 0, IsWarning, Judgement, Anomaly, Because, At: null)
+        {
+            LacksEvidence = LacksEvidence,
+        };
 }
 
 /// <summary>The verdict on one entry of <c>expect:</c> or <c>reached:</c>.</summary>
@@ -380,6 +394,8 @@ public sealed record ExpectationOutcome(
 
     /// <summary>Whether <see cref="At"/> is only the first of many failures that together violate a bound.</summary>
     internal bool IsAtFirstOfMany { get; init; }
+
+    internal bool LacksEvidence { get; init; } // TEMP
 
     /// <summary>The key whose value was wrong at <see cref="At"/>, or null if there is no single one.</summary>
     internal string? Key { get; init; }

@@ -101,7 +101,12 @@ internal sealed class HeadlineMeasurer
         var client = new ClientHeadlines(workload, _result.Workloads.Count == 1);
         return _cell.Workloads.FirstOrDefault(one => one.Name == workload.Name) is { Lease: not null } options
             ? LockHeadlines
-                .Measure(_facts.Records[index], WorkloadPlanner.IsFenced(_cell, options), client)
+                .Measure(
+                    _facts.Records[index],
+                    WorkloadPlanner.IsFenced(_cell, options),
+                    EvidenceRule.Obstacles(_result).Any(),
+                    client
+                )
                 .Concat(client.Measure())
             : client.Measure();
     }

@@ -13,10 +13,12 @@ internal static class LockHeadlines
     /// <summary>Returns the headlines of a lock workload.</summary>
     /// <param name="record">The workload's recorded data.</param>
     /// <param name="isFenced">Whether the guarded store checks tokens.</param>
+    /// <param name="hasMissedFault">Whether a fault of the run did not take place.</param>
     /// <param name="client">Creates the workload's headlines.</param>
     public static IEnumerable<HeadlineOutcome> Measure(
         WorkloadRecord record,
         bool isFenced,
+        bool hasMissedFault,
         ClientHeadlines client
     )
     {
@@ -26,6 +28,7 @@ internal static class LockHeadlines
             (_, Verdict.Violated) => "no: stale write",
             (Verdict.Violated, Verdict.Holds) when isFenced => "only by fencing",
             (Verdict.Violated, _) => "no: two holders",
+            _ when hasMissedFault => "unknown: fault not applied",
             (Verdict.Holds, _) => "yes, in this run",
             _ => "unknown: no contention",
         };

@@ -108,6 +108,8 @@ internal sealed class FaultBinder(BindContext context, SimDuration? duration)
             {
                 Until = common.Until is { } until ? SimTime.Zero + until : SimTime.MaxValue,
                 Upon = common.Upon is { } signal ? new FaultTrigger(signal, common.Delay) : null,
+                IsOptional = common.Optional,
+                Line = map.Span.Line,
             };
     }
 

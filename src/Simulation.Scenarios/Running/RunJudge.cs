@@ -1,6 +1,7 @@
 using Simulation.Checkers;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Headlines;
@@ -26,7 +27,18 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
     public RunResult Judge(RunFacts facts)
     {
         RunResult result = Evaluate(facts);
-        return namesObserved && !IsCut
+        if (IsCut)
+        {
+            return result;
+        }
+
+        result = EvidenceRule.WithholdPasses(
+            result with
+            {
+                UnmetPreconditions = FaultPreconditions.UnmetIn(cell, result),
+            }
+        );
+        return namesObserved
             ? HeadlineMeasurer.AddTo(result, cell, facts, ExpectationChecker.WindowsOfAll(cell, facts))
             : result;
     }

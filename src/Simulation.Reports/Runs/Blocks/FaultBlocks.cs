@@ -19,15 +19,13 @@ internal static class FaultBlocks
         [
             .. from run in report.Runs
             from fault in run.Faults
-            where run.Seed == seed || fault.TouchedNothing
+            where run.Seed == seed || fault.TouchedNothing || fault.Status != FaultStatus.Applied
             orderby fault.Start
             group Design.TitleOf(run) by new Row(
                 fault.Id,
                 FaultText.FormatInterval(run, fault),
                 FaultText.KindAndTarget(run, fault),
-                fault.TouchedNothing
-                    ? new Cell("no effect, so this fault tested nothing", Tone.Doubtful)
-                    : new Cell(fault.Effect)
+                EffectOf(fault)
             ),
         ];
         Cell DesignsOf(IEnumerable<string> titles) =>
@@ -74,6 +72,15 @@ internal static class FaultBlocks
             + (fault.Effect.Length == 0 ? "" : $": {fault.Effect}")
             + (isCommon ? "" : $" ({Design.RunLabel(run)})");
     }
+
+    private static Cell EffectOf(FaultOutcome fault) =>
+        fault switch
+        {
+            { Status: FaultStatus.Applied, TouchedNothing: false } => new(fault.Effect),
+            { Status: FaultStatus.Applied } => new("applied, without effect", Tone.Doubtful),
+            { Reason: "" } => new("no effect, so this fault tested nothing", Tone.Doubtful),
+            _ => new($"{FaultText.StatusOf(fault)}: {fault.Reason}", Tone.Doubtful),
+        };
 
     private sealed record Row(string Id, string When, string What, Cell Effect);
 }

@@ -88,11 +88,14 @@ internal static class WarningBlocks
         }
     }
 
+    /// <summary>Names the faults without effect, except in runs whose findings already report a missed fault.</summary>
     private static IEnumerable<string> IdleFaults(Report report) =>
         from run in report.Runs
         from fault in run.Faults
         group (Run: run, Fault: fault) by fault.Id into same
-        let idle = same.Where(one => one.Fault.TouchedNothing).Select(one => one.Run).ToList()
+        let idle = same.Where(one => one.Fault.TouchedNothing && !EvidenceRule.Obstacles(one.Run).Any())
+            .Select(one => one.Run)
+            .ToList()
         where idle.Count > 0
         let place = idle.Count == same.Count() ? "" : " in " + DescribeRuns(idle)
         select $"fault {same.Key} had no effect{place}, so it tested nothing";

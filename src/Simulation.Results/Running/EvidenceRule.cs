@@ -1,0 +1,98 @@
+namespace Simulation.Scenarios.Running;
+
+/// <summary>
+/// The rule for evidence that all commands share. A failure stays a failure. A run passes only if its faults took
+/// place and its checks saw something. In a sweep, each fault and check needs that in one trial of each design.
+/// </summary>
+internal static class EvidenceRule
+{
+    /// <summary>Returns the unmet preconditions that keep a single run from passing.</summary>
+    public static IEnumerable<ExpectationOutcome> Obstacles(RunResult run) =>
+        run.UnmetPreconditions.Where(one => !one.IsWarning);
+
+    /// <summary>Returns why a failure that a command injects as one or more faults did not occur, or null.</summary>
+    public static string? WhyNoFaultWasApplied(RunResult run) =>
+        run.Faults is [var first, ..] && run.Faults.All(fault => fault.Status == FaultStatus.NotApplied)
+            ? first.Reason
+            : null;
+
+    /// <summary>Turns the passes of a run into unknown verdicts if it has an obstacle.</summary>
+    public static RunResult WithholdPasses(RunResult run) =>
+        Obstacles(run).FirstOrDefault() is not { Because: var because }
+            ? run
+            : run with
+            {
+                Expectations =
+                [
+                    .. run.Expectations.Select(one =>
+                        one is { Judgement: Judgement.Held, IsWarning: false }
+                            ? one with
+                            {
+                                Judgement = Judgement.Unknown,
+                                Because = because,
+                                LacksEvidence = true,
+                            }
+                            : one
+                    ),
+                ],
+                Models =
+                [
+                    .. run.Models.Select(one =>
+                        one is { Judgement: Judgement.Held, IsWarning: false }
+                            ? one with
+                            {
+                                Judgement = Judgement.Unknown,
+                                Because = because,
+                                LacksEvidence = true,
+                            }
+                            : one
+                    ),
+                ],
+            };
+
+    /// <summary>Returns whether a verdict is unknown only because of one of the run's obstacles.</summary>
+    public static bool IsWithheld(RunResult run, ExpectationOutcome check) =>
+        check.LacksEvidence && Obstacles(run).Any(one => one.Because == check.Because);
+
+    /// <summary>Returns a trial as it counts if other trials provide the evidence that it lacks.</summary>
+    public static RunResult WithEvidenceAssumed(RunResult run) =>
+        run with
+        {
+            UnmetPreconditions = [],
+            Expectations =
+            [
+                .. run.Expectations.Select(one =>
+                    one.LacksEvidence ? one with { Judgement = Judgement.Held } : one
+                ),
+            ],
+            Models =
+            [
+                .. run.Models.Select(one =>
+                    one.LacksEvidence ? one with { Judgement = Judgement.Held } : one
+                ),
+            ],
+        };
+
+    /// <summary>Returns the faults and checks for which a trial has no evidence, each with the reason.</summary>
+    public static Dictionary<string, string> UntestedIn(RunResult run) =>
+        run
+            .UnmetPreconditions.Concat(
+                run.Expectations.Concat(run.Models.Select(model => model.ToExpectation()))
+                    .Where(one => one is { LacksEvidence: true, IsWarning: false } && !IsWithheld(run, one))
+            )
+            .GroupBy(one => $"{one.That} {one.Part}".TrimEnd(), StringComparer.Ordinal)
+            .ToDictionary(same => same.Key, same => same.First().Because, StringComparer.Ordinal);
+
+    /// <summary>Returns a fault or check that no trial of a design tested, or null if there is none.</summary>
+    /// <param name="trials">The result of <see cref="UntestedIn"/> for each trial. Null counts as empty.</param>
+    public static (string Claim, string Because)? FindNeverTested(
+        IReadOnlyList<Dictionary<string, string>?> trials
+    ) =>
+        trials is [{ } first, ..]
+        && first
+            .Keys.Order(StringComparer.Ordinal)
+            .FirstOrDefault(claim => trials.All(trial => trial?.ContainsKey(claim) == true))
+            is { } missed
+            ? (missed, first[missed])
+            : null;
+}

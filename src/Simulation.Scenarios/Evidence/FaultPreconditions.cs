@@ -1,0 +1,108 @@
+using Simulation.Kernel.Faults;
+using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Search;
+using Simulation.Scenarios.Swarms;
+
+namespace Simulation.Scenarios.Evidence;
+
+/// <summary>Finds the faults that a scenario asks for, but that did not take place in a run.</summary>
+internal static class FaultPreconditions
+{
+    /// <summary>Returns the values of <see cref="RunResult.UnmetPreconditions"/>, in file order.</summary>
+    public static IReadOnlyList<ExpectationOutcome> UnmetIn(ScenarioCell cell, RunResult run) =>
+        [
+            .. cell
+                .Faults.Where(fault =>
+                    !fault.IsOptional && !SwarmExpansion.IsDrawn(fault.Id, fault.Kind.Name)
+                )
+                .Select(fault => Check(cell, run, fault))
+                .Append(CheckSwarm(cell, run))
+                .OfType<ExpectationOutcome>(),
+        ];
+
+    private static ExpectationOutcome? Check(ScenarioCell cell, RunResult run, PlannedFault fault)
+    {
+        ExpectationOutcome Missed(string what, string reason, string remedy) =>
+            Unmet(
+                cell,
+                $"fault {fault.Id} takes place",
+                fault.Line,
+                $"Fault {fault.Id} {what}: {(reason.Length > 0 ? reason : "it affected nothing")}. To get a verdict, "
+                    + $"{(remedy.Length > 0 ? remedy : "check its target and time")}. "
+                    + "To accept this, set 'optional: true' on the fault."
+            );
+
+        return run.Faults.FirstOrDefault(one => one.Id == fault.Id) switch
+        {
+            null when run.StoppedBecause is not null => Missed(
+                "was not applied",
+                "the run stopped before it started",
+                "start it earlier"
+            ),
+            { Status: FaultStatus.NotApplied } idle => Missed("was not applied", idle.Reason, idle.Remedy),
+            { Status: FaultStatus.Unfinished } action
+                when !action.CompletionNames.Any(name => IsExpected(cell, name)) => Missed(
+                "did not finish",
+                action.Reason,
+                action.Remedy
+            ),
+            { Status: FaultStatus.MissedByChance } => Missed(
+                "was not applied",
+                "it never struck by chance",
+                "raise its probability or duration"
+            ) with
+            {
+                IsWarning = true,
+            },
+            _ => null,
+        };
+    }
+
+    /// <summary>One seed may draw no fault, but a swarm that cannot draw any tests nothing.</summary>
+    private static ExpectationOutcome? CheckSwarm(ScenarioCell cell, RunResult run)
+    {
+        if (
+            cell.Options.Swarm is not { } swarm
+            || swarm.Chance == default
+            || run.Faults.Any(fault =>
+                fault.Status is FaultStatus.Applied or FaultStatus.Unfinished
+                && SwarmExpansion.IsDrawn(fault.Id, fault.Kind)
+            )
+        )
+        {
+            return null;
+        }
+
+        bool canDraw = RunCoverage.PossibleFaults(cell).Skip(cell.Faults.Count).Any();
+        return Unmet(
+            cell,
+            "the swarm applies a fault",
+            cell.Written?.EntryOf("swarm")?.Key.Span.Line ?? 0,
+            canDraw
+                ? "The swarm applied no fault. Run more seeds, or list kinds in 'swarm.faults' that fit this design."
+                : "The swarm can draw no fault for this design. List other kinds in 'swarm.faults'."
+        ) with
+        {
+            IsWarning = canDraw,
+        };
+    }
+
+    /// <summary>Returns whether an expectation or an entry of <c>reached</c> names an event or a metric.</summary>
+    private static bool IsExpected(ScenarioCell cell, string name) =>
+        cell.Reached.Any(required => required.Name == name)
+        || cell.Expectations.Any(planned =>
+            planned.Expectation switch
+            {
+                Expectation.Never never => never.EventName == name,
+                Expectation.Compare { Metric.Metric: var metric } => (
+                    "." + metric.Replace('_', '-')
+                ).EndsWith("." + name, StringComparison.Ordinal),
+                _ => false,
+            }
+        );
+
+    private static ExpectationOutcome Unmet(ScenarioCell cell, string claim, int line, string because) =>
+        new(claim, cell.File, line, IsWarning: false, Judgement.Unknown, "", because, At: null);
+}
