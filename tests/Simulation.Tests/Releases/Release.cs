@@ -49,6 +49,10 @@ internal sealed class Release
     public ScenarioVersion? Scenario(string name) =>
         ValuesOf("scenario", name) is [var hash] ? new(TextByHash[hash]) : null;
 
+    /// <summary>Returns a scenario of the manual with its exit code, or null if this release lacks it.</summary>
+    public (string Text, string Exit)? Example(string name) =>
+        ValuesOf("example", name) is [var hash, var exit] ? (TextByHash[hash], exit) : null;
+
     public string VerdictOf(string scenario, string cell) =>
         ValuesOf("verdict", $"{scenario} {cell}").SingleOrDefault("held");
 
