@@ -1,14 +1,19 @@
 # The stages that run .NET applications in the simulation. Sourced by .ci/run.
 
+# Builds the guide's application in a new folder, and changes to that folder.
+create_application() {
+    dotnet new web --output "$1"
+    code_block csharp src/docs/dotnet-applications.md >"$1/Program.cs"
+    code_block yaml src/docs/dotnet-applications.md >"$1/stock.yaml"
+    cd "$1"
+    dotnet build --nologo -v quiet
+}
+
 # Follows the guide: a sweep finds the planted bug in a new project, its seed repeats it, and the fix passes.
 test_new_application() {
     local seed fix
     fix=$(code_block cs src/docs/dotnet-applications.md)
-    dotnet new web --output "$scratch/Stock"
-    code_block csharp src/docs/dotnet-applications.md >"$scratch/Stock/Program.cs"
-    code_block yaml src/docs/dotnet-applications.md >"$scratch/Stock/stock.yaml"
-    cd "$scratch/Stock"
-    dotnet build --nologo -v quiet
+    create_application "$scratch/guide/Stock"
     expect_exit 1 "$1" sweep stock.yaml --seeds 1..10 | tee sweep.txt
     seed=$(sed -n 's/.*simlab replay .*--seed \([0-9]*\).*/\1/p' sweep.txt | head -n 1)
     expect_exit 1 "$1" run stock.yaml --seed "$seed" --verify-determinism
@@ -41,10 +46,13 @@ test_samples() {
 }
 
 stage_application() {
-    SIMLAB_CACHE="$scratch/runtime" test_new_application "$scratch/tool/simlab"
+    (create_application "$scratch/Stock")
+    SIMLAB_CACHE="$scratch/runtime" expect_exit 1 simlab run "$scratch/Stock/stock.yaml" --no-report | tee "$scratch/stock.txt"
+    grep -q 'FAIL.*linearizable' "$scratch/stock.txt" || fail "the run did not find the planted bug"
 }
 
 stage_samples() {
+    (SIMLAB_CACHE="$scratch/runtime" test_new_application "$scratch/tool/simlab")
     SIMLAB_CACHE="$scratch/runtime" test_samples "$scratch/tool/simlab"
 }
 

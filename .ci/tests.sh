@@ -44,6 +44,15 @@ stage_test() {
     SIMLAB_TESTS='' run_tests
 }
 
+# Runs the default tier and the tests that have [Landing] together, because each test process compiles simlab again.
+stage_landing-test() {
+    export SIMLAB_TESTS=landing SIMLAB_SCENARIOS=''
+    run_tests
+    tests/Simulation.Tests/bin/Release/net10.0/Simulation.Tests --list-tests \
+        --filter-query '/*/*/FingerprintTests/*[tier=slow]' | grep -c FingerprintTests >/dev/null ||
+        fail "the tests that have [Landing] were not discovered"
+}
+
 # Runs the slow tests that have [Landing] with the given stage. Each project that names the stage must have some.
 run_landing_tests() {
     local project projects

@@ -2,7 +2,7 @@ using Xunit.v3;
 
 namespace Simulation.Tiers;
 
-/// <summary>The stages of the landing check that run slow tests.</summary>
+/// <summary>The groups of slow tests in the landing check. Each is a stage of the full check.</summary>
 internal enum LandingStage
 {
     /// <summary>One recorded run of each bundled scenario.</summary>
@@ -17,7 +17,7 @@ internal enum LandingStage
     /// <summary>The models match values that were recorded on real software.</summary>
     Recorded,
 
-    /// <summary>Guarantees under faults, regression cases, planted bugs and samples of the generated tests.</summary>
+    /// <summary>Regression cases, planted bugs and samples of the generated tests.</summary>
     Contracts,
 }
 

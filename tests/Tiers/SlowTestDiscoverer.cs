@@ -4,8 +4,8 @@ using Xunit.v3;
 namespace Simulation.Tiers;
 
 /// <summary>
-/// Discovers slow tests only if <c>SIMLAB_TESTS=full</c> is set. With xUnit's <c>Explicit</c> instead, each tier
-/// would list and count all tests of the other tier as skipped.
+/// Discovers slow tests if <c>SIMLAB_TESTS=full</c> is set, and those with <see cref="LandingAttribute"/> also if it is
+/// <c>landing</c>. With xUnit's <c>Explicit</c> instead, each tier would count the other tier's tests as skipped.
 /// </summary>
 internal sealed class SlowTestDiscoverer : IXunitTestCaseDiscoverer
 {
@@ -17,6 +17,8 @@ internal sealed class SlowTestDiscoverer : IXunitTestCaseDiscoverer
     {
         IXunitTestCaseDiscoverer discoverer =
             factAttribute is ITheoryAttribute ? new TheoryDiscoverer() : new FactDiscoverer();
-        return TestScale.IsFull ? discoverer.Discover(discoveryOptions, testMethod, factAttribute) : new([]);
+        return TestScale.IsFull || (TestScale.IsLanding && testMethod.Traits.ContainsKey("landing"))
+            ? discoverer.Discover(discoveryOptions, testMethod, factAttribute)
+            : new([]);
     }
 }

@@ -8,6 +8,9 @@ internal static class TestScale
     /// <summary>Whether <c>SIMLAB_TESTS=full</c> is set, as it is for the slow tier.</summary>
     public static bool IsFull { get; } = Environment.GetEnvironmentVariable("SIMLAB_TESTS") == "full";
 
+    /// <summary>Whether <c>SIMLAB_TESTS=landing</c> is set, as it is for the landing check.</summary>
+    public static bool IsLanding { get; } = Environment.GetEnvironmentVariable("SIMLAB_TESTS") == "landing";
+
     /// <summary>The trait that <c>--filter-trait tier=slow</c> selects.</summary>
     public static KeyValuePair<string, string> SlowTrait { get; } = new("tier", "slow");
 

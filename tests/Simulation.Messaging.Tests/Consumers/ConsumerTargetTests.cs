@@ -41,7 +41,6 @@ public sealed class ConsumerTargetTests
         TestScenario.AssertHeld(Run(Text(source, Registers, "", "history(w) is exactly-once")));
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [InlineData(Topic, Raft)]
     [InlineData(Queue, Raft)]
     [InlineData(Topic, Registers)]
@@ -61,7 +60,6 @@ public sealed class ConsumerTargetTests
     }
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [InlineData(Topic, Topic, "commit: after")]
     [InlineData(Topic, Topic, "commit: auto")]
     [InlineData(Topic, Queue, "commit: after")]

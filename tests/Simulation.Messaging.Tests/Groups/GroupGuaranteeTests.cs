@@ -14,7 +14,6 @@ public sealed class GroupGuaranteeTests
     private const string CoordinatorPauses = "{id: f5, at: 15s, for: 15s, inject: pause, nodes: [n1]}";
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [InlineData("range", MemberDies)]
     [InlineData("range", MemberPauses)]
     [InlineData("range", CoordinatorDies)]
@@ -49,7 +48,6 @@ public sealed class GroupGuaranteeTests
         );
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [InlineData(MemberDies)]
     [InlineData(MemberPauses)]
     [InlineData(MemberRestarts)]

@@ -17,7 +17,6 @@ public sealed class HardSeedTests
         );
 
     [SlowFact]
-    [Landing(LandingStage.Contracts)]
     public void Unconfirmed_messages_dropped_by_a_classic_queue_do_not_count_as_lost() =>
         Assert.Empty(FailedExpectations("swarm-of-queues.yaml", seed: 4, "mode=classic-queue"));
 

@@ -21,7 +21,6 @@ public sealed class LogGuaranteeTests
         + "inject: crash, nodes: [n2]}";
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [InlineData(LeaderDies)]
     [InlineData(LeaderPauses)]
     [InlineData(LeaderIsIsolated)]
@@ -57,7 +56,6 @@ public sealed class LogGuaranteeTests
 
     /// <summary>All cases run under the same faults. Only an idempotent producer can retry safely.</summary>
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [InlineData("idempotent: true, in-flight: 5", "in-order", true)]
     [InlineData("idempotent: false, in-flight: 5", "in-order", false)]
     [InlineData("idempotent: false, in-flight: 1", "in-order", true)]

@@ -20,7 +20,6 @@ public sealed class SagaTests
         """;
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [InlineData("retry: {max: 1, backoff: 50ms}", true)]
     [InlineData("retry: {max: 0}, planted: undo-without-mark", false)]
     [InlineData("keys: off, retry: {backoff: 50ms}", false)]

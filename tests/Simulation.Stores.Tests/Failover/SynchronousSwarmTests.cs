@@ -31,7 +31,6 @@ public sealed class SynchronousSwarmTests
     ];
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [InlineData(FastLease + "mode: sync", 2)]
     [InlineData(FastLease + "mode: semi-sync, go-alone-after: 300ms, promotion: {from: in-sync}", 3)]
     [InlineData(FastMonitors + "mode: semi-sync, promotion: {from: in-sync, catch-up: true}", 3)]

@@ -29,7 +29,6 @@ public sealed class ConformanceTests
         );
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Rows))]
     public void A_product_conforms_under_its_first_fault(string name) =>
         AssertConforms(Row(name) with { Cells = Row(name).Cells[..1] });

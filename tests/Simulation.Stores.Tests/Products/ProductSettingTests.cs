@@ -252,7 +252,6 @@ public sealed class ProductSettingTests
         );
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Settings))]
     public void A_setting_has_its_documented_effect(string product, string setting)
     {

@@ -26,7 +26,6 @@ public sealed class PermanentLossTests
         };
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Stores))]
     public void Losing_all_replicas_loses_every_write(string components, string workload)
     {

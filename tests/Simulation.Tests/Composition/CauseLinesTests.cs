@@ -11,7 +11,6 @@ namespace Simulation.Tests.Composition;
 public sealed class CauseLinesTests
 {
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [InlineData(
         "hello-partition",
         0,
@@ -44,7 +43,6 @@ public sealed class CauseLinesTests
     }
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [InlineData("hot-shard", "")]
     [InlineData("rolling-update-under-load", "release")]
     [InlineData("patroni-failover", "crash etcd-down switchover")]

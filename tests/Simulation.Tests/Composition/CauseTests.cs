@@ -29,7 +29,6 @@ public sealed class CauseTests
             : 30;
 
     [SlowFact]
-    [Landing(LandingStage.Contracts)]
     public void The_faulted_component_of_a_random_architecture_is_named_and_never_an_unrelated_one()
     {
         int runCount = 0;

@@ -90,7 +90,6 @@ public sealed class TwoCopiesTests
     }
 
     [SlowFact]
-    [Landing(LandingStage.Contracts)]
     public void Copies_that_share_a_node_differ_from_one_alone() =>
         Assert.NotNull(
             Copies(

@@ -56,7 +56,6 @@ public sealed class DatabaseScenarioTests
     }
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Planted))]
     public void The_database_passes_without_the_planted_bug(string file, string planted, string healthy)
     {
@@ -66,7 +65,6 @@ public sealed class DatabaseScenarioTests
     }
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Levels))]
     public void Each_isolation_level_meets_its_guarantees(string level) =>
         AssertHolds(TestScenario.LoadFile("isolation-ladder.yaml", "isolation=" + level)[0]);

@@ -48,7 +48,6 @@ public sealed class ServedLoadTests
         ];
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Targets))]
     public void A_workload_is_rejected_exactly_if_none_of_its_operations_are_served(string target)
     {

@@ -49,7 +49,6 @@ public sealed class StoreContractTests
     public static TheoryData<string> Protocols => [.. StoreProtocol.All.Select(protocol => protocol.Name)];
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Protocols))]
     public void A_store_recovers_and_converges_after_faults(string protocol)
     {
@@ -63,7 +62,6 @@ public sealed class StoreContractTests
     }
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [MemberData(nameof(Protocols))]
     public void A_store_run_is_determined_by_its_seed(string protocol)
     {

@@ -26,7 +26,6 @@ public sealed class ImportedSystemTests : IDisposable
     }
 
     [SlowFact]
-    [Landing(LandingStage.Contracts)]
     public void A_store_in_an_unknown_zone_gives_a_range()
     {
         double[] errors = Results(
@@ -40,7 +39,6 @@ public sealed class ImportedSystemTests : IDisposable
 
     // An asynchronous standby misses 5 writes for each second of lag, within 2.5 standard deviations.
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
     [InlineData("postgresql", "lag: 3s", 6, 25)]
     [InlineData("postgresql", "lag: 5s", 13, 37)]
     [InlineData("postgresql", "lag: 10s", 33, 67)]
