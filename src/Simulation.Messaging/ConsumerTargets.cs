@@ -48,7 +48,7 @@ internal static class ConsumerTargets
         bool isBroker =
             PartitionedLog.Find(deployment.World, name) is not null
             || QueueLayout.Find(deployment.World, name) is not null;
-        bool once = options.Once && kind != WriteKind.DeadLetter;
+        bool once = options.Once && !isBroker && kind != WriteKind.DeadLetter;
         Component target = deployment.Find(name);
 
         // The client of a transactional database or event store deduplicates writes. Other stores need a marker.
@@ -115,7 +115,10 @@ internal static class ConsumerTargets
                 "once",
                 $"'{target.Name}' is a broker, which cannot recognize a message that was forwarded before",
                 $"set 'once: true' on the consumers of '{target.Name}', or use 'commit: transaction' between two topics"
-            );
+            )
+            {
+                IsWarning = true,
+            };
         }
 
         if (!target.ServesEveryKey(KvFunction.Cas))

@@ -1,3 +1,4 @@
+using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
@@ -147,8 +148,24 @@ public sealed class ConsumerTargetTests
     }
 
     [Theory]
-    [InlineData(Topic, Topic, "once: true", "cannot recognize a message")]
-    [InlineData(Queue, Queue, "once: true", "cannot recognize a message")]
+    [InlineData(Topic)]
+    [InlineData(Queue)]
+    public void Once_into_a_broker_warns_and_changes_nothing(string broker)
+    {
+        var loaded = Load(Text(broker, broker, "once: true", "lost_writes == 0"));
+
+        Assert.Contains(
+            "cannot recognize a message",
+            Assert.Single(loaded.Problems).Message,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            Run(Text(broker, broker, "", "lost_writes == 0")).Fingerprint,
+            TestScenario.Run(loaded.Cells[0]).Fingerprint
+        );
+    }
+
+    [Theory]
     [InlineData(
         Topic,
         "kind: kv-store, protocol: crdt, crdt: {type: counter}",
@@ -175,17 +192,19 @@ public sealed class ConsumerTargetTests
     [Theory]
     [InlineData("1s")]
     [InlineData("5s")]
-    public void Timeout_of_a_messages_workload_is_an_error(string timeout) =>
+    public void Timeout_of_a_messages_workload_is_a_warning(string timeout)
+    {
+        var loaded = Load(
+            Text(Topic, Raft, "", "lost_writes == 0").MustReplace("lasts:", $"timeout: {timeout}, lasts:")
+        );
+
         Assert.Contains(
             "does not support 'timeout'",
-            Assert.Single(
-                TestScenario.Problems(
-                    Text(Topic, Raft, "", "lost_writes == 0")
-                        .MustReplace("lasts:", $"timeout: {timeout}, lasts:")
-                )
-            ),
+            Assert.Single(loaded.Problems).Message,
             StringComparison.Ordinal
         );
+        Assert.NotEmpty(loaded.Cells);
+    }
 
     [Fact]
     public void Attempt_timeout_applies_to_the_transaction_coordinator()
@@ -214,6 +233,9 @@ public sealed class ConsumerTargetTests
             node => TestScenario.AssertHeld(Run(text.Replace("NODE", node)), node)
         );
     }
+
+    private static LoadResult Load(string text) =>
+        ScenarioLoader.Load("test.yaml", text, new LoadOptions { ReadFile = _ => null });
 
     private static RunResult Run(string text) =>
         TestScenario.RunWithNamedModels(TestScenario.Load(text).Single());
