@@ -7,7 +7,7 @@ namespace Simulation.Applications.Kinds;
 /// <summary>Reports whether a real server of a finished run met its invariants.</summary>
 internal static class ServerVerdicts
 {
-    public static IEnumerable<ExpectationOutcome> Of(ServerComponent server, ScenarioCell cell)
+    public static IEnumerable<ExpectationOutcome> Of(ServerComponent server, ScenarioCell cell, RunResult run)
     {
         foreach (QueryInvariant invariant in server.Invariants)
         {
@@ -46,6 +46,17 @@ internal static class ServerVerdicts
                     Judgement = Judgement.Unknown,
                     Because =
                         $"No application sent a request to {server.Name}. Pass it {{{server.Name}}} in 'env'.",
+                };
+            }
+            else if (StartUpTraffic.IsAll(run.Workloads))
+            {
+                yield return held with
+                {
+                    Judgement = Judgement.Unknown,
+                    Because =
+                        $"No operation of a workload succeeded, so {server.Name} may have seen only start-up "
+                        + "traffic. Fix the cause of the failures, or run longer.",
+                    LacksEvidence = true,
                 };
             }
             else

@@ -178,7 +178,7 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
                     .. _deployed.Applications.SelectMany(one =>
                         new ApplicationVerdicts(one, cell, _waitingThreads).All()
                     ),
-                    .. _deployed.Servers.SelectMany(one => ServerVerdicts.Of(one, cell)),
+                    .. _deployed.Servers.SelectMany(one => ServerVerdicts.Of(one, cell, result)),
                     .. _deployed.Brokers.SelectMany(one => one.Warnings(cell)),
                     .. _deployed.Test?.Check() ?? [],
                     .. result.Expectations,

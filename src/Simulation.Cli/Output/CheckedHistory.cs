@@ -1,5 +1,6 @@
 using Simulation.Checkers;
 using Simulation.Histories;
+using Simulation.Scenarios.Facts;
 
 namespace Simulation.Cli.Output;
 
@@ -14,6 +15,9 @@ internal sealed record CheckedHistory(string Name, IReadOnlyList<ModelVerdict> V
 
     /// <summary>The operations on which the verdicts rest.</summary>
     public required OutcomeCounts Outcomes { get; init; }
+
+    /// <summary>The number of reads of written keys, or null if no requested model rests on reads.</summary>
+    public int? Reads { get; init; }
 
     /// <summary>The first violation, or null.</summary>
     public ModelVerdict? FirstViolation =>
@@ -41,22 +45,28 @@ internal sealed record CheckedHistory(string Name, IReadOnlyList<ModelVerdict> V
             verdicts = special.Count > 0 ? special : verdicts;
         }
 
-        OutcomeCounts outcomes = OutcomeCounts.Of(history);
-        if (outcomes.Succeeded == 0)
-        {
-            Verdict unknown = new Verdict.Undecided("no operation succeeded, so there is nothing to check");
-            verdicts =
-            [
-                .. verdicts.Select(found =>
-                    found.Verdict is Verdict.Holds ? found with { Verdict = unknown } : found
-                ),
-            ];
-        }
-
+        var evidence = new HistoryEvidence(
+            history with
+            {
+                FailedCas = options.FailedCas ?? history.FailedCas,
+            }
+        );
+        verdicts =
+        [
+            .. verdicts.Select(found =>
+                found.Verdict is Verdict.Holds && evidence.WhyUntested(found.Model) is { } reason
+                    ? found with
+                    {
+                        Verdict = new Verdict.Undecided(reason),
+                    }
+                    : found
+            ),
+        ];
         return new CheckedHistory(history.Name, verdicts, options.Axioms)
         {
             HasTimes = history.HasTimes,
-            Outcomes = outcomes,
+            Outcomes = OutcomeCounts.Of(history),
+            Reads = verdicts.Max(found => evidence.ReadsFor(found.Model)),
         };
     }
 

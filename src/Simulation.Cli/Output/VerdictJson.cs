@@ -31,6 +31,7 @@ internal static class VerdictJson
                     .With("info", one.Outcomes.Indeterminate)
                     .With("ok", one.Outcomes.Succeeded)
             )
+            .With("reads_of_written_keys", one.Reads)
             .With("with", one.Axioms.With.Select(axiom => (object?)axiom.Name))
             .With("without", one.Axioms.Without.Select(axiom => (object?)axiom.Name));
 

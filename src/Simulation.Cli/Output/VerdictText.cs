@@ -4,6 +4,7 @@ using Simulation.Checkers;
 using Simulation.Histories;
 using Simulation.Reports;
 using Simulation.Scenarios.Problems;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Output;
 
@@ -36,7 +37,7 @@ internal static class VerdictText
         switch (found.Verdict)
         {
             case Verdict.Holds:
-                text.Append($"{name}: {model} ({one.Outcomes})\n");
+                text.Append($"{name}: {model} ({one.Outcomes}){FewReads(one)}\n");
                 break;
             case Verdict.Undecided undecided:
                 text.Append($"{name}: unknown whether {model} ({one.Outcomes}): {undecided.Reason}\n");
@@ -57,7 +58,7 @@ internal static class VerdictText
                 ? "none of the requested models holds"
                 : "observed " + string.Join(" + ", one.StrongestObserved.Select(model => model.Name));
         observed += one.Axioms.IsNone ? "" : $"; every model {one.Axioms}";
-        text.Append($"{one.Name}: {observed} ({one.Outcomes})\n");
+        text.Append($"{one.Name}: {observed} ({one.Outcomes}){FewReads(one)}\n");
         int width = one.Verdicts.Max(found => found.Model.Name.Length);
         foreach (ModelVerdict found in one.Verdicts)
         {
@@ -74,6 +75,11 @@ internal static class VerdictText
             AppendViolation(text, violated, one.HasTimes);
         }
     }
+
+    private static string FewReads(CheckedHistory one) =>
+        one.StrongestObserved.Count > 0 && ReadCounts.DescribeFew(one.Reads) is { } few
+            ? $", with {few}"
+            : "";
 
     private static string FormatCell(Verdict verdict) =>
         verdict switch

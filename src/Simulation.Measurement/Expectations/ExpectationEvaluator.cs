@@ -199,7 +199,11 @@ public static class ExpectationEvaluator
     private static Evaluation EvaluateNotModel(Expectation.IsNotModel assertion, IMeasurements measurements)
     {
         Evaluation kept = EvaluateModels(assertion.Workload, [assertion.Model], measurements);
-        return kept.Judgement switch
+
+        // A history that tests nothing does not have the expected violation either.
+        bool isUntested =
+            measurements.VerdictOf(assertion.Workload, assertion.Model) is { LacksEvidence: true };
+        return (isUntested ? Judgement.Held : kept.Judgement) switch
         {
             Judgement.Failed => new Evaluation(Judgement.Held, kept.Was, ""),
             Judgement.Held => new Evaluation(

@@ -8,6 +8,16 @@ public abstract record Expectation
 {
     private Expectation() { }
 
+    /// <summary>Returns the consistency models that the expectation names, each with its workload.</summary>
+    internal IEnumerable<(string Workload, string Model)> NamedModels() =>
+        this switch
+        {
+            IsModel claim => [(claim.Workload, claim.Model)],
+            IsNotModel claim => [(claim.Workload, claim.Model)],
+            Satisfies claim => claim.Models.Select(model => (claim.Workload, model)),
+            _ => [],
+        };
+
     /// <summary>Compares a metric with a limit, as in <c>p99(latency) &lt; 60ms</c>.</summary>
     /// <param name="Metric">The metric on the left side.</param>
     /// <param name="Operator">The comparison operator.</param>
@@ -21,6 +31,10 @@ public abstract record Expectation
 
         /// <summary>The unit of the metric, and of its divisor.</summary>
         public required MetricUnit Unit { get; init; }
+
+        /// <summary>Whether a larger value could violate the comparison.</summary>
+        internal bool IsUpperBound =>
+            Operator is Comparison.Less or Comparison.LessOrEqual or Comparison.Equal;
     }
 
     /// <summary>A history satisfies one model: <c>history(shoppers) is linearizable</c>.</summary>

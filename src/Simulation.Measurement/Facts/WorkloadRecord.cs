@@ -128,6 +128,9 @@ public sealed class WorkloadRecord
     /// <summary>The history that consistency models are checked against.</summary>
     internal History Checked => OwnsKey is null ? Told : OfOwnKeys;
 
+    /// <summary>The evidence in the clients' operations, which exclude the writes of initial values.</summary>
+    internal HistoryEvidence Evidence => field ??= new HistoryEvidence(OfOwnKeys);
+
     /// <summary>The periods in which each client's own node was down or paused.</summary>
     public IReadOnlyList<IReadOnlyList<(SimTime Start, SimTime? End)>> ClientOutages { get; init; } = [];
 

@@ -15,7 +15,8 @@ internal sealed class RunMeasurements(
     IReadOnlyList<SloOutcome> slos
 ) : IMeasurements
 {
-    private readonly RunEvidence _evidence = new(facts, workloads, slos);
+    /// <summary>The data from which the metrics are computed.</summary>
+    public RunEvidence Evidence { get; } = new(facts, workloads, slos);
 
     /// <inheritdoc/>
     public string? StoppedBecause => facts.StoppedBecause;
@@ -30,7 +31,7 @@ internal sealed class RunMeasurements(
         MetricDefinition? definition = MetricCatalog.Find(metric);
         Measurement? measured = definition is null
             ? ComponentMeasurement.Of(facts, metric, filters, window)
-            : definition.Measure(_evidence, new MetricQuery(filters, window));
+            : definition.Measure(Evidence, new MetricQuery(filters, window));
         bool isSimulationOnly = definition is null or { IsSimulationOnly: true };
         return measured is null && isSimulationOnly && facts.World != RunResult.SimulatedWorld
             ? new Measurement.Untold(UnknownReasons.MetricsNotRecorded)
@@ -45,18 +46,18 @@ internal sealed class RunMeasurements(
     public Convergence ConvergedAfter(Window window)
     {
         var query = new MetricQuery([], window);
-        Convergence convergence = DurabilityMeasurement.ConvergedAfter(_evidence, query);
+        Convergence convergence = DurabilityMeasurement.ConvergedAfter(Evidence, query);
         return convergence is Convergence.After after
             ? after with
             {
-                StuckFor = StuckReplicas.LongestStall(_evidence, query),
+                StuckFor = StuckReplicas.LongestStall(Evidence, query),
             }
             : convergence;
     }
 
     /// <inheritdoc/>
     public SimTime? FirstFired(string alert, Window window) =>
-        SloMeasurement.FirstFiringTime(_evidence, alert, window);
+        SloMeasurement.FirstFiringTime(Evidence, alert, window);
 
     /// <inheritdoc/>
     public int? HappeningCount(string name, Window window) =>
@@ -70,10 +71,10 @@ internal sealed class RunMeasurements(
             Expectation.Satisfies assertion => assertion
                 .Models.Select(model => AnomalyOf(assertion.Workload, model))
                 .FirstOrDefault(example => example is not null),
-            Expectation.Compare assertion => FailedRequests.FindFirst(_evidence, assertion, window)
+            Expectation.Compare assertion => FailedRequests.FindFirst(Evidence, assertion, window)
                 ?? MetricCatalog
                     .Find(assertion.Metric.Metric)
-                    ?.FindExample?.Invoke(_evidence, new MetricQuery(assertion.Metric.Filters, window)),
+                    ?.FindExample?.Invoke(Evidence, new MetricQuery(assertion.Metric.Filters, window)),
             _ => null,
         };
 

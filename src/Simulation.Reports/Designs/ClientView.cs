@@ -82,6 +82,9 @@ public sealed record ClientView(
     internal string ObservedText =>
         HasOnlyWrites ? Figures.Nothing : ObservedConsistency.Common(Observed.Split(" / "));
 
+    /// <summary><see cref="ObservedText"/>, followed by the number of reads of all seeds if there are few.</summary>
+    internal string ObservedWithReads => ObservedConsistency.WithReads(ObservedText, Design, Workload);
+
     /// <summary>Whether no client read the data under any seed.</summary>
     internal bool HasOnlyWrites =>
         OutcomesOf(Design, Workload) is [_, ..] outcomes && outcomes.TrueForAll(IsWriteOnly);

@@ -1,4 +1,5 @@
 using Simulation.Checkers;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;
 
@@ -34,6 +35,17 @@ internal static class ObservedConsistency
         return common.Count == 0
             ? Varies
             : (isOpen ? AtLeast : "") + string.Join(And, common.Select(model => model.Name));
+    }
+
+    /// <summary>Appends the number of reads of all seeds to an observed model that rests on few.</summary>
+    public static string WithReads(string observed, Design design, string workload)
+    {
+        int? reads = design.Runs.Sum(run =>
+            run.Models.Where(one => one.Workload == workload).Max(one => one.Reads)
+        );
+        return ClientView.ModelsIn(observed).Any() && ReadCounts.DescribeFew(reads) is { } few
+            ? $"{observed} ({few})"
+            : observed;
     }
 
     /// <summary>Keeps only the first model of each design, unless that would hide a difference between them.</summary>

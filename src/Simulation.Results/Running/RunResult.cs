@@ -349,6 +349,12 @@ public sealed record ModelOutcome(
     /// <summary>Whether a failure is only reported and does not affect the run's verdict.</summary>
     public bool IsWarning { get; init; }
 
+    /// <inheritdoc cref="ExpectationOutcome.LacksEvidence"/>
+    internal bool LacksEvidence { get; init; }
+
+    /// <summary>The number of reads of written keys, or null if the model does not rest on reads.</summary>
+    internal int? Reads { get; init; }
+
     /// <summary>The key of all operations of the anomaly, or null if there is no single one.</summary>
     internal string? Key =>
         Operations.Select(one => one.Key).Distinct(StringComparer.Ordinal).ToList() is [var only]
@@ -402,6 +408,22 @@ public sealed record ExpectationOutcome(
 
     /// <summary>Whether a component made this check, such as an application's invariant.</summary>
     internal bool IsOfComponent { get; init; }
+
+    /// <summary>
+    /// Whether a pass became unknown because the run had nothing that could have violated it. Another seed may decide.
+    /// </summary>
+    internal bool LacksEvidence { get; init; }
+
+    /// <summary>Whether a pass became unknown because the run met a known gap of the model.</summary>
+    internal bool HeldOnlyInModel { get; init; }
+
+    /// <summary>
+    /// The number of reads of written keys behind a pass, or null. It is exact below <see cref="ReadCounts.Enough"/>.
+    /// </summary>
+    internal int? Reads { get; init; }
+
+    /// <summary>The end of the window that an entry of <c>expect:</c> covers, or null.</summary>
+    internal SimTime? WindowEnd { get; init; }
 }
 
 /// <summary>One measurement of a run.</summary>

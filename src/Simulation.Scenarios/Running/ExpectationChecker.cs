@@ -102,7 +102,7 @@ internal static class ExpectationChecker
             evaluation.Judgement == Judgement.Failed
                 ? measurements.FindExample(expectation.Expectation, window)
                 : null;
-        return CreateOutcome(
+        ExpectationOutcome outcome = CreateOutcome(
             cell,
             expectation,
             evaluation.Judgement,
@@ -113,7 +113,9 @@ internal static class ExpectationChecker
         {
             Key = example?.Key,
             IsAtFirstOfMany = example?.IsFirstOfMany == true,
+            WindowEnd = window.End,
         };
+        return new ExpectationEvidence(measurements).AddTo(outcome, expectation.Expectation, window);
     }
 
     private static ExpectationOutcome CreateOutcome(

@@ -48,9 +48,13 @@ internal static class LivenessChecker
             Because =
                 $"All faults healed at {heal}, but no {stuck.Name} succeeded in time, and {stuck.Failures} failed."
                 + (
-                    hasFailed ? "" : " None was sent near the deadline, so extend the load or raise its rate."
+                    hasFailed ? ""
+                    : stuck.LacksEvidence
+                        ? " That is too few to decide, so extend the load or raise its rate."
+                    : " None was sent near the deadline, so extend the load or raise its rate."
                 ),
             At = hasFailed ? deadline : null,
+            LacksEvidence = stuck.LacksEvidence,
         };
     }
 

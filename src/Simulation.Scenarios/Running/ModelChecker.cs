@@ -2,6 +2,7 @@ using Simulation.Checkers;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Format;
@@ -14,8 +15,6 @@ internal static class ModelChecker
 {
     /// <summary>The number of search steps per second of budget, which is the same on every machine.</summary>
     private const long StepsPerSecond = 1_000_000;
-
-    private const string NoSuccessReason = "no operation succeeded, so there is nothing to check";
 
     private const string NoDataReason = "the target stores no data, so reads cannot return what was written";
 
@@ -43,7 +42,14 @@ internal static class ModelChecker
                     .GroupBy(pair => (pair.Options, pair.IsWarning), pair => pair.model)
                     .SelectMany(group =>
                         Check(record, [.. group], group.Key.Options with { Notes = notes })
-                            .Select(outcome => outcome with { IsWarning = group.Key.IsWarning })
+                            .Select(outcome =>
+                                outcome with
+                                {
+                                    IsWarning =
+                                        group.Key.IsWarning
+                                        || (outcome.LacksEvidence && !cell.Requires(outcome)),
+                                }
+                            )
                     )
             ),
         ];
@@ -86,7 +92,10 @@ internal static class ModelChecker
     {
         ConsistencyModel asked = ConsistencyModels.Find(outcome.Model)!;
         return asked == model
-            || (outcome.Judgement == Judgement.Held && ConsistencyModels.Implies(asked, model))
+            || (
+                (outcome.Judgement == Judgement.Held || outcome.LacksEvidence)
+                && ConsistencyModels.Implies(asked, model)
+            )
             || (outcome.Judgement == Judgement.Failed && ConsistencyModels.Implies(model, asked));
     }
 
@@ -142,7 +151,8 @@ internal static class ModelChecker
                 ))
             ),
             .. cell.Expectations.SelectMany(expectation =>
-                ModelsOf(expectation.Expectation)
+                expectation
+                    .Expectation.NamedModels()
                     .Select(claim => new CheckRequest(
                         claim.Workload,
                         claim.Model,
@@ -162,22 +172,12 @@ internal static class ModelChecker
                     ?? throw new InvariantViolation("the model was checked"),
             ];
 
-    private static IEnumerable<(string Workload, string Model)> ModelsOf(Expectation expectation) =>
-        expectation switch
-        {
-            Expectation.IsModel claim => [(claim.Workload, claim.Model)],
-            Expectation.IsNotModel claim => [(claim.Workload, claim.Model)],
-            Expectation.Satisfies claim => claim.Models.Select(model => (claim.Workload, model)),
-            _ => [],
-        };
-
     private static IEnumerable<ModelOutcome> Check(
         WorkloadRecord record,
         IReadOnlyList<ConsistencyModel> models,
         JudgeOptions options
     )
     {
-        bool isEmpty = !record.OfOwnKeys.Operations.Any(operation => operation.Outcome == Outcome.Succeeded);
         options = options with { DivergedKeys = record.DivergedKeys };
         bool isReadOnce = models.All(model => model.Scope == ModelScope.Messages);
         History history = isReadOnce ? record.Checked : record.Checked.InMemory();
@@ -197,7 +197,9 @@ internal static class ModelChecker
                     found.Model.Name,
                     found.Verdict switch
                     {
-                        Verdict.Holds when isEmpty => new Verdict.Undecided(NoSuccessReason),
+                        Verdict.Holds when !record.Evidence.HasSuccess => new Verdict.Undecided(
+                            HistoryEvidence.NoSuccess
+                        ),
                         Verdict.Violated when !record.IsKept => new Verdict.Undecided(NoDataReason),
                         Verdict.Violated violated => violated with
                         {
@@ -207,7 +209,23 @@ internal static class ModelChecker
                     }
                 )
             )
-            .Select(outcome => DeliveryVerdicts.Combine(outcome, record));
+            .Select(outcome => DeliveryVerdicts.Combine(WithEvidence(outcome, record.Evidence), record));
+    }
+
+    /// <summary>Returns a verdict with the reads that it rests on. A pass without evidence becomes unknown.</summary>
+    private static ModelOutcome WithEvidence(ModelOutcome outcome, HistoryEvidence evidence)
+    {
+        ConsistencyModel model = ConsistencyModels.Find(outcome.Model)!;
+        return outcome.Judgement != Judgement.Held ? outcome
+            : evidence.WhyUntested(model) is { } reason
+                ? outcome with
+                {
+                    Judgement = Judgement.Unknown,
+                    Because = reason,
+                    LacksEvidence = true,
+                    Reads = evidence.ReadsFor(model),
+                }
+            : outcome with { Reads = evidence.ReadsFor(model) };
     }
 
     /// <summary>Returns the checker options for an entry of <c>check:</c>, or the defaults for null.</summary>

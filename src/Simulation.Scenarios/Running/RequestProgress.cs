@@ -24,9 +24,13 @@ internal sealed class RequestProgress(string name, Window allowed)
     /// <summary>The number of requests that failed, of those sent before the first one that got a response.</summary>
     public int Failures { get; private set; }
 
+    /// <summary>Whether no request got a response, but too few failed to show that none would.</summary>
+    public bool LacksEvidence => FirstAnswer is null && Failures is > 0 and < FailuresMin;
+
     /// <summary>The verdict. Failures that end well before the deadline do not show that it was missed.</summary>
     public Judgement Judgement =>
-        FirstAnswer <= allowed.End || Failures < FailuresMin ? Judgement.Held
+        LacksEvidence ? Judgement.Unknown
+        : FirstAnswer <= allowed.End || Failures < FailuresMin ? Judgement.Held
         : _lastFailure >= allowed.End ? Judgement.Failed
         : FirstAnswer is not null ? Judgement.Held
         : _lastFailure >= allowed.End - (allowed.Length / 10) ? Judgement.Failed

@@ -91,6 +91,22 @@ public sealed class ServerFailoverTests
         Assert.Contains(because, outcome.Because, StringComparison.Ordinal);
     }
 
+    [SlowTheory]
+    [InlineData("/missing/route/{value}", Judgement.Unknown)]
+    [InlineData("/{value}", Judgement.Held)]
+    public void Start_up_traffic_is_no_evidence(string route, Judgement expected)
+    {
+        string text = Orders("postgres", "invariants: {empty: {sql: table orders limit 0}}", "", seconds: 4);
+
+        RunResult run = Run(text.MustReplace("/{value}", route));
+
+        Assert.Equal(
+            [expected, expected],
+            run.Expectations.Where(one => one.That is "db: empty" or "rolled_back_writes == 0")
+                .Select(one => one.Judgement)
+        );
+    }
+
     [SlowFact]
     public void The_reset_of_a_pooled_connection_does_not_acknowledge_a_waiting_commit()
     {

@@ -53,6 +53,38 @@ public sealed class CheckCommandTests : IDisposable
         Assert.Contains(verdict, _out.ToString(), StringComparison.Ordinal);
     }
 
+    // Each operation is a function, a key and a value, and runs after the previous one.
+    [Theory]
+    [InlineData("linearizable", "write x 1; write x 2", 0)]
+    [InlineData("linearizable", "write x 1; read y null", 0)]
+    [InlineData("causal", "read x null; write x 1", 0)]
+    [InlineData("linearizable", "cas x [null,1]", 0)]
+    [InlineData("counter-bounds", "add x 1; add x 2", 0)]
+    [InlineData("serializable", "txn - [['r',1,null],['w',1,5]]; txn - [['r',2,null]]", 0)]
+    [InlineData("linearizable", "write x 1; cas x [1,2]", 1)]
+    [InlineData("linearizable", "write x 1; delete x null; read x null; read y null", 1)]
+    [InlineData("causal", "write - 1; read - 1; read - 1", 2)]
+    [InlineData("serializable", "txn - [['append',1,5]]; txn - [['r',1,[5]]]", 1)]
+    public void A_model_holds_only_if_a_written_key_was_read(string model, string operations, int reads)
+    {
+        IEnumerable<string> events =
+            from operation in operations.Split("; ")
+            let parts = operation.Split(' ')
+            let key = parts[1] == "-" ? "" : $"'key':'{parts[1]}',"
+            from type in "invoke ok".Split(' ')
+            select $"{{'process':0,'type':'{type}','f':'{parts[0]}',{key}'value':{parts[2]}}}";
+        string file = WriteFile("history.jsonl", string.Join('\n', events).Replace('\'', '"'));
+
+        Assert.Equal(reads == 0 ? 2 : 0, Check(file, "--model", model));
+        Assert.Contains(
+            reads == 0 ? "use both reads and writes" : $"with only {reads} read",
+            _out.ToString(),
+            StringComparison.Ordinal
+        );
+        Check(file, "--model", model, "--format", "json");
+        Assert.Matches($"\"reads_of_written_keys\": ?{reads}", _out.ToString());
+    }
+
     [Fact]
     public void Invalid_UTF_8_is_rejected_with_line_and_column()
     {

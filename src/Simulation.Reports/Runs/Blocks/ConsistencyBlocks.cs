@@ -53,7 +53,7 @@ internal static class ConsistencyBlocks
                     "observed",
                     views,
                     view => new Cell(
-                        view.ObservedText,
+                        view.ObservedWithReads,
                         view.Observed == ClientView.Unknown ? Tone.Quiet : Tone.Strong
                     )
                 )

@@ -118,7 +118,7 @@ internal static class RequestBlocks
                 In = views.Exists(view => view.IsKept) ? Formats.Files : Formats.None,
             },
             Number("aborted", view => view.Aborted > 0, view => Figures.Count(view.Aborted)),
-            Words("observed", view => view.IsJudged, view => view.ObservedText),
+            Words("observed", view => view.IsJudged, view => view.ObservedWithReads),
             Words("anomalies", view => view.Anomalies.Count > 0, view => view.AnomaliesInShort),
         ];
     }

@@ -27,6 +27,7 @@ internal static class WarningBlocks
             "Warnings",
             [
                 BulletList.Of(IdleFaults(report), Tone.Doubtful),
+                BulletList.Of(report.Designs.SelectMany(design => WeakPasses(report, design)), Tone.Doubtful),
                 BulletList.Of(notes, Tone.Doubtful) with
                 {
                     In = Formats.Brief,
@@ -103,4 +104,26 @@ internal static class WarningBlocks
     private static string DescribeRuns(List<RunResult> runs) =>
         Design.RunLabel(runs[0])
         + (runs.Count > 1 ? $" and {Figures.Some(runs.Count - 1, "other run")}" : "");
+
+    /// <summary>Describes the passes of a design that rest on few reads, counted over all seeds.</summary>
+    private static IEnumerable<string> WeakPasses(Report report, Design design)
+    {
+        IEnumerable<(string Claim, int? Reads)> ClaimsOf(RunResult run) =>
+            run
+                .Expectations.Where(one => one.Judgement == Judgement.Held)
+                .Select(one => (Claim: $"{one.That} {one.Part}".TrimEnd(), one.Reads))
+                .Concat(
+                    run.Models.Where(one => one.Judgement == Judgement.Held)
+                        .DistinctBy(one => one.Workload, StringComparer.Ordinal)
+                        .Select(one => (Claim: $"history({one.Workload}) is {one.Model}", one.Reads))
+                )
+                .DistinctBy(one => one.Claim, StringComparer.Ordinal);
+        string prefix = report.Designs.Count > 1 ? design.Title + ": " : "";
+        return from claim in design
+                .Runs.SelectMany(ClaimsOf)
+                .GroupBy(one => one.Claim, StringComparer.Ordinal)
+            let few = ReadCounts.DescribeFew(claim.Sum(one => one.Reads))
+            where few is not null
+            select $"{prefix}'{claim.Key}' passed with {few}.";
+    }
 }

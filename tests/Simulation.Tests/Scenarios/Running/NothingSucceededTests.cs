@@ -35,7 +35,9 @@ public sealed class NothingSucceededTests
         Assert.Equal(expected, run.Expectations[0].Judgement);
         Assert.Equal(observed, run.Workloads[0].Observed);
         Assert.Equal(
-            expected == Judgement.Unknown ? "no operation succeeded, so there is nothing to check" : "",
+            expected == Judgement.Unknown
+                ? "no operation succeeded, so there is nothing to check; fix the cause of the failures, or run longer"
+                : "",
             run.Models[0].Because
         );
     }

@@ -1,0 +1,69 @@
+using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Measuring;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Scenarios.Expectations;
+
+/// <summary>Weighs the evidence behind the verdict on an expectation.</summary>
+internal sealed class ExpectationEvidence(RunMeasurements measurements)
+{
+    /// <summary>Returns an outcome with the reads that it rests on. A pass without evidence becomes unknown.</summary>
+    public ExpectationOutcome AddTo(ExpectationOutcome outcome, Expectation expectation, Window window) =>
+        expectation switch
+        {
+            _ when outcome.Judgement == Judgement.Failed => outcome,
+            Expectation.IsModel claim => WithModelEvidence(outcome, claim.Workload, [claim.Model]),
+            Expectation.Satisfies claim => WithModelEvidence(outcome, claim.Workload, claim.Models),
+            Expectation.Compare claim => WithMetricEvidence(outcome, claim, window),
+            _ => outcome,
+        };
+
+    private ExpectationOutcome WithModelEvidence(
+        ExpectationOutcome outcome,
+        string workload,
+        IReadOnlyList<string> names
+    )
+    {
+        ModelOutcome?[] verdicts = [.. names.Select(name => measurements.VerdictOf(workload, name))];
+        ModelOutcome?[] undecided = [.. verdicts.Where(one => one?.Judgement != Judgement.Held)];
+        return undecided.Length == 0
+            ? outcome with
+            {
+                Reads = verdicts.Min(one => one?.Reads),
+            }
+            : outcome with
+            {
+                LacksEvidence = undecided.All(one => one is { LacksEvidence: true }),
+            };
+    }
+
+    private ExpectationOutcome WithMetricEvidence(
+        ExpectationOutcome outcome,
+        Expectation.Compare claim,
+        Window window
+    )
+    {
+        (string metric, MetricQuery query) = (claim.Metric.Metric, new(claim.Metric.Filters, window));
+        return (outcome.Judgement, MetricEvidence.WhyUntested(measurements.Evidence, metric, query)) switch
+        {
+            (Judgement.Held, null) when claim.IsUpperBound => outcome with
+            {
+                Reads = MetricEvidence.ReadsFor(measurements.Evidence, metric, query),
+            },
+            (Judgement.Held, { } reason)
+                when ExpectationEvaluator.ValueOf(claim, measurements, window).Value is 0 => outcome with
+            {
+                Judgement = Judgement.Unknown,
+                Was = "",
+                Because = reason,
+                LacksEvidence = true,
+            },
+            (Judgement.Unknown, { } reason)
+                when measurements.Measure(metric, query.Filters, window) is null => outcome with
+            {
+                Because = $"{outcome.Because} {reason}",
+            },
+            _ => outcome,
+        };
+    }
+}
