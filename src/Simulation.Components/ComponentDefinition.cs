@@ -82,6 +82,9 @@ public abstract class ComponentDefinition<TOptions>
     /// <inheritdoc cref="ComponentKind.Models"/>
     internal virtual IEnumerable<ProductModel> Products => [];
 
+    /// <inheritdoc cref="ComponentKind.Gaps"/>
+    internal virtual IReadOnlyList<GapCondition> Gaps => [];
+
     /// <inheritdoc cref="ComponentKind.ProtocolKey"/>
     internal virtual string ProtocolKey => "protocol";
 
@@ -241,6 +244,7 @@ public abstract class ComponentDefinition<TOptions>
             Tables = Tables,
             Programs = Programs,
             Models = Products,
+            Gaps = Gaps,
             ProtocolKey = ProtocolKey,
             LanguageOf = own => ExposedApi(Typed(own)),
             AcceptsCalls = own => AcceptedCalls(Typed(own)),

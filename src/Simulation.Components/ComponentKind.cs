@@ -224,6 +224,9 @@ public sealed partial record ComponentKind(
     /// <summary>The values of <c>product:</c> that this kind adds. A product may also run as other kinds.</summary>
     internal IEnumerable<ProductModel> Models { get; init; } = [];
 
+    /// <summary>The known gaps that the kind has with or without a product.</summary>
+    internal IReadOnlyList<GapCondition> Gaps { get; init; } = [];
+
     /// <summary>The path of the key that a product's replication protocol is written to.</summary>
     internal string ProtocolKey { get; init; } = "protocol";
 

@@ -6,6 +6,7 @@ using Simulation.Applications.Servers;
 using Simulation.Applications.Servers.Native;
 using Simulation.Applications.Sockets;
 using Simulation.Applications.Threading;
+using Simulation.Components.Products;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
@@ -72,6 +73,24 @@ internal sealed class BrokerProcess(ApplicationHost host, RabbitMqOptions option
     void IThreadOwner.OnThreadEntered() { }
 
     void IThreadOwner.OnUnhandledException(Exception exception) => World.Loop.Fail(exception);
+
+    internal override void OnPowerFailure()
+    {
+        if (
+            _store.Values.Any(value =>
+                value
+                    is StoredMessage
+                    {
+                        Queue.IsQuorum: false,
+                        Held.Message: AmqpMessage { Confirm: { IsAcknowledged: true } confirm }
+                    }
+                && Now - confirm.Time < UnsyncedWrites.WritebackDelay
+            )
+        )
+        {
+            UnsyncedWrites.ReportClassicQueue(World, Address.GroupName);
+        }
+    }
 
     internal override void OnKilled()
     {

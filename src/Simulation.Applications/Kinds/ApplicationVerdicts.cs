@@ -41,7 +41,7 @@ internal sealed class ApplicationVerdicts(
         };
 
     /// <summary>Returns the verdicts, with the most basic failure first.</summary>
-    public IEnumerable<ExpectationOutcome> All()
+    public IEnumerable<ExpectationOutcome> All(RunResult run)
     {
         if (!Options.MayCrash)
         {
@@ -73,7 +73,11 @@ internal sealed class ApplicationVerdicts(
 
         foreach (InvariantMonitor invariant in component.Invariants)
         {
-            yield return Check(invariant);
+            // A request that fails still tests an invariant on the log.
+            ExpectationOutcome outcome = Check(invariant);
+            yield return outcome.Judgement == Judgement.Held && invariant.Options.Get is not null
+                ? StartUpTraffic.Weigh(outcome, run)
+                : outcome;
         }
 
         if (Options.SinglePlaces.FirstOrDefault(place => !Host.ReachedPlaces.Contains(place)) is { } missed)

@@ -48,20 +48,9 @@ internal static class ServerVerdicts
                         $"No application sent a request to {server.Name}. Pass it {{{server.Name}}} in 'env'.",
                 };
             }
-            else if (StartUpTraffic.IsAll(run.Workloads))
-            {
-                yield return held with
-                {
-                    Judgement = Judgement.Unknown,
-                    Because =
-                        $"No operation of a workload succeeded, so {server.Name} may have seen only start-up "
-                        + "traffic. Fix the cause of the failures, or run longer.",
-                    LacksEvidence = true,
-                };
-            }
             else
             {
-                yield return held;
+                yield return StartUpTraffic.Weigh(held, run);
             }
         }
     }

@@ -1,3 +1,5 @@
+using Simulation.Applications.Servers.Native;
+using Simulation.Components;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Applications.Servers;
@@ -55,8 +57,15 @@ internal sealed class PatroniAgent(
         }
     }
 
+    protected override void OnFailover() => ReportUnloggedTables();
+
     protected override void Restart()
     {
+        if (Cluster.Primary == Replica && Replica is { Term: not null, HasStoppedCleanly: false })
+        {
+            ReportUnloggedTables();
+        }
+
         if (Cluster.Replicas.Count == 1)
         {
             RestartInRole(ServerRole.Primary, keepsCommits: true);
@@ -188,6 +197,20 @@ internal sealed class PatroniAgent(
         else if (IsHealthy(_chosen) && ReportOf(_chosen)!.Status.Position >= _chosenMustReach)
         {
             Cluster.SynchronousStandby = _chosen;
+        }
+    }
+
+    /// <summary>Marks the ledger as incomplete if a relation has an init fork, which only unlogged ones do.</summary>
+    private void ReportUnloggedTables()
+    {
+        if (Replica.Folder.HasMatch($"{ServerFolder.Data}/base", "*_init"))
+        {
+            string gap =
+                $"A crash or failover emptied the unlogged tables of {Cluster.Name}, whose writes "
+                + "rolled_back_writes does not count.";
+            RunNotes.Of(Cluster.World).Add(gap);
+            Cluster.Ledger.IncompleteBecause ??=
+                gap + " Use 'stored' and lost_writes, or add 'severity: warn'.";
         }
     }
 }

@@ -88,6 +88,9 @@ internal abstract class ReplicaAgent(ServerComponent cluster, ServerReplica repl
     /// <summary>Called at each heartbeat with a quorum, if another replica is the cluster's primary.</summary>
     protected abstract void Follow();
 
+    /// <summary>Called when the replica is about to replace another primary.</summary>
+    protected virtual void OnFailover() { }
+
     /// <summary>Called when the replica has become the cluster's primary.</summary>
     protected abstract void OnPromoted();
 
@@ -97,6 +100,11 @@ internal abstract class ReplicaAgent(ServerComponent cluster, ServerReplica repl
         if (!process.Assume(PromotedRole))
         {
             return;
+        }
+
+        if (cluster.Primary != replica)
+        {
+            OnFailover();
         }
 
         process.Report(cluster.Primary == replica ? ServerComponent.Resumed : ServerComponent.FailedOver);

@@ -1,4 +1,6 @@
 using Simulation.Applications.Servers.Native;
+using Simulation.Components;
+using Simulation.Components.Products;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Applications.Servers;
@@ -52,6 +54,20 @@ internal sealed class SentinelAgent(
                 $"{Replica.Address.Name} restarted from a snapshot at {Now}.";
         }
 
+        if (Cluster.Primary == Replica && hasLog && HadUnsyncedCommit())
+        {
+            RunNotes
+                .Of(Cluster.World)
+                .HiddenLosses.Add(
+                    (
+                        Cluster.Name,
+                        "Without 'appendfsync: always', Redis can lose its latest writes in a power failure. simlab "
+                            + "keeps unsynced file data.",
+                        "Set 'appendfsync: always' or 'lose-unsynced: false'"
+                    )
+                );
+        }
+
         _hasUnknownData = Replica.Term is not null && (hasLog || hasSnapshot);
         RestartInRole(Replica.Role, keepsCommits: hasLog || hasSnapshot);
     }
@@ -96,4 +112,19 @@ internal sealed class SentinelAgent(
     }
 
     private bool FindsPrimaryDown(Vote vote) => vote.FailedTerm == Cluster.Ledger.Current.Number;
+
+    /// <summary>Returns whether the power failed before Redis would have synced an acknowledged write.</summary>
+    private bool HadUnsyncedCommit()
+    {
+        SimDuration syncDelay = options.Setting("appendfsync")?.ToLowerInvariant() switch
+        {
+            "always" => SimDuration.Zero,
+            "no" => UnsyncedWrites.WritebackDelay,
+            // With everysec, a write waits up to a second for the next sync, which can take another second.
+            _ => 2.Seconds,
+        };
+        return Replica.Term?.Commits.Exists(one =>
+                one.Commit.IsAcknowledged && Replica.LostPowerAt - one.Commit.Time < syncDelay
+            ) == true;
+    }
 }

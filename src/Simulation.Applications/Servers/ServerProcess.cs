@@ -49,6 +49,7 @@ internal sealed class ServerProcess(ServerComponent cluster, ServerReplica repli
     {
         StopServer();
         (replica.Role, replica.HasStarted, replica.HasStoppedCleanly) = (role, true, false);
+        replica.LostPowerAt = null;
         var site = new ServerSite(Address.Name, replica.Folder, Random, ReadClock);
         Server = cluster.Options.Engine.Start(cluster.Options, site, replica.IpAddress, role);
         Server.Machine.TurnEnded = RecordCommits;
@@ -128,6 +129,8 @@ internal sealed class ServerProcess(ServerComponent cluster, ServerReplica repli
     void IThreadOwner.OnThreadEntered() { }
 
     void IThreadOwner.OnUnhandledException(Exception exception) => World.Loop.Fail(exception);
+
+    internal override void OnPowerFailure() => replica.LostPowerAt = World.Loop.Now;
 
     internal override void OnKilled()
     {

@@ -2,6 +2,7 @@ using System.Net;
 using Simulation.Applications.Servers.Native;
 using Simulation.Applications.Sockets;
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
 
 namespace Simulation.Applications.Servers;
 
@@ -32,6 +33,9 @@ internal sealed class ServerReplica(Node node) : IDisposable
 
     /// <summary>Whether the last server shut down when it was asked to.</summary>
     public bool HasStoppedCleanly { get; set; }
+
+    /// <summary>The time of the power failure that ended the last server, or null if none did.</summary>
+    public SimTime? LostPowerAt { get; set; }
 
     /// <summary>Deletes the replica's files. Its server must not be running.</summary>
     public void Erase()

@@ -176,7 +176,7 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
                 [
                     .. _deployed.Host.Scheduler.Locks.Deadlocks.Take(1).Select(ApplicationVerdicts.Of),
                     .. _deployed.Applications.SelectMany(one =>
-                        new ApplicationVerdicts(one, cell, _waitingThreads).All()
+                        new ApplicationVerdicts(one, cell, _waitingThreads).All(result)
                     ),
                     .. _deployed.Servers.SelectMany(one => ServerVerdicts.Of(one, cell, result)),
                     .. _deployed.Brokers.SelectMany(one => one.Warnings(cell)),

@@ -1,3 +1,4 @@
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.Settings;
 
 namespace Simulation.Components.Products;
@@ -233,18 +234,36 @@ internal static class BrokerProducts
         )
         {
             Version = "4.0",
-            LeftOut =
+            Gaps =
             [
-                "A broker shuts down cleanly only in a restart with 'drain'. Without it, the restart is like kill -9.",
-                "The active controller does not resign when it shuts down, so electing the next one takes 2 to 3 s.",
-                "A broker starts without log recovery time. Preferred leaders return every 5 minutes.",
-                "There are no log segments, so retention and compaction also apply to the newest records. There are "
-                    + "no tombstones.",
-                "A flush syncs all partitions of a broker. 'flush.ms' works as if the flush scheduler ran that often.",
-                "Brokers cannot be added, and replicas cannot be reassigned. Partitions can be added once per run.",
-                "Brokers have no request queue, quotas or throttling, and a producer's buffer is unlimited.",
-                "Consumers fetch only from leaders, and each group reads one topic.",
-                "Transactions bump the producer epoch at every commit, as in KIP-890.",
+                Approximation(
+                    "A broker shuts down cleanly only in a restart with 'drain'. Without it, the restart is "
+                        + "like kill -9."
+                ),
+                Approximation(
+                    "The active controller does not resign when it shuts down, so electing the next one takes "
+                        + "2 to 3 s."
+                ),
+                Approximation(
+                    "A broker starts without log recovery time. Preferred leaders return every 5 minutes."
+                ),
+                Approximation(
+                    "There are no log segments, so retention and compaction also apply to the newest records. "
+                        + "There are no tombstones."
+                ),
+                Approximation(
+                    "A flush syncs all partitions of a broker. 'flush.ms' works as if the flush scheduler ran "
+                        + "that often."
+                ),
+                Unreachable(
+                    "Brokers cannot be added, and replicas cannot be reassigned. Partitions can be added once "
+                        + "per run."
+                ),
+                Approximation(
+                    "Brokers have no request queue, quotas or throttling, and a producer's buffer is unlimited."
+                ),
+                Unreachable("Consumers fetch only from leaders, and each group reads one topic."),
+                Approximation("Transactions bump the producer epoch at every commit, as in KIP-890."),
             ],
         };
 
@@ -342,16 +361,29 @@ internal static class BrokerProducts
         )
         {
             Version = "4.3",
-            LeftOut =
+            Gaps =
             [
-                "Each component is one queue in its own cluster. There are no exchanges, priorities or streams.",
-                "All messages are persistent. Only a queue can have a TTL, not a single message.",
-                "Memory use is a fixed amount per queued message. A memory alarm affects only that queue's "
-                    + "publishers. There are no disk alarms and no credit-based flow control.",
-                "A broker keeps serving while its node drains, because maintenance mode is not modelled. Its clients "
-                    + "fail over and a new leader is elected when it stops.",
-                "A broker starts without recovery time. A quorum queue's members cannot change.",
-                "Clients connect only to brokers that have a replica of the queue.",
+                Unreachable(
+                    "Each component is one queue in its own cluster. There are no exchanges, priorities or streams."
+                ),
+                Unreachable(
+                    "All messages are persistent. Only a queue can have a TTL, not a single message."
+                ),
+                Approximation(
+                    "Memory use is a fixed amount per queued message. A memory alarm affects only that queue's "
+                        + "publishers. There are no disk alarms and no credit-based flow control."
+                ),
+                Approximation(
+                    "A broker keeps serving while its node drains, because maintenance mode is not modelled. "
+                        + "Its clients fail over and a new leader is elected when it stops."
+                ),
+                Approximation(
+                    "A broker starts without recovery time. A quorum queue's members cannot change."
+                ),
+                Approximation("Clients connect only to brokers that have a replica of the queue."),
+                ReportedByComponent(
+                    "A classic queue syncs a message before it confirms it, which RabbitMQ does not."
+                ),
             ],
         };
 

@@ -1,3 +1,4 @@
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.Settings;
 
 namespace Simulation.Components.Products;
@@ -83,16 +84,26 @@ internal static class ClientProducts
         )
         {
             Version = "1.x (C core)",
-            LeftOut =
+            Gaps =
             [
-                "A server allows 100 concurrent streams per connection by default. gRPC core sets no limit.",
-                "Calls fail immediately while no replica is reachable. There is no wait-for-ready.",
-                "Retries and hedging come from 'policy', which ignores status codes and server pushback.",
-                "Keepalive pings are sent only by clients, and only while a call is open. Idle connections "
-                    + "stay open.",
-                "A stopping server exits as soon as its open calls end, without waiting for calls that are "
-                    + "still in transit.",
-                "There is no flow control, client streaming or health checking.",
+                Approximation(
+                    "A server allows 100 concurrent streams per connection by default. gRPC core sets no limit."
+                ),
+                Approximation(
+                    "Calls fail immediately while no replica is reachable. There is no wait-for-ready."
+                ),
+                Approximation(
+                    "Retries and hedging come from 'policy', which ignores status codes and server pushback."
+                ),
+                Approximation(
+                    "Keepalive pings are sent only by clients, and only while a call is open. Idle connections "
+                        + "stay open."
+                ),
+                Approximation(
+                    "A stopping server exits as soon as its open calls end, without waiting for calls that are "
+                        + "still in transit."
+                ),
+                Unreachable("There is no flow control, client streaming or health checking."),
             ],
         };
 

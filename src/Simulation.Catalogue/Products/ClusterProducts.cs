@@ -1,3 +1,4 @@
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.Settings;
 
 namespace Simulation.Components.Products;
@@ -231,22 +232,39 @@ internal static class ClusterProducts
         )
         {
             Version = "1.34",
-            LeftOut =
+            Gaps =
             [
-                "A pod has one container. Init containers, GPUs, priorities, preemption, node selectors, taints "
-                    + "and the Recreate strategy are not modelled.",
-                "A probe takes no worker. It fails if the container is starting, stopping or paused, or if the oldest "
-                    + "queued request has waited longer than the probe's timeout.",
-                "Pods on a busy node share its CPU equally per running request, not in proportion to their CPU "
-                    + "requests.",
-                "The kubelet does not evict pods under memory or disk pressure, and has no graceful node shutdown.",
-                "The HPA scales on CPU, memory, request rate and in-flight requests. Object and External metrics, "
-                    + "such as a PromQL query or consumer lag, and scaling to zero are not modelled.",
-                "The VPA recreates pods to resize them, and does not scale their limits.",
-                "The cluster autoscaler has one node group, and does not give up on a drain that takes too long.",
-                "API Priority and Fairness is approximated: writes and watch events wait for the list in progress "
-                    + "but not for queued lists.",
-                "The controller manager, the scheduler and the autoscalers share one leader lease.",
+                Unreachable(
+                    "A pod has one container. Init containers, GPUs, priorities, preemption, node selectors, taints "
+                        + "and the Recreate strategy are not modelled."
+                ),
+                Approximation(
+                    "A probe takes no worker. It fails if the container is starting, stopping or paused, or if "
+                        + "the oldest queued request has waited longer than the probe's timeout."
+                ),
+                Approximation(
+                    "Pods on a busy node share its CPU equally per running request, not in proportion to their CPU "
+                        + "requests."
+                ),
+                Approximation(
+                    "The kubelet does not evict pods under memory or disk pressure, and has no graceful node "
+                        + "shutdown."
+                ),
+                Unreachable(
+                    "The HPA scales on CPU, memory, request rate and in-flight requests. Object and External "
+                        + "metrics, such as a PromQL query or consumer lag, and scaling to zero are not modelled."
+                ),
+                Approximation("The VPA recreates pods to resize them, and does not scale their limits."),
+                Approximation(
+                    "The cluster autoscaler has one node group, and does not give up on a drain that takes too long."
+                ),
+                Approximation(
+                    "API Priority and Fairness is approximated: writes and watch events wait for the list in "
+                        + "progress but not for queued lists."
+                ),
+                Approximation(
+                    "The controller manager, the scheduler and the autoscalers share one leader lease."
+                ),
             ],
         };
 

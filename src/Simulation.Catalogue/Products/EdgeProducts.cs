@@ -1,3 +1,4 @@
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.Settings;
 
 namespace Simulation.Components.Products;
@@ -42,10 +43,14 @@ internal static class EdgeProducts
             ]
         )
         {
-            LeftOut =
+            Gaps =
             [
-                "Each name server decides from its own checks. Route 53 combines checkers in many locations.",
-                "A check has one timeout. Route 53 has one for the connection and one for the response.",
+                Approximation(
+                    "Each name server decides from its own checks. Route 53 combines checkers in many locations."
+                ),
+                Approximation(
+                    "A check has one timeout. Route 53 has one for the connection and one for the response."
+                ),
             ],
         };
 
@@ -77,6 +82,11 @@ internal static class EdgeProducts
             ]
         )
         {
-            LeftOut = ["Slab classes. All entries share one LRU list, and no memory is lost to chunk sizes."],
+            Gaps =
+            [
+                Approximation(
+                    "Slab classes. All entries share one LRU list, and no memory is lost to chunk sizes."
+                ),
+            ],
         };
 }

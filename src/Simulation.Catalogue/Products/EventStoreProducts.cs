@@ -1,3 +1,4 @@
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.Settings;
 
 namespace Simulation.Components.Products;
@@ -30,14 +31,23 @@ internal static class EventStoreProducts
         )
         {
             Version = "25",
-            LeftOut =
+            Gaps =
             [
-                "Raft replaces gossip and elections. A leader does not resign before a restart, so appends wait "
-                    + "for an election.",
-                "A projection is one client that polls from its checkpoint. Persistent subscriptions and server-side "
-                    + "projections are not modelled.",
-                "A projection saves no checkpoint when it shuts down, so it repeats the events since its last one.",
-                "A node starts without rebuilding its index. Scavenging and resizing are not modelled.",
+                Approximation(
+                    "Raft replaces gossip and elections. A leader does not resign before a restart, so appends wait "
+                        + "for an election."
+                ),
+                Approximation(
+                    "A projection is one client that polls from its checkpoint. Persistent subscriptions and "
+                        + "server-side projections are not modelled."
+                ),
+                Approximation(
+                    "A projection saves no checkpoint when it shuts down, so it repeats the events since its "
+                        + "last one."
+                ),
+                Approximation(
+                    "A node starts without rebuilding its index. Scavenging and resizing are not modelled."
+                ),
             ],
         };
 }

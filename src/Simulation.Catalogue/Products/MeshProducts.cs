@@ -1,3 +1,4 @@
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.Settings;
 
 namespace Simulation.Components.Products;
@@ -85,20 +86,30 @@ internal static class MeshProducts
         )
         {
             Version = "1.24",
-            LeftOut =
+            Gaps =
             [
-                "One policy applies to all members. There is no slow start, and no per-route rule or subset "
-                    + "apart from the weights of a canary rollout.",
-                "A replica that is starting, stopping or has crashed counts as a connect-failure. A real "
-                    + "sidecar that outlives its application responds with 503, which the default policy retries "
-                    + "only for gRPC.",
-                ConnectTimeouts,
-                "An ejected replica returns as soon as its time is over, not at the next 'interval'.",
-                "Locality load balancing prefers the caller's zone, then its region, then its cloud. There "
-                    + "are no weights or failover lists.",
-                "The connection pool limits apply at the caller only. Istio also applies them at the "
-                    + "receiving sidecar.",
-                ConnectionsOpenAtOnce,
+                Unreachable(
+                    "One policy applies to all members. There is no slow start, and no per-route rule or subset "
+                        + "apart from the weights of a canary rollout."
+                ),
+                Approximation(
+                    "A replica that is starting, stopping or has crashed counts as a connect-failure. A real "
+                        + "sidecar that outlives its application responds with 503, which the default policy retries "
+                        + "only for gRPC."
+                ),
+                Approximation(ConnectTimeouts),
+                Approximation(
+                    "An ejected replica returns as soon as its time is over, not at the next 'interval'."
+                ),
+                Approximation(
+                    "Locality load balancing prefers the caller's zone, then its region, then its cloud. There "
+                        + "are no weights or failover lists."
+                ),
+                Approximation(
+                    "The connection pool limits apply at the caller only. Istio also applies them at the "
+                        + "receiving sidecar."
+                ),
+                Approximation(ConnectionsOpenAtOnce),
             ],
         };
 
@@ -217,22 +228,36 @@ internal static class MeshProducts
         )
         {
             Version = "1.32",
-            LeftOut =
+            Gaps =
             [
-                "With retries but no 'retry_on', every server error is retried. Envoy would retry nothing.",
-                "Outlier detection counts only consecutive failures. Envoy also ejects by success rate by "
-                    + "default.",
-                "An ejected replica returns as soon as its time is over, not at the next 'interval'.",
-                ConnectTimeouts,
-                ConnectionsOpenAtOnce,
-                "A service's 'balance' has no panic threshold. It ignores health only if no replica is "
-                    + "healthy.",
-                "A gateway's admission control has an aggression of 1 and no minimum request rate, and is "
-                    + "separate for each route.",
-                "Admission control counts a backend's 4xx response as a failure, which Envoy does not.",
-                "A gateway fetches expired signing keys on demand, and rejects requests if that fails. There "
-                    + "is no background refresh.",
-                "There is no overload manager, adaptive concurrency limit or hot restart.",
+                Approximation(
+                    "With retries but no 'retry_on', every server error is retried. Envoy would retry nothing."
+                ),
+                Approximation(
+                    "Outlier detection counts only consecutive failures. Envoy also ejects by success rate by "
+                        + "default."
+                ),
+                Approximation(
+                    "An ejected replica returns as soon as its time is over, not at the next 'interval'."
+                ),
+                Approximation(ConnectTimeouts),
+                Approximation(ConnectionsOpenAtOnce),
+                Approximation(
+                    "A service's 'balance' has no panic threshold. It ignores health only if no replica is "
+                        + "healthy."
+                ),
+                Approximation(
+                    "A gateway's admission control has an aggression of 1 and no minimum request rate, and is "
+                        + "separate for each route."
+                ),
+                Approximation(
+                    "Admission control counts a backend's 4xx response as a failure, which Envoy does not."
+                ),
+                Approximation(
+                    "A gateway fetches expired signing keys on demand, and rejects requests if that fails. There "
+                        + "is no background refresh."
+                ),
+                Unreachable("There is no overload manager, adaptive concurrency limit or hot restart."),
             ],
         };
 
@@ -284,16 +309,24 @@ internal static class MeshProducts
         )
         {
             Version = "2.16",
-            LeftOut =
+            Gaps =
             [
-                "Retries have no backoff. 'budget' is the retry budget of a ServiceProfile, which Linkerd "
-                    + "does not combine with retry annotations or circuit breaking.",
-                "With retries but no conditions, every server error is retried. Linkerd would retry nothing.",
-                "A replica on probation takes calls until one of them ends, not a single probe, and penalties"
-                    + " have no jitter.",
-                "If no replica is available, a call fails immediately. Linkerd first queues it for up to 3 s.",
-                "A replica that refused a connection is probed every second.",
-                ConnectTimeouts,
+                Approximation(
+                    "Retries have no backoff. 'budget' is the retry budget of a ServiceProfile, which Linkerd "
+                        + "does not combine with retry annotations or circuit breaking."
+                ),
+                Approximation(
+                    "With retries but no conditions, every server error is retried. Linkerd would retry nothing."
+                ),
+                Approximation(
+                    "A replica on probation takes calls until one of them ends, not a single probe, and penalties"
+                        + " have no jitter."
+                ),
+                Approximation(
+                    "If no replica is available, a call fails immediately. Linkerd first queues it for up to 3 s."
+                ),
+                Approximation("A replica that refused a connection is probed every second."),
+                Approximation(ConnectTimeouts),
             ],
         };
 

@@ -1,3 +1,4 @@
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.Settings;
 
 namespace Simulation.Components.Products;
@@ -61,17 +62,30 @@ internal static class PlatformProducts
         )
         {
             Version = "3",
-            LeftOut =
+            Gaps =
             [
-                "Targets expose only the series that 'simlab explain monitoring' lists. There is no ALERTS series.",
-                "PromQL has no '@' modifier, negative offsets, selectors without a name, native histograms, or "
-                    + "calendar and trigonometric functions. Using one is an error.",
-                "All rules form one group, with recording rules first, and take no time to evaluate.",
-                "Templates in annotations are not expanded.",
-                "Alertmanager runs inside the server and loses its groups in a crash. It has one route, and no "
-                    + "silences or inhibition.",
-                "A series uses memory until the server restarts, and a restart replays the log in no time.",
-                "Pods are discovered without delay, even while the API servers are unreachable from the server.",
+                Unreachable(
+                    "Targets expose only the series that 'simlab explain monitoring' lists. There is no ALERTS "
+                        + "series."
+                ),
+                Unreachable(
+                    "PromQL has no '@' modifier, negative offsets, selectors without a name, native histograms, or "
+                        + "calendar and trigonometric functions. Using one is an error."
+                ),
+                Approximation(
+                    "All rules form one group, with recording rules first, and take no time to evaluate."
+                ),
+                Unreachable("Templates in annotations are not expanded."),
+                Approximation(
+                    "Alertmanager runs inside the server and loses its groups in a crash. It has one route, and no "
+                        + "silences or inhibition."
+                ),
+                Approximation(
+                    "A series uses memory until the server restarts, and a restart replays the log in no time."
+                ),
+                Approximation(
+                    "Pods are discovered without delay, even while the API servers are unreachable from the server."
+                ),
             ],
         };
 
@@ -150,18 +164,28 @@ internal static class PlatformProducts
         )
         {
             Version = "Argo CD 3.3 and Argo Rollouts 1.9",
-            LeftOut =
+            Gaps =
             [
-                "A manifest has only a version and a replica count.",
-                "There are no sync hooks, sync windows, webhooks, manual syncs or manual promotions.",
-                "Argo CD and Argo Rollouts run in one process, so they fail together.",
-                "An analysis waits one interval before its first measurement, as if 'initialDelay' were set, and "
-                    + "starts again if the server restarts.",
-                "An analysis without data waits, unless 'errors' is set. Argo Rollouts aborts after more than 4 "
-                    + "consecutive errors.",
-                "There are no background analyses, experiments or inconclusive results.",
-                "A routed or blue-green rollout counts as promoted only when its old pods are due for removal.",
-                "Traffic weights do not apply to gRPC calls outside a mesh, which are split by pod count.",
+                Unreachable("A manifest has only a version and a replica count."),
+                Unreachable(
+                    "There are no sync hooks, sync windows, webhooks, manual syncs or manual promotions."
+                ),
+                Unreachable("Argo CD and Argo Rollouts run in one process, so they fail together."),
+                Approximation(
+                    "An analysis waits one interval before its first measurement, as if 'initialDelay' were "
+                        + "set, and starts again if the server restarts."
+                ),
+                Approximation(
+                    "An analysis without data waits, unless 'errors' is set. Argo Rollouts aborts after more than 4 "
+                        + "consecutive errors."
+                ),
+                Unreachable("There are no background analyses, experiments or inconclusive results."),
+                Approximation(
+                    "A routed or blue-green rollout counts as promoted only when its old pods are due for removal."
+                ),
+                Approximation(
+                    "Traffic weights do not apply to gRPC calls outside a mesh, which are split by pod count."
+                ),
             ],
         };
 
@@ -204,12 +228,16 @@ internal static class PlatformProducts
         )
         {
             Version = "3",
-            LeftOut =
+            Gaps =
             [
-                "A registry has one model. It has aliases, but no stages or tags.",
-                "There is no artifact store. A version loads in a fixed time, however many servers load it.",
-                "Polling, canaries, shadow traffic and drift detection model the tools around MLflow. Each server "
-                    + "holds both versions and splits whole batches between them.",
+                Unreachable("A registry has one model. It has aliases, but no stages or tags."),
+                Approximation(
+                    "There is no artifact store. A version loads in a fixed time, however many servers load it."
+                ),
+                Approximation(
+                    "Polling, canaries, shadow traffic and drift detection model the tools around MLflow. Each "
+                        + "server holds both versions and splits whole batches between them."
+                ),
             ],
         };
 
@@ -298,19 +326,31 @@ internal static class PlatformProducts
         )
         {
             Version = "1.20",
-            LeftOut =
+            Gaps =
             [
-                "The job is one source, one keyed tumbling window and one sink. A failure restarts all of it,"
-                    + " on the same nodes.",
-                "The restart delay doubles and has 20% jitter. Flink multiplies it by 1.5 and has 10% jitter.",
-                "The job restarts without limit, even without checkpoints. Flink does not restart such a job "
-                    + "by default.",
-                "Checkpoints are full and run one at a time. There are no unaligned checkpoints, savepoints "
-                    + "or rescaling.",
-                "A checkpoint fails only by timing out while it waits for the workers. Writes to its store "
-                    + "are retried.",
-                "A sink transaction that times out before its checkpoint fails the job at that checkpoint, "
-                    + "not at its next write.",
+                Approximation(
+                    "The job is one source, one keyed tumbling window and one sink. A failure restarts all of it,"
+                        + " on the same nodes."
+                ),
+                Approximation(
+                    "The restart delay doubles and has 20% jitter. Flink multiplies it by 1.5 and has 10% jitter."
+                ),
+                Approximation(
+                    "The job restarts without limit, even without checkpoints. Flink does not restart such a job "
+                        + "by default."
+                ),
+                Approximation(
+                    "Checkpoints are full and run one at a time. There are no unaligned checkpoints, savepoints "
+                        + "or rescaling."
+                ),
+                Approximation(
+                    "A checkpoint fails only by timing out while it waits for the workers. Writes to its store "
+                        + "are retried."
+                ),
+                Approximation(
+                    "A sink transaction that times out before its checkpoint fails the job at that checkpoint, "
+                        + "not at its next write."
+                ),
             ],
         };
 
@@ -363,12 +403,16 @@ internal static class PlatformProducts
         )
         {
             Version = "2",
-            LeftOut =
+            Gaps =
             [
-                "Each request is one item of a batch, and all requests have the same shape and priority.",
-                "Queued requests have no separate timeout. They leave the queue early only with a "
-                    + "propagated deadline.",
-                "There is no sequence batching, ensemble, response cache or rate limiter.",
+                Unreachable(
+                    "Each request is one item of a batch, and all requests have the same shape and priority."
+                ),
+                Approximation(
+                    "Queued requests have no separate timeout. They leave the queue early only with a "
+                        + "propagated deadline."
+                ),
+                Unreachable("There is no sequence batching, ensemble, response cache or rate limiter."),
             ],
         };
 }

@@ -1,3 +1,4 @@
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.Settings;
 
 namespace Simulation.Components.Products;
@@ -75,7 +76,11 @@ internal static class StoreProducts
         )
         {
             Version = "15",
-            LeftOut = ["SQL, vacuum and connection pools. Serializable isolation uses locks instead of SSI."],
+            Gaps =
+            [
+                Unreachable("SQL, vacuum and connection pools."),
+                Approximation("Serializable isolation uses locks instead of SSI."),
+            ],
         };
 
     /// <summary>The replication settings of PostgreSQL, which apply to a database and to a kv-store.</summary>
@@ -167,7 +172,7 @@ internal static class StoreProducts
         )
         {
             Version = "7.0",
-            LeftOut = ["Scripts and data types other than single values."],
+            Gaps = [Unreachable("Scripts and data types other than single values.")],
         };
 
     public static Product MySql { get; } =
@@ -204,7 +209,7 @@ internal static class StoreProducts
         )
         {
             Version = "8.0",
-            LeftOut = ["Group Replication, gap locks and parallel replica workers."],
+            Gaps = [Unreachable("Group Replication, gap locks and parallel replica workers.")],
         };
 
     public static Product Etcd { get; } =

@@ -1,3 +1,4 @@
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.Settings;
 
 namespace Simulation.Components.Products;
@@ -41,13 +42,17 @@ internal static class WorkflowProducts
         )
         {
             Version = "2",
-            LeftOut =
+            Gaps =
             [
-                "A step fails only if it loses a worker. There are no application errors, step timeouts, "
-                    + "conditions or loops.",
-                "After a step has failed, the steps that do not depend on it still start.",
-                "The retry delay has 20% jitter, and retries have no total time limit.",
-                "Results are not cached between runs, and passing artifacts between steps takes no time.",
+                Unreachable(
+                    "A step fails only if it loses a worker. There are no application errors, step timeouts, "
+                        + "conditions or loops."
+                ),
+                Approximation("After a step has failed, the steps that do not depend on it still start."),
+                Approximation("The retry delay has 20% jitter, and retries have no total time limit."),
+                Approximation(
+                    "Results are not cached between runs, and passing artifacts between steps takes no time."
+                ),
             ],
         };
 }

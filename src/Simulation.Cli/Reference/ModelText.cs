@@ -16,8 +16,8 @@ internal static class ModelText
         )
         + Section("Consistency per workload or step, with the default settings", Offer(model))
         + Section("Settings not modelled", model.Refused.Select(one => $"{one.Name}: {Reason(one)}"))
-        + Section("Assumptions", model.Assumptions)
-        + Section("Left out of the model", model.LeftOut);
+        + Section("Assumptions", [.. model.Assumptions.Select(gap => gap.Text)])
+        + Section("Left out of the model", [.. model.LeftOut.Select(gap => gap.Text)]);
 
     /// <summary>Returns an explanation of each product's setting with the given name.</summary>
     public static IEnumerable<string> ExplainSetting(KindCatalog kinds, string name) =>

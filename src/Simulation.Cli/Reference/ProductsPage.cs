@@ -71,8 +71,8 @@ internal static class ProductsPage
                 "Not modelled",
                 model.Refused.Select(one => $"{MarkdownTable.Code(one.Name)}: {ModelText.Reason(one)}")
             )
-            + FormatList("Assumptions", model.Assumptions)
-            + FormatList("Left out of the model", model.LeftOut);
+            + FormatList("Assumptions", [.. model.Assumptions.Select(gap => gap.Text)])
+            + FormatList("Left out of the model", [.. model.LeftOut.Select(gap => gap.Text)]);
     }
 
     private static string FormatList(string heading, IEnumerable<string> lines) =>

@@ -16,5 +16,12 @@ public sealed record Product(
     public string? Version { get; init; }
 
     /// <summary>The behaviour that the model leaves out or simplifies, one sentence per entry.</summary>
-    public IReadOnlyList<string> LeftOut { get; init; } = [];
+    public IReadOnlyList<string> LeftOut
+    {
+        get => field ?? [.. Gaps.Select(gap => gap.Text)];
+        init;
+    }
+
+    /// <summary>The default entries of <see cref="LeftOut"/>, each with its effect on verdicts.</summary>
+    public IReadOnlyList<ModelGap> Gaps { get; init; } = [];
 }

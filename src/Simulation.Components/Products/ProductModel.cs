@@ -42,10 +42,10 @@ internal sealed record ProductModel(string Name, string Title, string Summary)
     public IReadOnlyList<RefusedSetting> Refused { get; init; } = [];
 
     /// <summary>The rules and times that the sources do not confirm, one sentence per entry.</summary>
-    public IReadOnlyList<string> Assumptions { get; init; } = [];
+    public IReadOnlyList<ModelGap> Assumptions { get; init; } = [];
 
     /// <summary>The behaviour that the model leaves out, one sentence per entry.</summary>
-    public IReadOnlyList<string> LeftOut { get; init; } = [];
+    public IReadOnlyList<ModelGap> LeftOut { get; init; } = [];
 
     /// <summary>Returns the consistency that callers may request. The product's protocol must offer it too.</summary>
     public Func<ProductValues, ConsistencyOffer> Offer { get; init; } = _ => ConsistencyOffer.None;
@@ -72,6 +72,9 @@ internal sealed record RefusedSetting(string Name, string Reason)
 {
     /// <summary>The value that describes the model and is therefore accepted, or null.</summary>
     public string? Default { get; init; }
+
+    /// <summary>Whether the accepted value stays in the resolved scenario, because a gap's condition reads it.</summary>
+    public bool IsKept { get; init; }
 }
 
 /// <summary>The generic keys that a product expands to. The keys in the scenario take precedence.</summary>

@@ -368,8 +368,7 @@ public sealed class Node
         foreach (ProcessRef process in _processes)
         {
             _world.Roles.Take(process, "");
-            process.Kill();
-            process.CrashDisk(losesUnsynced);
+            process.Crash(losesUnsynced);
             process.Slot?.OnNodeDown();
         }
 

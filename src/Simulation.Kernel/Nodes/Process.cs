@@ -128,6 +128,9 @@ public abstract class Process : UntypedActor
     /// <summary>Called when the process crashes or exits, before its connections are closed.</summary>
     internal virtual void OnKilled() { }
 
+    /// <summary>Called before a crash that loses unsynced writes. It must not affect the simulation.</summary>
+    internal virtual void OnPowerFailure() { }
+
     /// <summary>
     /// Called when <see cref="ProcessRef.IsUp"/> may have changed, for the accounting that an operating system does.
     /// The process may be paused, so it must not send messages or set timers.

@@ -258,13 +258,24 @@ public sealed class ProcessRef : MessageTarget, IEventTarget
         Node.OnProcessFaultChanged();
     }
 
+    /// <summary>Kills the current incarnation and crashes its disk.</summary>
+    internal void Crash(bool losesUnsynced)
+    {
+        if (losesUnsynced)
+        {
+            CurrentProcess?.OnPowerFailure();
+        }
+
+        Kill();
+        CrashDisk(losesUnsynced);
+    }
+
     /// <summary>Ends the current incarnation while its node keeps running.</summary>
     internal void Terminate(bool losesUnsynced)
     {
         Process? running = CurrentProcess;
         _world.Roles.Take(this, "");
-        Kill();
-        CrashDisk(losesUnsynced);
+        Crash(losesUnsynced);
         if (running is not null)
         {
             Node.Processor?.RemoveJobsOf(running);

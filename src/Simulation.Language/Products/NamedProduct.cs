@@ -37,8 +37,12 @@ internal sealed record NamedProduct(YamlEntry Entry, ProductModel Model, Compone
     public YamlMap WithoutSettings(YamlMap component) =>
         component with
         {
-            Entries = [.. component.Entries.Where(entry => SettingOf(entry) is null)],
+            Entries = [.. component.Entries.Where(entry => !IsSetting(entry))],
         };
+
+    /// <summary>Returns whether an entry is a vendor's setting that stays in the resolved scenario.</summary>
+    public bool IsSetting(YamlEntry entry) =>
+        SettingOf(entry) is not null || Model.Refused.Any(one => one.IsKept && one.Name == entry.Key.Text);
 
     /// <summary>Returns the vendor's setting that an entry of the component sets, or null.</summary>
     public ModelSetting? SettingOf(YamlEntry entry) =>

@@ -156,7 +156,7 @@ internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)
                 );
             }
 
-            return false;
+            return refused.IsKept;
         }
 
         return null;

@@ -31,10 +31,7 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
                     return component;
                 }
 
-                _settingsByComponent[name] =
-                [
-                    .. component.Entries.Where(one => product.SettingOf(one) is not null),
-                ];
+                _settingsByComponent[name] = [.. component.Entries.Where(product.IsSetting)];
                 return KeepOff(product.WithoutSettings(component), product);
             }
         );
@@ -80,14 +77,15 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
             product.Model.Name
         );
         YamlMap keys = product.KeysFor(component);
-        foreach (YamlEntry setting in settings)
+        YamlEntry[] modelled = [.. settings.Where(one => product.SettingOf(one) is not null)];
+        foreach (YamlEntry setting in modelled)
         {
             _warningBySetting[setting.Key] = CheckEffect(setting, component, product, keys);
         }
 
         YamlScalar[] places =
         [
-            .. settings.SelectMany(setting =>
+            .. modelled.SelectMany(setting =>
                 PlacesIn(setting.Value, product.SettingOf(setting)!).OfType<YamlScalar>()
             ),
         ];

@@ -1,4 +1,5 @@
 using Simulation.Histories;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Scenarios.Facts;
@@ -14,6 +15,9 @@ internal sealed record StoreRecord(string Name, GroundTruth Truth, IReadOnlyList
 
     /// <summary>The changes of leader in all of its replica groups, in chronological order.</summary>
     public IReadOnlyList<LeaderMove> LeaderMoves { get; init; } = [];
+
+    /// <summary>Every gain and loss of leadership by its processes, in chronological order.</summary>
+    public IReadOnlyList<LeaderChange> LeaderChanges { get; init; } = [];
 }
 
 /// <summary>Records that the leadership of a replica group went from one node to another, by their numbers.</summary>

@@ -9,4 +9,17 @@ internal static class StartUpTraffic
     public static bool IsAll(IEnumerable<WorkloadOutcome> workloads) =>
         workloads.Any()
         && !workloads.Any(workload => workload.History.Lend().Any(one => one.Outcome == Outcome.Succeeded));
+
+    /// <summary>Returns an invariant's pass, or unknown if the run had only start-up traffic.</summary>
+    public static ExpectationOutcome Weigh(ExpectationOutcome held, RunResult run) =>
+        IsAll(run.Workloads)
+            ? held with
+            {
+                Judgement = Judgement.Unknown,
+                Because =
+                    "No operation of a workload succeeded, so the invariant may have seen only start-up traffic. "
+                    + "Fix the cause of the failures, or run longer.",
+                LacksEvidence = true,
+            }
+            : held;
 }

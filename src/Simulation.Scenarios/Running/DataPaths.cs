@@ -76,6 +76,10 @@ internal sealed class DataPaths(World world, ScenarioCell cell)
             leaders[group] = leader;
         }
 
+        ILookup<string?, LeaderChange> changes = world.Roles.LeaderChanges.ToLookup(
+            change => ComponentOf(change.Process),
+            StringComparer.Ordinal
+        );
         return
         [
             .. Flows
@@ -84,6 +88,7 @@ internal sealed class DataPaths(World world, ScenarioCell cell)
                 {
                     HasRegisters = node.Deployed.IsDataStore,
                     LeaderMoves = [.. moves.Where(one => one.Component == node.Name).Select(one => one.Move)],
+                    LeaderChanges = [.. changes[node.Name]],
                 }),
         ];
     }

@@ -32,6 +32,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             return result;
         }
 
+        result = KnownGaps.Apply(cell, facts, result);
         result = EvidenceRule.WithholdPasses(
             result with
             {

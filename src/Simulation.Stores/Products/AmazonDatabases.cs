@@ -3,6 +3,7 @@ using Simulation.Components.Stores.Levels;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using static Simulation.Components.Products.ModelGap;
 
 namespace Simulation.Components.Stores.Products;
 
@@ -48,14 +49,22 @@ internal static class AmazonDatabases
             ],
             Assumptions =
             [
-                "Detection takes 10 to 16 s and promotion 52 to 90 s, which gives the published 60 to 120 s.",
-                "Commits wait 3 s for an unresponsive standby. The primary then continues alone if the provider "
-                    + "records that, so an isolated primary acknowledges nothing.",
-                ProviderArbiter,
-                Restart,
-                Engine,
+                Approximation(
+                    "Detection takes 10 to 16 s and promotion 52 to 90 s, which gives the published 60 to 120 s."
+                ),
+                Approximation(
+                    "Commits wait 3 s for an unresponsive standby. The primary then continues alone if the provider "
+                        + "records that, so an isolated primary acknowledges nothing."
+                ),
+                Approximation(ProviderArbiter),
+                Approximation(Restart),
+                Conditional(Engine, StoreGaps.PostgresRepeatableRead),
             ],
-            LeftOut = [Endpoint, "Read replicas, RDS Proxy, and the replacement of a lost instance."],
+            LeftOut =
+            [
+                Approximation(Endpoint),
+                Approximation("Read replicas, RDS Proxy, and the replacement of a lost instance."),
+            ],
             Validate = values =>
                 values
                     .CheckReplicas(
@@ -117,17 +126,21 @@ internal static class AmazonDatabases
             ],
             Assumptions =
             [
-                "Detection takes 5 to 9 s and promotion 5 to 17 s, which gives the published time of under 35 s. A "
-                    + "requested failover takes 10 to 25 s.",
-                "Commits wait indefinitely while both standbys are unreachable.",
-                ProviderArbiter,
-                Restart,
-                Engine,
+                Approximation(
+                    "Detection takes 5 to 9 s and promotion 5 to 17 s, which gives the published time of under "
+                        + "35 s. A requested failover takes 10 to 25 s."
+                ),
+                Approximation("Commits wait indefinitely while both standbys are unreachable."),
+                Approximation(ProviderArbiter),
+                Approximation(Restart),
+                Conditional(Engine, StoreGaps.PostgresRepeatableRead),
             ],
             LeftOut =
             [
-                Endpoint,
-                "The time that standbys need to apply a backlog, and the replacement of a lost instance.",
+                Approximation(Endpoint),
+                Approximation(
+                    "The time that standbys need to apply a backlog, and the replacement of a lost instance."
+                ),
             ],
             Validate = values =>
                 values.CheckReplicas(
@@ -173,20 +186,28 @@ internal static class AmazonDatabases
             ],
             Assumptions =
             [
-                "Detection takes 5 to 9 s and promotion 5 to 26 s, which gives the published time of under 60 s, and "
-                    + "often under 30 s. A requested failover takes 5 to 26 s.",
-                "Two of three added storage nodes model four of six copies, and they fence a replaced writer.",
-                "Readers lag by 5 to 20 ms. The guide says that it is usually much less than 100 ms.",
-                ProviderArbiter,
-                Restart,
-                Engine,
+                Approximation(
+                    "Detection takes 5 to 9 s and promotion 5 to 26 s, which gives the published time of under "
+                        + "60 s, and often under 30 s. A requested failover takes 5 to 26 s."
+                ),
+                Approximation(
+                    "Two of three added storage nodes model four of six copies, and they fence a replaced writer."
+                ),
+                Approximation(
+                    "Readers lag by 5 to 20 ms. The guide says that it is usually much less than 100 ms."
+                ),
+                Approximation(ProviderArbiter),
+                Approximation(Restart),
+                Conditional(Engine, StoreGaps.PostgresRepeatableRead),
             ],
             LeftOut =
             [
-                Endpoint,
-                "Aurora recreates a writer that has no reader, typically within 10 minutes. "
-                    + "Set the crash's 'for' to that time.",
-                "The restart of the other readers during a failover.",
+                Approximation(Endpoint),
+                Approximation(
+                    "Aurora recreates a writer that has no reader, typically within 10 minutes. "
+                        + "Set the crash's 'for' to that time."
+                ),
+                Approximation("The restart of the other readers during a failover."),
             ],
             Validate = values => values.CheckReplicas(1, 16, "an Aurora cluster has at most 15 readers"),
             Offer = _ => PrimaryBackupOffer.StandbyReads,
@@ -231,21 +252,36 @@ internal static class AmazonDatabases
             ],
             Assumptions =
             [
-                "Each node has an instance. The first region is the primary one, unless 'primary' names another.",
-                "Within a region, the storage, the readers' lag and the failover time are those of 'product: aurora'. "
-                    + "A writer that restarts takes as long as a failover.",
-                "Other regions lag by up to 0.1 to 0.7 s plus the network. The guide says typically under a second.",
-                "The operator takes 1 to 4 minutes to stop the old writer and choose the region with the least lag. "
-                    + "Set 'primary-backup.regions.decision' to your own time, or to off.",
-                "Promoting a region takes 20 to 50 s, which gives the published time of under a minute.",
-                Engine,
+                Approximation(
+                    "Each node has an instance. The first region is the primary one, unless 'primary' names another."
+                ),
+                Approximation(
+                    "Within a region, the storage, the readers' lag and the failover time are those of "
+                        + "'product: aurora'. A writer that restarts takes as long as a failover."
+                ),
+                Approximation(
+                    "Other regions lag by up to 0.1 to 0.7 s plus the network. The guide says typically under "
+                        + "a second."
+                ),
+                Approximation(
+                    "The operator takes 1 to 4 minutes to stop the old writer and choose the region with the "
+                        + "least lag. Set 'primary-backup.regions.decision' to your own time, or to off."
+                ),
+                Approximation(
+                    "Promoting a region takes 20 to 50 s, which gives the published time of under a minute."
+                ),
+                Conditional(Engine, StoreGaps.PostgresRepeatableRead),
             ],
             LeftOut =
             [
-                Endpoint,
-                "The time to rebuild the other regions after a failover, and the limit on their number.",
-                "The replication servers. The writer sends each remote node its own copy, which overstates the "
-                    + "traffic, and other regions get nothing while there is no writer.",
+                Approximation(Endpoint),
+                Approximation(
+                    "The time to rebuild the other regions after a failover, and the limit on their number."
+                ),
+                Approximation(
+                    "The replication servers. The writer sends each remote node its own copy, which overstates the "
+                        + "traffic, and other regions get nothing while there is no writer."
+                ),
             ],
             Offer = Aurora.Offer,
             Validate = values =>

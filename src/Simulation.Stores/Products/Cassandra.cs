@@ -2,6 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Stores.Quorum;
 using Simulation.Kernel.Time;
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
 namespace Simulation.Components.Stores.Products;
@@ -34,21 +35,30 @@ internal static class Cassandra
             Refused = Refused,
             Assumptions =
             [
-                "A region is a datacenter, and a zone is a rack.",
-                "Clients use the nearest node whatever the key, and another datacenter if theirs does not respond.",
-                "A replica is considered down after a request to it times out, not by gossip.",
-                "A read replaces every replica that is slower than usual. Cassandra adds one, and none at EACH_QUORUM, "
-                    + "so more of its reads time out until gossip detects a failure.",
-                "A tombstone is purged as soon as it expires. Cassandra's reads skip it from then on, but it "
-                    + "shadows the replica's own data until a compaction.",
-                "A repair skips the replicas that are down.",
-                "Coordinators assign the timestamps. Drivers usually do, from the clients' clocks.",
+                Approximation("A region is a datacenter, and a zone is a rack."),
+                Approximation(
+                    "Clients use the nearest node whatever the key, and another datacenter if theirs does not "
+                        + "respond."
+                ),
+                Approximation("A replica is considered down after a request to it times out, not by gossip."),
+                Approximation(
+                    "A read replaces every replica that is slower than usual. Cassandra adds one, and none at "
+                        + "EACH_QUORUM, so more of its reads time out until gossip detects a failure."
+                ),
+                Approximation(
+                    "A tombstone is purged as soon as it expires. Cassandra's reads skip it from then on, but it "
+                        + "shadows the replica's own data until a compaction."
+                ),
+                Approximation("A repair skips the replicas that are down."),
+                Approximation(
+                    "Coordinators assign the timestamps. Drivers usually do, from the clients' clocks."
+                ),
             ],
             LeftOut =
             [
-                "Incremental repair, TTLs, and the cost of reading tombstones.",
-                "The level ANY, and 'commitlog_sync: group'.",
-                "Lightweight transactions, batches and counters.",
+                Approximation("Incremental repair, TTLs, and the cost of reading tombstones."),
+                Unreachable("The level ANY, and 'commitlog_sync: group'."),
+                Unreachable("Lightweight transactions, batches and counters."),
             ],
             Offer = _ => new ConsistencyOffer { ReadLevels = Levels, WriteLevels = Levels },
             Validate = Validate,

@@ -1,5 +1,6 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
 namespace Simulation.Components.Stores.Products;
@@ -45,15 +46,23 @@ internal static class Citus
             Assumptions =
             [
                 .. Patroni.Model.Assumptions,
-                "The coordinator and each worker have one standby, unless 'replication.factor' is set.",
-                "The coordinator repeats a commit until a failed worker is replaced. Citus leaves that to its next "
-                    + "recovery round, so the rows can stay locked for longer.",
-                "Every lock wait fails after 'lock-timeout', whereas Citus cancels only a real deadlock.",
+                Approximation(
+                    "The coordinator and each worker have one standby, unless 'replication.factor' is set."
+                ),
+                Approximation(
+                    "The coordinator repeats a commit until a failed worker is replaced. Citus leaves that to "
+                        + "its next recovery round, so the rows can stay locked for longer."
+                ),
+                Approximation(
+                    "Every lock wait fails after 'lock-timeout', whereas Citus cancels only a real deadlock."
+                ),
             ],
             LeftOut =
             [
                 .. Patroni.Model.LeftOut,
-                "Reference tables, co-location, rebalancing, queries sent to workers, and the coordinator's CPU.",
+                Approximation(
+                    "Reference tables, co-location, rebalancing, queries sent to workers, and the coordinator's CPU."
+                ),
             ],
             Offer = _ => new ConsistencyOffer { Sources = [ReadFrom.Primary, ReadFrom.Replica] },
             Validate = Validate,

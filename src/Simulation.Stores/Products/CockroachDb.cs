@@ -2,6 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Time;
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
 namespace Simulation.Components.Stores.Products;
@@ -84,17 +85,27 @@ internal static class CockroachDb
             ],
             Assumptions =
             [
-                "The leader renews its lease every 200 ms, with each closed timestamp. The real "
-                    + "interval is 1 s, so real failovers are up to 0.8 s faster.",
-                "The voters outside the primary region are placed in the order of the topology.",
-                "Transactions use two-phase locking and two-phase commit, so their aborts differ from "
-                    + "the real ones. They take a round trip to the leaseholder for each statement, and "
-                    + "another to commit. Use the default kind for the latency of single statements.",
+                Approximation(
+                    "The leader renews its lease every 200 ms, with each closed timestamp. The real "
+                        + "interval is 1 s, so real failovers are up to 0.8 s faster."
+                ),
+                Approximation(
+                    "The voters outside the primary region are placed in the order of the topology."
+                ),
+                Approximation(
+                    "Transactions use two-phase locking and two-phase commit, so their aborts differ from "
+                        + "the real ones. They take a round trip to the leaseholder for each statement, and "
+                        + "another to commit. Use the default kind for the latency of single statements."
+                ),
             ],
             LeftOut =
             [
-                "GLOBAL and REGIONAL BY ROW tables, parallel commits, uncertainty restarts, and the "
-                    + "replacement of lost replicas.",
+                Conditional(
+                    "GLOBAL and REGIONAL BY ROW tables, parallel commits, uncertainty restarts, and the "
+                        + "replacement of lost replicas.",
+                    StoreGaps.CockroachReplacement,
+                    StoreGaps.CockroachUncertainty
+                ),
             ],
             Offer = _ => new ConsistencyOffer
             {

@@ -2,6 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Time;
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
 namespace Simulation.Components.Stores.Products;
@@ -43,22 +44,45 @@ internal static class CosmosDb
             ],
             Assumptions =
             [
-                "Each node has a replica. Two of three in a region model the service's three of four.",
-                "A region replaces its own primary in 1 to 2 s. Other regions lag by 5 to 50 ms plus the network.",
-                "A service-managed failover takes 5 to 14 minutes. Earlier documentation gave under 15 minutes, and "
-                    + "a partial outage can take an hour or more. Set 'primary-backup.regions.decision' to change it.",
-                "A per-partition failover takes 1 to 2.5 minutes, which gives the published 3 minutes at p99.",
-                "Strong writes continue without a minority of the regions after 5 s.",
-                "The provider fences a replaced write region. A session that saw a write which the failover lost "
-                    + "gets one error and starts again.",
+                Approximation(
+                    "Each node has a replica. Two of three in a region model the service's three of four."
+                ),
+                Approximation(
+                    "A region replaces its own primary in 1 to 2 s. Other regions lag by 5 to 50 ms plus the "
+                        + "network."
+                ),
+                Approximation(
+                    "A service-managed failover takes 5 to 14 minutes. Earlier documentation gave under 15 "
+                        + "minutes, and a partial outage can take an hour or more. Set "
+                        + "'primary-backup.regions.decision' to change it."
+                ),
+                Approximation(
+                    "A per-partition failover takes 1 to 2.5 minutes, which gives the published 3 minutes at p99."
+                ),
+                Approximation("Strong writes continue without a minority of the regions after 5 s."),
+                Approximation(
+                    "The provider fences a replaced write region. A session that saw a write which the "
+                        + "failover lost gets one error and starts again."
+                ),
             ],
             LeftOut =
             [
-                "Transactional batches. Without them, ConsistentPrefix is the same as Eventual, as the vendor "
-                    + "documents. It does not meet simlab's consistent-prefix model, which includes monotonic reads.",
-                "Request units, further partitions, the conflict feed, and the automatic fail-back of a partition.",
-                "Forwarding within a region. Each remote replica gets its own copy, which overstates the traffic.",
-                "The default limit of 8,000 km between the regions of an account with strong consistency.",
+                Unreachable(
+                    "Transactional batches. Without them, ConsistentPrefix is the same as Eventual, as the "
+                        + "vendor documents. It does not meet simlab's consistent-prefix model, which includes "
+                        + "monotonic reads."
+                ),
+                Approximation(
+                    "Request units, further partitions, the conflict feed, and the automatic fail-back of a "
+                        + "partition."
+                ),
+                Approximation(
+                    "Forwarding within a region. Each remote replica gets its own copy, which overstates the "
+                        + "traffic."
+                ),
+                Approximation(
+                    "The default limit of 8,000 km between the regions of an account with strong consistency."
+                ),
             ],
             Offer = values =>
                 new()

@@ -3,6 +3,7 @@ using Simulation.Components.Stores.Levels;
 using Simulation.Components.Stores.MultiLeader;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Time;
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
 namespace Simulation.Components.Stores.Products;
@@ -53,20 +54,30 @@ internal static class DynamoDb
             ],
             Assumptions =
             [
-                "A write leaves for the other regions after 500 ms, with the next batch. Change this "
-                    + "with 'multi-leader: {regional: {lag: 2s}}'.",
-                "The table is one partition, so the loss of its leader's zone stops all of a region's "
-                    + "writes for 2 to 3 s. The paper gives a couple of seconds for each partition.",
-                "Clients move to another region if their own does not reply. A real application must do"
-                    + " that itself.",
-                "The STRONG mode is a Raft group with one member in each region, which gives the "
-                    + "documented latencies. The loss of the most central member stops writes for about 3 s. "
-                    + "The loss of a member's zone sends its clients to another region.",
+                Approximation(
+                    "A write leaves for the other regions after 500 ms, with the next batch. Change this "
+                        + "with 'multi-leader: {regional: {lag: 2s}}'."
+                ),
+                Approximation(
+                    "The table is one partition, so the loss of its leader's zone stops all of a region's "
+                        + "writes for 2 to 3 s. The paper gives a couple of seconds for each partition."
+                ),
+                Approximation(
+                    "Clients move to another region if their own does not reply. A real application must do"
+                        + " that itself."
+                ),
+                Approximation(
+                    "The STRONG mode is a Raft group with one member in each region, which gives the "
+                        + "documented latencies. The loss of the most central member stops writes for about 3 s. "
+                        + "The loss of a member's zone sends its clients to another region."
+                ),
             ],
             LeftOut =
             [
-                "Transactions, throttling, request processing time, ReplicatedWriteConflictException, "
-                    + "and the restriction of the STRONG mode to certain sets of regions.",
+                Approximation(
+                    "Transactions, throttling, request processing time, ReplicatedWriteConflictException, "
+                        + "and the restriction of the STRONG mode to certain sets of regions."
+                ),
             ],
             Offer = _ => new ConsistencyOffer { ReadLevels = ["eventual", "strong"] },
             Validate = values =>

@@ -2,6 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Time;
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
 namespace Simulation.Components.Stores.Products;
@@ -83,7 +84,12 @@ internal static class Etcd
                 new("quota-backend-bytes", "the database has no size limit"),
                 new("auto-compaction-retention", "only the latest revision of a key is kept"),
             ],
-            LeftOut = ["Lease checkpoints, watches, multi-key transactions, learners and the storage quota."],
+            LeftOut =
+            [
+                Approximation(
+                    "Lease checkpoints, watches, multi-key transactions, learners and the storage quota."
+                ),
+            ],
             Offer = _ => new ConsistencyOffer
             {
                 Sources = [ReadFrom.Primary, ReadFrom.Replica, ReadFrom.Nearest],

@@ -4,6 +4,7 @@ using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
 namespace Simulation.Components.Stores.Products;
@@ -37,20 +38,32 @@ internal static class MongoDb
             Refused = Refused,
             Assumptions =
             [
-                "A handover takes 0.1 to 1 s.",
-                "With w: 1, a write is journaled before it is acknowledged.",
-                "With arbiters, the default is w: 1. Write 'w: majority' if the data members "
-                    + "outnumber a majority of the voters.",
+                Approximation("A handover takes 0.1 to 1 s."),
+                Conditional(
+                    "With w: 1, a write is journaled before it is acknowledged.",
+                    StoreGaps.MongoJournal
+                ),
+                Approximation(
+                    "With arbiters, the default is w: 1. Write 'w: majority' if the data members "
+                        + "outnumber a majority of the voters."
+                ),
             ],
             LeftOut =
             [
-                "Retryable writes and the snapshot read concern. Without 'reads.level', a read sees a write once its "
-                    + "write concern or the default one is met. With local, it sees the write earlier, as in MongoDB.",
-                "Config servers and the balancer of a sharded cluster.",
-                "Fractional priorities, and the limit of 7 voters if 'replication.factor' is not set.",
-                "'failover: mongodb' and transactions across shards have the published election time only. They "
-                    + "leave out the catch-up phase, which "
-                    + "can double the outage if the old primary's machine or network is down.",
+                Approximation(
+                    "Retryable writes and the snapshot read concern. Without 'reads.level', a read sees a "
+                        + "write once its write concern or the default one is met. With local, it sees the write "
+                        + "earlier, as in MongoDB."
+                ),
+                Unreachable("Config servers and the balancer of a sharded cluster."),
+                Approximation(
+                    "Fractional priorities, and the limit of 7 voters if 'replication.factor' is not set."
+                ),
+                Approximation(
+                    "'failover: mongodb' and transactions across shards have the published election time only. They "
+                        + "leave out the catch-up phase, which "
+                        + "can double the outage if the old primary's machine or network is down."
+                ),
             ],
             Offer = _ => Offer,
             Validate = Validate,

@@ -2,6 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
 namespace Simulation.Components.Stores.Products;
@@ -32,18 +33,30 @@ internal static class MySqlOrchestrator
             Refused = Refused,
             Assumptions =
             [
-                "Semisynchronous replication and automated recovery are on, although both are off after installation.",
-                "Three to five orchestrators run on the data nodes, with added nodes if there are fewer than three. "
-                    + "Set 'primary-backup.arbiter.runs-on' to place them.",
-                "A recovery takes 3 to 7 s, which gives GitHub's usual outage of 10 to 13 s. A graceful takeover "
-                    + "takes 1 to 3 s.",
-                "A replaced source stops serving and rejoins as soon as it is reachable. In reality, a hook or an "
-                    + "operator must do that. Set 'primary-backup.demoted-after' to their delay.",
+                Approximation(
+                    "Semisynchronous replication and automated recovery are on, although both are off after "
+                        + "installation."
+                ),
+                Approximation(
+                    "Three to five orchestrators run on the data nodes, with added nodes if there are fewer "
+                        + "than three. Set 'primary-backup.arbiter.runs-on' to place them."
+                ),
+                Approximation(
+                    "A recovery takes 3 to 7 s, which gives GitHub's usual outage of 10 to 13 s. A graceful "
+                        + "takeover takes 1 to 3 s."
+                ),
+                Approximation(
+                    "A replaced source stops serving and rejoins as soon as it is reachable. In reality, a "
+                        + "hook or an operator must do that. Set 'primary-backup.demoted-after' to their delay."
+                ),
             ],
             LeftOut =
             [
-                "Intermediate sources, Group Replication and unapplied relay logs.",
-                "Gap locks and snapshot reads. The default isolation level here uses only locks.",
+                Unreachable("Intermediate sources, Group Replication and unapplied relay logs."),
+                Conditional(
+                    "Gap locks and snapshot reads. The default isolation level here uses only locks.",
+                    StoreGaps.MySqlRepeatableRead
+                ),
             ],
             Offer = _ => PrimaryBackupOffer.StandbyReads,
             Expand = Expand,

@@ -1,6 +1,7 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Time;
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
 namespace Simulation.Components.Stores.Products;
@@ -29,17 +30,27 @@ internal static class Patroni
             Refused = Refused,
             Assumptions =
             [
-                "The DCS has three to five members on the data nodes, with added nodes if there are fewer than "
-                    + "three. Set 'primary-backup.arbiter.runs-on' to place it.",
-                "The leader race and the promotion take 1 to 3 s, and a switchover takes 1 to 2 s.",
-                "A failed synchronous standby is silent, so commits wait until its member key expires. If only its "
-                    + "process dies, Patroni drops it within loop_wait.",
+                Approximation(
+                    "The DCS has three to five members on the data nodes, with added nodes if there are fewer than "
+                        + "three. Set 'primary-backup.arbiter.runs-on' to place it."
+                ),
+                Approximation(
+                    "The leader race and the promotion take 1 to 3 s, and a switchover takes 1 to 2 s."
+                ),
+                Approximation(
+                    "A failed synchronous standby is silent, so commits wait until its member key expires. If "
+                        + "only its process dies, Patroni drops it within loop_wait."
+                ),
             ],
             LeftOut =
             [
-                "Patroni and PostgreSQL are one process, so they fail together.",
-                "A replaced primary always rejoins as a standby, as with use_pg_rewind.",
-                "Standby clusters, cascading replication and replication slots.",
+                Unreachable("Patroni and PostgreSQL are one process, so they fail together."),
+                Approximation("A replaced primary always rejoins as a standby, as with use_pg_rewind."),
+                Unreachable("Standby clusters, cascading replication and replication slots."),
+                Conditional(
+                    "The level repeatable-read uses locks. PostgreSQL's REPEATABLE READ is snapshot-isolation.",
+                    StoreGaps.PostgresRepeatableRead
+                ),
             ],
             // A transaction can set synchronous_commit to local.
             Offer = _ => PrimaryBackupOffer.StandbyReads with { WriteLevels = ["1"] },

@@ -2,6 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
 namespace Simulation.Components.Stores.Products;
@@ -65,14 +66,21 @@ internal static class RedisCluster
             ],
             Assumptions =
             [
-                "The gossip that turns a suspicion into a failure takes a quarter of the node timeout, up to 1.5 s.",
-                RedisServer.DurableWrites,
-                RedisServer.LockTokens,
+                Approximation(
+                    "The gossip that turns a suspicion into a failure takes a quarter of the node timeout, up "
+                        + "to 1.5 s."
+                ),
+                Conditional(RedisServer.DurableWrites, StoreGaps.RedisEmptyMaster, StoreGaps.RedisSnapshots),
+                Approximation(RedisServer.LockTokens),
             ],
             LeftOut =
             [
-                "Replica migration, which Redis does by default if a master has a spare replica.",
-                "Resharding, hash tags, multi-key commands and data types other than single values.",
+                Approximation(
+                    "Replica migration, which Redis does by default if a master has a spare replica."
+                ),
+                Unreachable(
+                    "Resharding, hash tags, multi-key commands and data types other than single values."
+                ),
             ],
             Validate = values =>
                 values.WrittenCount("shards") < MastersMin

@@ -2,6 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
 namespace Simulation.Components.Stores.Products;
@@ -67,13 +68,19 @@ internal static class RedisSentinel
             ],
             Assumptions =
             [
-                "Three to five Sentinels run on the data nodes, with added nodes if there are fewer than three. Set "
-                    + "'primary-backup.arbiter.runs-on' to place them.",
-                RedisServer.DurableWrites,
-                RedisServer.LockTokens,
-                "move-leaders waits for the replica to catch up. SENTINEL FAILOVER does not, and can lose writes.",
+                Approximation(
+                    "Three to five Sentinels run on the data nodes, with added nodes if there are fewer than "
+                        + "three. Set 'primary-backup.arbiter.runs-on' to place them."
+                ),
+                Conditional(RedisServer.DurableWrites, StoreGaps.RedisEmptyMaster, StoreGaps.RedisSnapshots),
+                Approximation(RedisServer.LockTokens),
+                Conditional(
+                    "move-leaders waits for the replica to catch up. SENTINEL FAILOVER does not, and can lose "
+                        + "writes.",
+                    StoreGaps.SentinelFailover
+                ),
             ],
-            LeftOut = ["TILT mode, scripts, and data types other than single values."],
+            LeftOut = [Approximation("TILT mode, scripts, and data types other than single values.")],
             Offer = _ => RedisServer.Offer,
             Expand = Expand,
         };

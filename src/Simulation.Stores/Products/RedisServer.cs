@@ -51,7 +51,7 @@ internal static class RedisServer
     public static RefusedSetting[] Refused =>
         [
             new("appendonly", Persistence) { Default = "yes" },
-            new("appendfsync", Persistence) { Default = "always" },
+            new("appendfsync", Persistence) { Default = "always", IsKept = true },
             new("save", Persistence),
             new(
                 "repl-backlog-size",

@@ -2,6 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Time;
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
 namespace Simulation.Components.Stores.Products;
@@ -55,17 +56,25 @@ internal static class Spanner
             ],
             Assumptions =
             [
-                "The leader renews its lease every 500 ms, and an election starts within 1 s after the "
-                    + "lease expires.",
-                "Followers learn their safe time with each renewal, so reads with a max-staleness of 1s"
-                    + " are local. The vendor recommends 15s.",
-                "A transaction takes a round trip to the leader for each read, one for its writes and "
-                    + "one to commit. Use the default kind for the latency of single reads and writes.",
+                Approximation(
+                    "The leader renews its lease every 500 ms, and an election starts within 1 s after the "
+                        + "lease expires."
+                ),
+                Approximation(
+                    "Followers learn their safe time with each renewal, so reads with a max-staleness of 1s"
+                        + " are local. The vendor recommends 15s."
+                ),
+                Approximation(
+                    "A transaction takes a round trip to the leader for each read, one for its writes and "
+                        + "one to commit. Use the default kind for the latency of single reads and writes."
+                ),
             ],
             LeftOut =
             [
-                "Dual-region configurations, leader-aware routing, and the commit wait of a few "
-                    + "milliseconds outside transactions.",
+                Approximation(
+                    "Dual-region configurations, leader-aware routing, and the commit wait of a few "
+                        + "milliseconds outside transactions."
+                ),
             ],
             Offer = _ => new ConsistencyOffer
             {

@@ -3,6 +3,7 @@ using Simulation.Components.Stores.Levels;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
 namespace Simulation.Components.Stores.Products;
@@ -32,22 +33,34 @@ internal static class Vitess
             Refused = Refused,
             Assumptions =
             [
-                "There are two shards of three tablets, unless 'shards' or 'replication.factor' is set. Every node "
-                    + "runs a VTGate, and a cell is a zone.",
-                "VTOrc and the topology service share three to five data nodes. Set "
-                    + "'primary-backup.arbiter.runs-on' to place them.",
-                "A failed primary is silent, so its replicas notice it after replica_net_timeout. An emergency "
-                    + "reparent then takes 1 to 3 s, and a planned one 1 to 2 s.",
-                "Without buffering, a statement for a shard that has no primary fails within 1 s. With it, VTGate "
-                    + "buffers during unplanned failovers too, which Vitess does not guarantee.",
-                "twopc_abandon_age has the value of the documentation's example.",
-                "A replaced primary discards its unreplicated transactions and rejoins.",
+                Approximation(
+                    "There are two shards of three tablets, unless 'shards' or 'replication.factor' is set. "
+                        + "Every node runs a VTGate, and a cell is a zone."
+                ),
+                Approximation(
+                    "VTOrc and the topology service share three to five data nodes. Set "
+                        + "'primary-backup.arbiter.runs-on' to place them."
+                ),
+                Approximation(
+                    "A failed primary is silent, so its replicas notice it after replica_net_timeout. An emergency "
+                        + "reparent then takes 1 to 3 s, and a planned one 1 to 2 s."
+                ),
+                Approximation(
+                    "Without buffering, a statement for a shard that has no primary fails within 1 s. With it, "
+                        + "VTGate buffers during unplanned failovers too, which Vitess does not guarantee."
+                ),
+                Approximation("twopc_abandon_age has the value of the documentation's example."),
+                Approximation("A replaced primary discards its unreplicated transactions and rejoins."),
             ],
             LeftOut =
             [
-                "The snapshot of REPEATABLE READ within a shard. Reads see the latest commit, as across shards.",
-                "The two commits that create and delete the record of a two-phase transaction.",
-                "The transaction mode single, lookup vindexes, resharding and connection pools.",
+                Approximation(
+                    "The snapshot of REPEATABLE READ within a shard. Reads see the latest commit, as across shards."
+                ),
+                Approximation(
+                    "The two commits that create and delete the record of a two-phase transaction."
+                ),
+                Unreachable("The transaction mode single, lookup vindexes, resharding and connection pools."),
             ],
             Offer = _ => new ConsistencyOffer
             {

@@ -244,7 +244,7 @@ public sealed class RealServerTests
     {
         RunResult run = Run(
             Script(
-                $"{KeysOf(server)}, settings: {{appendonly: {hasLog}}}",
+                $"{KeysOf(server)}, settings: {{appendonly: {hasLog}, appendfsync: always}}",
                 $"faults: [{{id: it, at: 2s, {fault}, nodes: [db-1]}}]\nexpect: [{{that: rolled_back_writes == 0}}]",
                 "a 1 SET key 1",
                 "b 5 GET key"
@@ -269,6 +269,56 @@ public sealed class RealServerTests
         Assert.Equal(Judgement.Unknown, only.Judgement);
         Assert.Matches(because, only.Because);
     }
+
+    [SlowTheory]
+    [InlineData("no", "at: 6s", Judgement.Unknown)]
+    [InlineData("everysec", "at: 1500ms", Judgement.Unknown)]
+    [InlineData("everysec", "at: 6s", Judgement.Held)]
+    [InlineData("always", "at: 1500ms", Judgement.Held)]
+    [InlineData("no", "at: 1500ms, lose-unsynced: false", Judgement.Held)]
+    public void Redis_passes_a_power_failure_only_with_synced_writes(
+        string sync,
+        string crash,
+        Judgement expected
+    ) =>
+        Assert.Equal(
+            expected,
+            JudgeRollbacks(
+                $"{KeysOf("redis")}, settings: {{appendonly: yes, appendfsync: {sync}}}",
+                $"{crash}, for: 1s, inject: crash",
+                "a 1 SET key 1"
+            )
+        );
+
+    [SlowTheory]
+    [InlineData("unlogged", "for: 1s, inject: crash", Judgement.Unknown)]
+    [InlineData("unlogged", "inject: restart", Judgement.Held)]
+    [InlineData("", "for: 1s, inject: crash", Judgement.Held)]
+    public void Rollbacks_are_unknown_if_a_crash_empties_an_unlogged_table(
+        string kind,
+        string fault,
+        Judgement expected
+    ) =>
+        Assert.Equal(
+            expected,
+            JudgeRollbacks(
+                KeysOf("postgres"),
+                "at: 3s, " + fault,
+                $"a 1 create {kind} table t (n int)",
+                "a 2 insert into t values (1)"
+            )
+        );
+
+    private static Judgement JudgeRollbacks(string server, string fault, params string[] steps) =>
+        Run(
+            Script(
+                server,
+                $"faults: [{{id: it, {fault}, nodes: [db-1]}}]\nexpect: [{{that: rolled_back_writes == 0}}]",
+                steps
+            )
+        )
+            .Expectations[^1]
+            .Judgement;
 
     private static string WithSeed(string text, int seed) => text.MustReplace("seed: 2", $"seed: {seed}");
 }

@@ -91,6 +91,7 @@ public sealed partial class KindNameTests
         "Simulation.Reports/Html/Sections/SpaceTimeSection.cs: latency",
         "Simulation.Reports/Runs/RunDocument.cs: latency",
         "Simulation.Reports/Designs/WorkloadHarm.cs: latency",
+        "Simulation.Scenarios/Evidence/MetGap.cs: latency",
         "Simulation.Scenarios/Headlines/ClientHeadlines.cs: latency",
         "Simulation.Scenarios/Loading/FaultTargetCheck.cs: service",
         "Simulation.Measurement/Measuring/MetricCatalog.cs: latency",

@@ -81,7 +81,7 @@ public sealed class CheckCommandTests : IDisposable
             _out.ToString(),
             StringComparison.Ordinal
         );
-        Check(file, "--model", model, "--format", "json");
+        Check(file, "--model", model, "--output", "json");
         Assert.Matches($"\"reads_of_written_keys\": ?{reads}", _out.ToString());
     }
 

@@ -51,6 +51,12 @@ internal sealed class ServerFolder : IDisposable
 
     public bool Has(string name) => ServerUser.Access(() => File.Exists(PathOf(name)));
 
+    /// <summary>Returns whether a file at any depth of a folder matches a wildcard pattern.</summary>
+    public bool HasMatch(string folder, string pattern) =>
+        ServerUser.Access(() =>
+            Directory.EnumerateFiles(PathOf(folder), pattern, SearchOption.AllDirectories).Any()
+        );
+
     public string Read(string name) => ServerUser.Access(() => File.ReadAllText(PathOf(name)));
 
     public void Write(string name, string text) =>

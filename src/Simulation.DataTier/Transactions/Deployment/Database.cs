@@ -1,5 +1,6 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Placement;
+using Simulation.Components.Products;
 using Simulation.Components.Sharding;
 using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.StorageEngines;
@@ -101,6 +102,8 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
 
     public override IReadOnlyList<Func<ComponentNumbers, ComponentTable?>> Tables =>
         [ShardReport.CreateTable];
+
+    internal override IReadOnlyList<GapCondition> Gaps => [PreloadGap.Condition];
 
     internal override string ProtocolKey => "replication.protocol";
 

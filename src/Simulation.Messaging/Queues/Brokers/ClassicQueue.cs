@@ -1,4 +1,5 @@
 using System.Globalization;
+using Simulation.Components.Products;
 using Simulation.Components.Queues.State;
 using Simulation.Histories;
 using Simulation.Kernel;
@@ -39,6 +40,7 @@ internal sealed class ClassicQueue(QueueLayout layout, QueueTruth truth)
     private ProcessTimer _flushTimer = null!;
     private ExpiryTimer _expiryTimer = null!;
     private long _lastRequestNumber;
+    private SimTime? _lastEnqueued;
 
     /// <inheritdoc/>
     public SimTime Time => Now;
@@ -92,6 +94,7 @@ internal sealed class ClassicQueue(QueueLayout layout, QueueTruth truth)
         _log.Append(new StoredChange(message.Id, message));
         truth.Report(_state);
         layout.OnEntered(message.Message);
+        _lastEnqueued = World.Loop.Now;
     }
 
     /// <inheritdoc/>
@@ -114,6 +117,18 @@ internal sealed class ClassicQueue(QueueLayout layout, QueueTruth truth)
     {
         layout.OnDeadLettered(message.Message, reason, isLeading: true);
         _deadLetters?.Send(message, reason);
+    }
+
+    /// <inheritdoc/>
+    internal override void OnPowerFailure()
+    {
+        if (
+            World.Loop.Now - _lastEnqueued < UnsyncedWrites.WritebackDelay
+            && _state.ReadyCount + _state.UnackedCount > _pendingConfirms.Count
+        )
+        {
+            UnsyncedWrites.ReportClassicQueue(World, layout.Name);
+        }
     }
 
     /// <inheritdoc/>

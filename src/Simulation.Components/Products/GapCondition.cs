@@ -1,0 +1,84 @@
+using Simulation.Components.Workloads;
+using Simulation.Kernel.Faults;
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Components.Products;
+
+/// <summary>When a run meets a known gap, and which passes the real product might not give.</summary>
+/// <param name="Reason">The difference between the real product and the model, in full sentences.</param>
+/// <param name="Remedy">The change that avoids the gap, as a capitalized imperative without a full stop.</param>
+/// <param name="BearsOn">The claims that become unknown.</param>
+/// <param name="MetAt">Returns when a component first met the gap, or null if it did not.</param>
+internal sealed record GapCondition(
+    string Reason,
+    string Remedy,
+    GapClaims BearsOn,
+    Func<ComponentRun, SimTime?> MetAt
+)
+{
+    /// <summary>The consistency models that the real product still provides, with all that they imply.</summary>
+    public IReadOnlyList<string> KeptModels { get; init; } = [];
+
+    /// <summary>Further events and metrics that the gap bears on, without the component's name.</summary>
+    public IReadOnlyList<string> Names { get; init; } = [];
+}
+
+/// <summary>A class of expectations that a gap can invalidate.</summary>
+internal enum GapClaims
+{
+    /// <summary>Upper bounds on lost writes, and the models that a lost write violates.</summary>
+    Durability,
+
+    /// <summary>Claims that a history satisfies a transactional model.</summary>
+    Isolation,
+
+    /// <summary>Claims that clients are served well, such as an upper bound on latency.</summary>
+    GoodService,
+
+    /// <summary>Claims that clients are served badly, such as an upper bound on availability.</summary>
+    Outage,
+
+    /// <summary>Claims that reads are stale or that a history violates a model.</summary>
+    Anomaly,
+}
+
+/// <summary>What happened to one component in a run. The sequences are computed on demand.</summary>
+internal sealed record ComponentRun
+{
+    /// <summary>Returns the value at a dotted path of the component's keys, or null if there is none.</summary>
+    public required Func<string, string?> Setting { get; init; }
+
+    /// <summary>The workloads that reach the component.</summary>
+    public required IEnumerable<WorkloadRun> Workloads { get; init; }
+
+    /// <summary>The outages of its replicas.</summary>
+    public required IEnumerable<ReplicaOutage> Outages { get; init; }
+
+    /// <summary>The number of nodes that are not clients.</summary>
+    public required int NodeCount { get; init; }
+
+    /// <summary>The applied faults that do not name another component, each with its start.</summary>
+    public required IEnumerable<(FaultKind Kind, SimTime Start)> Faults { get; init; }
+
+    /// <summary>The component's events.</summary>
+    public required IEnumerable<Happening> Events { get; init; }
+}
+
+/// <summary>A workload, with a function that counts the keys that were written in its data.</summary>
+internal sealed record WorkloadRun(
+    WorkloadOptions Options,
+    bool HasWritingTransactions,
+    Func<int> CountWrittenKeys
+);
+
+/// <summary>A period in which a replica was down or paused.</summary>
+/// <param name="End">When it ran again, or null if it did not.</param>
+/// <param name="Cause">The kind of the fault that stopped it, or null.</param>
+/// <param name="IsOfReturningPrimary">Whether it stopped as a primary and restarted before it was replaced.</param>
+internal sealed record ReplicaOutage(
+    SimTime Start,
+    SimTime? End,
+    FaultKind? Cause,
+    bool IsOfReturningPrimary
+);

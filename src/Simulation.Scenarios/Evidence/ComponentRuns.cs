@@ -1,0 +1,76 @@
+using Simulation.Components.Products;
+using Simulation.Histories;
+using Simulation.Kernel.Faults;
+using Simulation.Kernel.Nodes;
+using Simulation.Scenarios.Facts;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Names;
+using Simulation.Scenarios.Yaml;
+
+namespace Simulation.Scenarios.Evidence;
+
+/// <summary>Selects the facts about one component that the conditions of gaps read.</summary>
+internal static class ComponentRuns
+{
+    /// <summary>Returns the run of a component, given its keys with the product's expansion.</summary>
+    public static ComponentRun Of(ScenarioCell cell, RunFacts facts, string name, YamlMap keys)
+    {
+        FaultKind? KindOf(string? fault) => cell.Faults.FirstOrDefault(one => one.Id == fault)?.Kind;
+        return new ComponentRun
+        {
+            Setting = path => (keys.At(path) as YamlScalar)?.Text,
+            NodeCount = facts.Nodes.Count(node => !node.IsClient),
+            Workloads =
+                from record in facts.Records
+                let options = cell.Workloads.First(one => one.Name == record.History.Name)
+                where facts.ReachableFrom(options.Target).Contains(name, StringComparer.Ordinal)
+                select new WorkloadRun(
+                    options,
+                    record.History.Lend().Any(IsWritingTransaction),
+                    () => record.Evidence.Written.Count
+                ),
+            // Every record has the stores and outages of the whole run.
+            Outages =
+                from record in facts.Records.Take(1)
+                from store in record.Stores.Where(one => one.Name == name)
+                from outage in record.Outages.Where(one => store.Replicas.Contains(one.Node))
+                select new ReplicaOutage(
+                    outage.Start,
+                    outage.End,
+                    KindOf(outage.Fault),
+                    IsOfReturningPrimary(outage, store.LeaderChanges)
+                ),
+            Faults =
+                from fault in facts.Faults
+                let kind = KindOf(fault.Id)
+                where
+                    kind is not null
+                    && !fault.TouchedNothing
+                    && (kind.ComponentKind is null || IsPartOf(fault.Target, name))
+                select (kind, fault.Start),
+            Events = (facts.Happenings ?? []).Where(one => IsPartOf(one.Process, name)),
+        };
+    }
+
+    private static bool IsWritingTransaction(Operation operation) =>
+        operation is { Function: Functions.Transaction, Outcome: Outcome.Succeeded, OnlyReads: false };
+
+    /// <summary>Returns whether a label such as <c>db.map@n1</c> or <c>db, shard 2</c> belongs to a component.</summary>
+    private static bool IsPartOf(string label, string component) =>
+        label.StartsWith(component, StringComparison.Ordinal)
+        && label.AsSpan(component.Length) is [] or ['.' or '@' or ',', ..];
+
+    private static bool IsOfReturningPrimary(NodeOutage outage, IReadOnlyList<LeaderChange> changes) =>
+        outage.End is { } end
+        && changes.Any(lost =>
+            !lost.Leads
+            && lost.Time == outage.Start
+            && lost.Process.Node.Index == outage.Node
+            && !changes.Any(next =>
+                next.Leads
+                && next.Time >= lost.Time
+                && next.Time < end
+                && next.Process.GroupName == lost.Process.GroupName
+            )
+        );
+}

@@ -1,0 +1,101 @@
+using Simulation.Checkers;
+using Simulation.Components.Products;
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Facts;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Products;
+using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Yaml;
+
+namespace Simulation.Scenarios.Evidence;
+
+/// <summary>Reports the known gaps of the models that a simulated run met.</summary>
+internal static class KnownGaps
+{
+    /// <summary>Adds a note for each gap, and makes the passes that it bears on unknown. Failures stay.</summary>
+    public static RunResult Apply(ScenarioCell cell, RunFacts facts, RunResult result) =>
+        result.IsRepeatable
+            ? Find(cell, facts).Aggregate(result, (run, gap) => Apply(cell, gap, run))
+            : result;
+
+    private static IEnumerable<MetGap> Find(ScenarioCell cell, RunFacts facts)
+    {
+        foreach ((string component, string reason, string remedy) in facts.HiddenLosses.Distinct())
+        {
+            yield return new(
+                cell,
+                component,
+                new(reason, remedy, GapClaims.Durability, _ => SimTime.Zero),
+                SimTime.Zero
+            );
+        }
+
+        foreach (PlannedComponent component in cell.Components)
+        {
+            if ((cell.Written?["components"] as YamlMap)?[component.Name] is not YamlMap keys)
+            {
+                continue;
+            }
+
+            IEnumerable<ModelGap> listed = NamedProduct.Of(keys, cell.Kinds)?.Model is { } model
+                ? model.Assumptions.Concat(model.LeftOut)
+                : [];
+            foreach (
+                GapCondition condition in listed.SelectMany(gap => gap.Conditions).Concat(component.Kind.Gaps)
+            )
+            {
+                if (condition.MetAt(ComponentRuns.Of(cell, facts, component.Name, keys)) is { } time)
+                {
+                    yield return new(cell, component.Name, condition, time);
+                }
+            }
+        }
+    }
+
+    private static RunResult Apply(ScenarioCell cell, MetGap gap, RunResult run) =>
+        run with
+        {
+            Notes = [.. run.Notes, gap.Note],
+            Expectations =
+            [
+                .. run.Expectations.Select(one =>
+                    one.Judgement == Judgement.Held && gap.BearsOn(one)
+                        ? one with
+                        {
+                            Judgement = Judgement.Unknown,
+                            Because = gap.Because,
+                            HeldOnlyInModel = true,
+                        }
+                        : one
+                ),
+            ],
+            Models =
+            [
+                .. run.Models.Select(one =>
+                    one.Judgement == Judgement.Held && gap.BearsOnModel(one.Workload, one.Model)
+                        ? one with
+                        {
+                            Judgement = Judgement.Unknown,
+                            Because = gap.Because,
+                            IsWarning = one.IsWarning || !cell.Requires(one),
+                        }
+                        : one
+                ),
+            ],
+            Workloads =
+            [
+                .. run.Workloads.Select(one =>
+                    one
+                        .Observed.Split(' ')
+                        .Any(word =>
+                            ConsistencyModels.Find(word) is not null && gap.BearsOnModel(one.Name, word)
+                        )
+                        ? one with
+                        {
+                            Observed = "unknown",
+                        }
+                        : one
+                ),
+            ],
+        };
+}

@@ -1,0 +1,111 @@
+using Simulation.Checkers;
+using Simulation.Components.Products;
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Scenarios.Evidence;
+
+/// <summary>A known gap that a component met at some time, which selects the passes that it bears on.</summary>
+internal sealed class MetGap(ScenarioCell cell, string component, GapCondition condition, SimTime time)
+{
+    /// <summary>The strongest models that a lost write does not violate.</summary>
+    private static readonly string[] LossTolerantModels = ["at-most-once", "in-order", "strong-eventual"];
+
+    /// <summary>The sentence for the run's notes.</summary>
+    public string Note => $"Known gap in the model of {component}: {condition.Reason}";
+
+    /// <summary>The reason and the remedy for a pass that became unknown.</summary>
+    public string Because =>
+        $"{condition.Reason} {condition.Remedy}, or add 'severity: warn' to accept the gap.";
+
+    /// <summary>Returns whether the real product might violate an expectation or miss a required event.</summary>
+    public bool BearsOn(ExpectationOutcome outcome)
+    {
+        // A loss also destroys the writes of earlier windows.
+        bool isInWindow = condition.BearsOn == GapClaims.Durability || time < outcome.WindowEnd;
+        return cell.Expectations.FirstOrDefault(one => one.Text == outcome.That)?.Expectation switch
+        {
+            null => cell.Reached.Any(one => outcome.That == "reached " + one.Name && IsNamed(one.Name)),
+            Expectation.Compare claim => isInWindow
+                && BearsOnMetric(claim)
+                && claim.Metric.Filters.All(Selects),
+            Expectation.IsNotModel claim => condition.BearsOn == GapClaims.Anomaly
+                && HoldsDataOf(claim.Workload),
+            var claim => claim.NamedModels().Any(one => BearsOnModel(one.Workload, one.Model)),
+        };
+    }
+
+    /// <summary>Returns whether the real product might violate a model that a workload's history satisfied.</summary>
+    public bool BearsOnModel(string workload, string name)
+    {
+        ConsistencyModel model = ConsistencyModels.Find(name)!;
+        bool FollowsFrom(string kept) => ConsistencyModels.Implies(ConsistencyModels.Find(kept)!, model);
+        return condition.BearsOn switch
+        {
+            GapClaims.Durability => !LossTolerantModels.Any(FollowsFrom)
+                && (model.Scope == ModelScope.Messages ? IsConnectedTo(workload) : HoldsDataOf(workload)),
+            GapClaims.Isolation => model.Scope == ModelScope.Transactions
+                && !condition.KeptModels.Any(FollowsFrom)
+                && HoldsDataOf(workload),
+            _ => false,
+        };
+    }
+
+    private bool BearsOnMetric(Expectation.Compare claim) =>
+        IsNamed(claim.Metric.Metric)
+        || (claim.Metric.Metric, condition.BearsOn) switch
+        {
+            (
+                "lost_writes"
+                    or "rolled_back_writes"
+                    or "orphaned_writes"
+                    or "resurrected_keys"
+                    or "rpo",
+                GapClaims.Durability
+            ) => claim.IsUpperBound,
+            ("stale_reads" or "staleness", GapClaims.Durability) => claim.IsUpperBound
+                && cell.Workloads.Any(one => HoldsDataOf(one.Name)),
+            ("stale_reads" or "staleness", GapClaims.Anomaly) => !claim.IsUpperBound,
+            ("availability" or "throughput", var claims) => claims
+                == (
+                    claim.Operator is Comparison.Less or Comparison.LessOrEqual
+                    || claim is { Operator: Comparison.Equal, Limit.Numerator: 0 }
+                        ? GapClaims.Outage
+                        : GapClaims.GoodService
+                ),
+            ("latency" or "error_rate" or "unavailability" or "rto" or "lost" or "refused", var claims) =>
+                claims == (claim.IsUpperBound ? GapClaims.GoodService : GapClaims.Outage),
+            _ => false,
+        };
+
+    private bool IsNamed(string name) =>
+        condition.Names.Any(one => name == one || name == $"{component}.{one}");
+
+    private bool Selects((string Key, string Value) filter) =>
+        filter.Key switch
+        {
+            "component" => filter.Value == component,
+            "workload" => IsConnectedTo(filter.Value),
+            _ => true,
+        };
+
+    // An application's connections are known only to its code, so it may use any server.
+    private bool HoldsDataOf(string workload) =>
+        cell.HasPrograms
+        || cell.Workloads.Any(one =>
+            one.Name == workload
+            && ComponentGraph
+                .StoresWrittenBy(cell.Components, one.Target, one.Endpoint)
+                .Append(one.Target)
+                .Contains(component, StringComparer.Ordinal)
+        );
+
+    private bool IsConnectedTo(string workload) =>
+        cell.HasPrograms
+        || cell.Workloads.Any(one =>
+            one.Name == workload
+            && ComponentGraph.ConnectedTo(cell.Components, [one.Target]).Contains(component)
+        );
+}

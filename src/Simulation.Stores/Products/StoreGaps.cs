@@ -1,0 +1,143 @@
+using Simulation.Components.Products;
+using Simulation.Kernel.Faults;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Components.Stores.Products;
+
+/// <summary>The conditions under which a run meets a known gap of a database product.</summary>
+internal static class StoreGaps
+{
+    /// <summary>CockroachDB's default <c>server.time_until_store_dead</c>.</summary>
+    private static readonly SimDuration StoreDeadAfter = 300.Seconds;
+
+    public static GapCondition MySqlRepeatableRead { get; } =
+        new(
+            "The model's repeatable-read locks the rows that it reads. InnoDB does not, so it can lose updates.",
+            "Set 'isolation' to read-committed or serializable",
+            GapClaims.Isolation,
+            PlainReadsUnderLocks
+        )
+        {
+            KeptModels =
+            [
+                "strong-read-committed",
+                "read-committed-BE",
+                "monotonic-atomic-view",
+                "long-fork",
+                "causal-reverse",
+            ],
+        };
+
+    public static GapCondition PostgresRepeatableRead { get; } =
+        new(
+            "The model's repeatable-read locks the rows that it reads. PostgreSQL's is snapshot isolation, which "
+                + "allows write skew.",
+            "Write 'isolation: snapshot-isolation'",
+            GapClaims.Isolation,
+            PlainReadsUnderLocks
+        )
+        {
+            KeptModels =
+            [
+                "strong-snapshot-isolation",
+                "strong-read-committed",
+                "bank",
+                "long-fork",
+                "causal-reverse",
+                "growing-counters",
+            ],
+        };
+
+    public static GapCondition CockroachReplacement { get; } =
+        new(
+            "CockroachDB replaces the replicas of a node that has been down for five minutes. The model does not, so "
+                + "the next failure can take its quorum.",
+            "End the first outage before the next one",
+            GapClaims.Outage,
+            FailureAfterReplacement
+        );
+
+    public static GapCondition CockroachUncertainty { get; } =
+        new(
+            "The model has no uncertainty restarts, so a wrong clock causes stale reads that CockroachDB prevents "
+                + "within its maximum offset.",
+            "Use 'kind: kv-store'",
+            GapClaims.Anomaly,
+            run =>
+                run.Setting("isolation") is null or "none"
+                    ? null
+                    : FirstFault(run, kind => kind.Class == FaultClass.Clock)
+        );
+
+    public static GapCondition RedisEmptyMaster { get; } =
+        new(
+            "A Redis master that returns empty before a failover also empties its replicas. The model promotes a "
+                + "replica instead.",
+            "Write 'primary-backup: {persistence: none}' and inject a crash",
+            GapClaims.Durability,
+            run => PrimaryRestart(run, cause => cause == Wipe.Kind)
+        );
+
+    public static GapCondition RedisSnapshots { get; } =
+        new(
+            "With Redis's default persistence, a master that restarts after a crash loses the writes since its last "
+                + "snapshot. The model keeps them.",
+            "Write 'appendfsync: always' if your servers use it",
+            GapClaims.Durability,
+            run => run.Setting("appendfsync") is null ? CrashWithLog(run) : null
+        );
+
+    public static GapCondition SentinelFailover { get; } =
+        new(
+            "SENTINEL FAILOVER can lose writes, whereas the model waits for the replica to catch up.",
+            "Remove the move-leaders fault",
+            GapClaims.Durability,
+            run => FirstFault(run, kind => kind.Name == "move-leaders")
+        );
+
+    public static GapCondition MongoJournal { get; } =
+        new(
+            "With w: 1, a MongoDB primary that restarts after a crash loses the writes that it had not journaled. "
+                + "The model keeps them.",
+            "Write 'w: majority'",
+            GapClaims.Durability,
+            run => run.Setting("w") == "1" ? CrashWithLog(run) : null
+        );
+
+    private static SimTime? PlainReadsUnderLocks(ComponentRun run) =>
+        run.Setting("product") is not null
+        && run.Setting("isolation") == "repeatable-read"
+        && run.Workloads.Any(one => one is { HasWritingTransactions: true, Options.ForUpdate: not true })
+            ? SimTime.Zero
+            : null;
+
+    /// <summary>Returns the first outage during that of a dead node, if a spare node could have replaced it.</summary>
+    private static SimTime? FailureAfterReplacement(ComponentRun run)
+    {
+        int voters = run.Setting("survive") == "region" ? 5 : 3;
+        return (
+            from dead in run.Outages
+            let replaced = dead.Start + StoreDeadAfter
+            where run.NodeCount > voters && !(dead.End <= replaced)
+            from next in run.Outages
+            where next.Start > replaced && !(dead.End <= next.Start)
+            select (SimTime?)next.Start
+        ).Min();
+    }
+
+    private static SimTime? CrashWithLog(ComponentRun run) =>
+        run.Setting("primary-backup.persistence") == "none"
+            ? null
+            : PrimaryRestart(
+                run,
+                cause => cause != Wipe.Kind && cause != Restart.Kind && cause != RollingRestart.Kind
+            );
+
+    private static SimTime? PrimaryRestart(ComponentRun run, Func<FaultKind, bool> isCause) =>
+        run
+            .Outages.Where(one => one is { IsOfReturningPrimary: true, Cause: { } cause } && isCause(cause))
+            .Min(one => one.End);
+
+    private static SimTime? FirstFault(ComponentRun run, Func<FaultKind, bool> matches) =>
+        run.Faults.Where(one => matches(one.Kind)).Min(one => (SimTime?)one.Start);
+}

@@ -1,0 +1,172 @@
+using Simulation.Checkers;
+using Simulation.Components;
+using Simulation.Components.Products;
+using Simulation.Reports;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Running;
+using Simulation.Testing;
+
+namespace Simulation.Tests.Scenarios.Running;
+
+public sealed class KnownGapTests
+{
+    private const string NoLoss = "lost_writes == 0";
+    private const string Writes = "rate: 5/s, lasts: 4s, mix: {write: 100%}";
+    private const string Crash = "{id: f, at: 5s, for: 1s, inject: crash, roles: [primary]}";
+
+    private static readonly Dictionary<string, string> Cases = new(StringComparer.Ordinal)
+    {
+        ["mysql"] = Scenario(
+            "product: mysql-orchestrator",
+            "kind: bank, rate: 10/s",
+            "",
+            "history(w) is bank"
+        ),
+        ["postgres"] = Scenario(
+            "product: patroni, isolation: repeatable-read",
+            "kind: list-append, rate: 10/s",
+            "",
+            "history(w) is serializable"
+        ),
+        ["empty master"] = Scenario(
+            "product: redis-sentinel, down-after-milliseconds: 3000",
+            Writes,
+            Crash.MustReplace("crash", "wipe"),
+            NoLoss
+        ),
+        ["snapshots"] = Scenario("product: redis-sentinel", Writes, Crash, NoLoss),
+        ["sentinel"] = Scenario(
+            "product: redis-sentinel",
+            "rate: 5/s",
+            "{id: f, at: 5s, inject: move-leaders, component: db}",
+            NoLoss
+        ),
+        ["journal"] = Scenario("product: mongodb, w: 1", Writes, Crash, NoLoss),
+        ["classic"] = Scenario(
+            "kind: message-broker, mode: classic-queue",
+            "kind: messages, rate: 5/s",
+            Crash.MustReplace("primary", "leader"),
+            NoLoss
+        ),
+        ["skew"] = Scenario(
+            "product: cockroachdb, kind: database, shards: 2",
+            "rate: 30/s, keys: {count: 5}, clients: {dc: 6}",
+            "{id: f, at: 8s, inject: clock-skew, offset: 200ms, nodes: [n1]}",
+            "stale_reads > 0"
+        ),
+        ["preload"] = Scenario(
+            "kind: database, shards: 2",
+            "rate: 20/s, keys: {count: 1000000, preload: true}, value: 10KB",
+            "{id: f, at: 5s, inject: add-shard, component: db}",
+            "max(db.move-time) < 10s"
+        ),
+    };
+
+    [Theory]
+    [InlineData("mysql", "kind: bank", "kind: bank, for-update: true")]
+    [InlineData("mysql", "orchestrator", "orchestrator, isolation: serializable")]
+    [InlineData("postgres", "repeatable-read", "serializable")]
+    [InlineData("postgres", "is serializable", "is snapshot-isolation")]
+    [InlineData("empty master", "for: 1s", "for: 9s")]
+    [InlineData("empty master", "roles: [primary]", "nodes: [n3]")]
+    [InlineData("snapshots", "sentinel", "sentinel, appendfsync: always")]
+    [InlineData("snapshots", "crash", "pause")]
+    [InlineData("sentinel", NoLoss, "availability > 50%")]
+    [InlineData("journal", "w: 1", "w: majority")]
+    [InlineData("classic", "classic-queue", "quorum-queue")]
+    [InlineData("classic", "crash", "crash, lose-unsynced: false")]
+    [InlineData("skew", "stale_reads > 0", NoLoss)]
+    [InlineData("preload", "preload: true", "preload: false")]
+    [InlineData("preload", "max(db.move-time) < 10s", "p99(latency) < 1s, during: steady")]
+    public void A_gap_makes_only_the_passes_that_it_bears_on_unknown(
+        string name,
+        string old,
+        string neighbour
+    )
+    {
+        RunResult run = Run(Cases[name]);
+
+        Assert.Equal((ExitCode.Unknown, true), (Verdicts.Exit([run]), run.Expectations[0].HeldOnlyInModel));
+        Assert.Single(run.Notes, IsGap);
+        Assert.Equal(ExitCode.Held, Verdicts.Exit([Run(Cases[name].MustReplace(old, neighbour))]));
+    }
+
+    [Theory]
+    [InlineData("mysql", "{that", "{severity: warn, that", ExitCode.Held)]
+    [InlineData("classic", "{that", "{severity: warn, that", ExitCode.Held)]
+    [InlineData("mysql", "is bank", "is not bank", ExitCode.Failed)]
+    [InlineData("empty master", NoLoss, "lost_writes > 0", ExitCode.Failed)]
+    public void A_warning_or_failure_keeps_its_exit_code_and_names_the_gap(
+        string name,
+        string old,
+        string changed,
+        ExitCode exit
+    )
+    {
+        RunResult run = Run(Cases[name].MustReplace(old, changed));
+
+        Assert.Equal(exit, Verdicts.Exit([run]));
+        Assert.Single(run.Notes, IsGap);
+    }
+
+    [Theory]
+    [InlineData("n3, n4]", 330, Judgement.Unknown)]
+    [InlineData("n3, n4]", 60, Judgement.Held)]
+    [InlineData("n3]", 330, Judgement.Held)]
+    public void CockroachDB_needs_five_minutes_and_a_spare_node_to_replace_a_replica(
+        string nodes,
+        int secondCrash,
+        Judgement expected
+    )
+    {
+        const string Kill = "inject: crash, roles: [leader]";
+        string text = Scenario(
+            "product: cockroachdb",
+            "rate: 1/s",
+            $"{{id: f, at: 20s, {Kill}}}, {{id: g, at: {secondCrash}s, {Kill}}}",
+            "availability < 1%, during: 340s..350s"
+        );
+
+        RunResult run = Run(
+            text.MustReplace("duration: 20s", "duration: 350s")
+                .MustReplace("[n1, n2, n3]", "[n2, n1, " + nodes)
+        );
+
+        Assert.Equal(expected, run.Expectations[0].Judgement);
+    }
+
+    [Fact]
+    public void Every_listed_gap_has_a_decision()
+    {
+        KindCatalog kinds = Load(Cases["mysql"]).Kinds;
+        ModelGap[] gaps = [.. kinds.Models.SelectMany(model => model.Assumptions.Concat(model.LeftOut))];
+
+        Assert.All(
+            kinds.Products,
+            product => Assert.Equal(product.LeftOut, product.Gaps.Select(gap => gap.Text))
+        );
+        Assert.Contains(gaps, gap => gap.Decision == GapDecision.Conditional);
+        Assert.All(
+            gaps.SelectMany(gap => gap.Conditions).SelectMany(one => one.KeptModels),
+            name => Assert.NotNull(ConsistencyModels.Find(name))
+        );
+    }
+
+    private static bool IsGap(string note) => note.StartsWith("Known gap", StringComparison.Ordinal);
+
+    private static ScenarioCell Load(string text) => TestScenario.Load(text).Single();
+
+    private static RunResult Run(string text) => TestScenario.RunWithNamedModels(Load(text));
+
+    private static string Scenario(string component, string load, string faults, string claim) =>
+        $$"""
+            scenario: v1
+            name: it
+            duration: 20s
+            topology: {regions: {dc: {nodes: [n1, n2, n3]} } }
+            components: {db: { {{component}} } }
+            workload: [{name: w, target: db, {{load}} }]
+            faults: [{{faults}}]
+            expect: [{that: {{claim}} }]
+            """;
+}
