@@ -62,7 +62,7 @@ public sealed class RabbitMqTests
     }
 
     [SlowTheory]
-    [InlineData(Crash + ", lose-unsynced: false", "queue $q; send $q 1,2", "1* 2*", Judgement.Held)]
+    [InlineData(Crash, "queue $q; send $q 1,2", "1* 2*", Judgement.Held)]
     [InlineData(Crash, "queue $q; send $q 1; send $q 2 transient", "1*", Judgement.Failed)]
     [InlineData(Crash, "queue $q; send $q 1 transient; purge $q", "empty", Judgement.Held)]
     [InlineData(Crash, "queue $q; send $q 1; on b; send $q 2 no-confirms transient", "1*", Judgement.Unknown)]
@@ -100,7 +100,10 @@ public sealed class RabbitMqTests
     [InlineData("queue $q quorum", Judgement.Held)]
     public void Only_a_quorum_queue_passes_a_power_failure_after_a_confirm(string queue, Judgement expected)
     {
-        ExpectationOutcome outcome = RunCases(Crash, $"a: {queue}; send $q 1,2").Expectations[^1];
+        ExpectationOutcome outcome = RunCases(
+            Crash.MustReplace("false", "true"),
+            $"a: {queue}; send $q 1,2"
+        ).Expectations[^1];
 
         Assert.Equal((expected, "0"), (outcome.Judgement, outcome.Was));
     }

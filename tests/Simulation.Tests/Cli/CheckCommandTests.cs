@@ -111,6 +111,10 @@ public sealed class CheckCommandTests : IDisposable
                     + $"{{\"type\":\"ok\",\"process\":0,\"f\":\"write\",\"value\":{i * 7919 % 1000}}}\n"
                 )
         );
+        text += """
+            {"type":"invoke","process":0,"f":"read"}
+            {"type":"ok","process":0,"f":"read","value":581}
+            """;
         using MemoryStream packed = new();
         using (GZipStream gzip = new(packed, CompressionMode.Compress, leaveOpen: true))
         {

@@ -97,11 +97,34 @@ public sealed class OutcomeWordingTests
     {
         RunResult run = Run(Store, workload, expect: "{that: history(u) is sequential}");
 
-        Assert.Equal("linearizable", run.Workloads[0].Observed);
+        Assert.Equal(isShown ? "linearizable" : "unknown", run.Workloads[0].Observed);
         Assert.Equal(isShown, Terminal(run).Contains("linearizable", StringComparison.Ordinal));
         Assert.Equal(
             isShown,
             SummaryMarkdown.Write(new Report([run]), []).Contains("linearizable", StringComparison.Ordinal)
+        );
+    }
+
+    [Theory]
+    [InlineData(200, true)]
+    [InlineData(2, false)]
+    public void A_pass_that_rests_on_few_reads_shows_their_count(int keys, bool isShown)
+    {
+        RunResult run = Run(
+            Store,
+            $"target: db, keys: {{count: {keys}}}",
+            expect: "{that: history(u) is sequential}"
+        );
+
+        Assert.Equal(
+            isShown,
+            Terminal(run).Contains("sequential' passed with only", StringComparison.Ordinal)
+        );
+        Assert.Equal(
+            isShown,
+            SummaryMarkdown
+                .Write(new Report([run]), [])
+                .Contains("linearizable (only", StringComparison.Ordinal)
         );
     }
 

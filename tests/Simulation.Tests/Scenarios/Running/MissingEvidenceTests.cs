@@ -19,7 +19,7 @@ public sealed class MissingEvidenceTests
     [InlineData("history(users) is read-your-writes", Sparse, Dense)]
     [InlineData("stale_reads == 0", Sparse, Dense)]
     [InlineData("max(staleness) < 1s", Reads, Dense)]
-    [InlineData("rpo < 1s", Reads, Writes)]
+    [InlineData("lost(op=write) < 100", Reads, Writes)]
     [InlineData("rolled_back_writes == 0", Reads, Writes)]
     public void A_check_passes_only_if_the_load_could_violate_it(string claim, string empty, string effective)
     {
@@ -37,13 +37,11 @@ public sealed class MissingEvidenceTests
     public void A_failure_without_evidence_stays_a_failure(string claim) =>
         Assert.Equal(ExitCode.Failed, Verdicts.Exit([Run(claim, Sparse)]));
 
-    [Fact]
-    public void Lost_writes_without_a_write_names_the_remedy() =>
-        Assert.Contains(
-            "Add writes",
-            Run("lost_writes == 0", Reads).Expectations[0].Because,
-            StringComparison.Ordinal
-        );
+    [Theory]
+    [InlineData("lost_writes == 0")]
+    [InlineData("rpo < 1s")]
+    public void A_loss_metric_without_a_write_names_the_remedy(string claim) =>
+        Assert.Contains("Add writes", Run(claim, Reads).Expectations[0].Because, StringComparison.Ordinal);
 
     [Theory]
     [InlineData(Linearizable)]
@@ -72,7 +70,9 @@ public sealed class MissingEvidenceTests
             duration: 20s
             topology: {regions: {dc: {nodes: 3} } }
             components: {locks: {product: etcd}, db: {kind: kv-store, protocol: raft} }
-            workload: [{name: users, kind: lock, target: locks, guards: db, keys: {count: 1}, clients: {dc: {{clients}} } }]
+            workload:
+              - {name: users, kind: lock, target: locks, guards: db, lease: 10s, hold: 1s, think: 1s,
+                 keys: {count: 1}, clients: {dc: {{clients}} } }
             expect: [{that: history(users) is fenced}]
             """;
 

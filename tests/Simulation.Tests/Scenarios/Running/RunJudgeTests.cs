@@ -44,7 +44,7 @@ public sealed class RunJudgeTests
 
         Assert.Equal(["Held", "Held"], run.Expectations.Take(2).Select(one => $"{one.Judgement}"));
         Assert.Equal("linearizable", run.Workloads[0].Observed);
-        Assert.Equal(20, run.Workloads[0].Windows[0].Succeeded);
+        Assert.Equal(21, run.Workloads[0].Windows[0].Succeeded);
         Assert.Equal(20, run.Workloads[0].AcknowledgedWrites);
     }
 
@@ -137,7 +137,7 @@ public sealed class RunJudgeTests
             }
         );
 
-    /// <summary>Creates a history with one write per second, each acknowledged after one millisecond.</summary>
+    /// <summary>Creates a history with one write per second and a final read, which take 1 ms each.</summary>
     private static History CreateHistory()
     {
         var recorder = new HistoryRecorder("users");
@@ -148,6 +148,9 @@ public sealed class RunJudgeTests
             recorder.Complete(operation, Outcome.Succeeded, Value.Nil, now + 1.Milliseconds);
         }
 
+        SimTime end = SimTime.Zero + 19_500.Milliseconds;
+        int read = recorder.Invoke(0, Functions.Read, "key", Value.Nil, end);
+        recorder.Complete(read, Outcome.Succeeded, Value.Of(19), end + 1.Milliseconds);
         return recorder.ToHistory();
     }
 }
