@@ -14,9 +14,9 @@ internal static class ProductCatalog
         yield return ClusterProducts.Kubernetes;
         yield return PlatformProducts.Prometheus;
         yield return PlatformProducts.Argo;
-        yield return PlatformProducts.Mlflow;
+        yield return InferenceProducts.Mlflow;
         yield return PlatformProducts.Flink;
-        yield return PlatformProducts.Triton;
+        yield return InferenceProducts.Triton;
         yield return WorkflowProducts.Kubeflow;
         yield return MeshProducts.Istio;
         yield return MeshProducts.Envoy;

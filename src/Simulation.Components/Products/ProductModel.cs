@@ -73,7 +73,7 @@ internal sealed record RefusedSetting(string Name, string Reason)
     /// <summary>The value that describes the model and is therefore accepted, or null.</summary>
     public string? Default { get; init; }
 
-    /// <summary>Whether the accepted value stays in the resolved scenario, because a gap's condition reads it.</summary>
+    /// <summary>Whether the accepted value stays in the resolved scenario, for a gap's condition to read.</summary>
     public bool IsKept { get; init; }
 }
 

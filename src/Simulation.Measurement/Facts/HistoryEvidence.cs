@@ -39,7 +39,7 @@ internal sealed class HistoryEvidence(History history)
             _ => _readCount ??= history.Lend().Count(one => !IsQuery(one) && Written.IsReadBy(one)),
         };
 
-    /// <summary>Returns why the history could not have violated a model and what to change, or null if it could.</summary>
+    /// <summary>Returns why the history could not have violated a model and what to change, or null.</summary>
     public string? WhyUntested(ConsistencyModel model) =>
         model.Name switch
         {

@@ -16,7 +16,7 @@ internal static class MetricEvidence
     private const string NoRequest =
         "No matching request was sent. Widen the window or the filters, or extend the load.";
 
-    /// <summary>Returns why a metric could only be zero and what to change, or null if it could have been more.</summary>
+    /// <summary>Returns why a metric could only be zero and what to change, or null if it was tested.</summary>
     public static string? WhyUntested(RunEvidence run, string metric, MetricQuery query) =>
         metric switch
         {

@@ -55,7 +55,7 @@ internal static class ComponentRuns
     private static bool IsWritingTransaction(Operation operation) =>
         operation is { Function: Functions.Transaction, Outcome: Outcome.Succeeded, OnlyReads: false };
 
-    /// <summary>Returns whether a label such as <c>db.map@n1</c> or <c>db, shard 2</c> belongs to a component.</summary>
+    /// <summary>Returns whether a label such as <c>db.map@n1</c> belongs to a component.</summary>
     private static bool IsPartOf(string label, string component) =>
         label.StartsWith(component, StringComparison.Ordinal)
         && label.AsSpan(component.Length) is [] or ['.' or '@' or ',', ..];
