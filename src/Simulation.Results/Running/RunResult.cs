@@ -361,8 +361,6 @@ public sealed record ModelOutcome(
             ? only
             : null;
 
-    internal bool LacksEvidence { get; init; } // TEMP
-
     /// <summary>Returns the verdict in the form of an expectation without a source position.</summary>
     internal ExpectationOutcome ToExpectation() =>
         new($"history({Workload}) is {Model}", "", 0, IsWarning, Judgement, Anomaly, Because, At: null)
@@ -400,8 +398,6 @@ public sealed record ExpectationOutcome(
 
     /// <summary>Whether <see cref="At"/> is only the first of many failures that together violate a bound.</summary>
     internal bool IsAtFirstOfMany { get; init; }
-
-    internal bool LacksEvidence { get; init; } // TEMP
 
     /// <summary>The key whose value was wrong at <see cref="At"/>, or null if there is no single one.</summary>
     internal string? Key { get; init; }

@@ -1,3 +1,4 @@
+using Simulation.Checkers;
 using Simulation.Histories;
 using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
@@ -85,12 +86,18 @@ public sealed class TenantTests
     [InlineData("kind: database, shards: 2")]
     [InlineData("kind: database, isolation: snapshot-isolation")]
     [InlineData("product: patroni")]
-    public void Every_store_serves_preloaded_values_that_a_cache_keeps(string store) =>
-        Expect(
+    public void Every_store_serves_preloaded_values_that_a_cache_keeps(string store)
+    {
+        RunResult run = Expect(
             Cached(store, "", "count: 5"),
-            "cache.hits / cache.gets == 100% during 10s..20s",
-            "history(w) is linearizable"
+            "cache.hits / cache.gets == 100% during 10s..20s"
         );
+
+        // Nothing is written, so only the checker's formal verdict shows that no value was missing.
+        Assert.IsType<Verdict.Holds>(
+            Judge.Check(run.Workloads[0].Told.InMemory(), "linearizable", new JudgeOptions())
+        );
+    }
 
     // Uniform keys hit in proportion to the entries. With Zipf's law, the 10,000 most read of ten million keys get
     // H(10,000) / H(10,000,000) = 9.79 / 16.70 = 58.6% of the reads. The bounds are three standard deviations.

@@ -106,7 +106,7 @@ public sealed class OutcomeWordingTests
     }
 
     [Theory]
-    [InlineData(200, true)]
+    [InlineData(60, true)]
     [InlineData(2, false)]
     public void A_pass_that_rests_on_few_reads_shows_their_count(int keys, bool isShown)
     {
