@@ -1,3 +1,4 @@
+using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
 namespace Simulation.Messaging.Tests.Logs;
@@ -24,6 +25,14 @@ public sealed class HardSeedTests
     {
         string text = File.ReadAllText(Repository.PathOf("scenarios", file));
         string seeded = text.MustReplace("seed: 1", $"seed: {seed}").MustReplace("version: 2", "version: 1");
-        return FaultScenario.UnmetExpectations(TestScenario.Run(TestScenario.Load(seeded, sets).Single()));
+        RunResult run = TestScenario.Run(TestScenario.Load(seeded, sets).Single());
+
+        // These seeds test the model itself, whether or not the real product would differ.
+        return FaultScenario.UnmetExpectations(
+            run with
+            {
+                Expectations = [.. run.Expectations.Where(one => !one.HeldOnlyInModel)],
+            }
+        );
     }
 }
