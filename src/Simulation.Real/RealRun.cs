@@ -85,7 +85,15 @@ public sealed class RealRun
     }
 
     private static FaultOutcome SkippedOutcome(PlannedFault fault) =>
-        new(fault.Id, fault.Kind.Name, fault.At, null, "", "skipped: not supported on real systems", true);
+        new FaultOutcome(
+            fault.Id,
+            fault.Kind.Name,
+            fault.At,
+            null,
+            "",
+            "skipped: not supported on real systems",
+            true
+        ).WithStatus(new("it is not supported on real systems", "run the scenario in the simulation"));
 
     /// <summary>
     /// Injects the faults of a system and its consumers. A fault that fails is reported as a problem.
@@ -217,12 +225,7 @@ public sealed class RealRun
             : _cell;
 
     private IReadOnlyList<FaultOutcome> FaultsUntil(SimTime end, FaultScript script) =>
-        [
-            .. script
-                .Outcomes.Where(fault => fault.Start < end)
-                .Select(fault => fault with { Effect = "injected into the real system" }),
-            .. _skippedFaults.Select(SkippedOutcome),
-        ];
+        [.. script.Outcomes.Where(fault => fault.Start < end), .. _skippedFaults.Select(SkippedOutcome)];
 }
 
 /// <summary>The outcome of a real run.</summary>

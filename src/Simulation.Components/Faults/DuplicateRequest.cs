@@ -48,6 +48,15 @@ public sealed class DuplicateRequest(DuplicateRequestOptions options) : Fault
     public override string Target => options.Workload;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        _duplicator is { HasSeenRequests: true }
+            ? FaultShortfall.ByChance
+            : new(
+                $"'{options.Workload}' sent no request that can be duplicated",
+                "select a key-value workload that is active at that time"
+            );
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         _workload = Workload.Find(context.World, options.Workload);

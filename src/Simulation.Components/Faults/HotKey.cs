@@ -46,6 +46,12 @@ public sealed class HotKey(HotKeyOptions options) : Fault
     public override string Target => _target;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        _hotSpot is { HasSeenOtherKeys: true }
+            ? FaultShortfall.ByChance
+            : new($"'{options.Workload}' picked no other key", "select an active workload with several keys");
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         _workload = Workload.Find(context.World, options.Workload);
@@ -60,6 +66,10 @@ public sealed class HotKey(HotKeyOptions options) : Fault
             : context.Random.NextBelow(_workload.Plan.KeyCount);
         if (key < 0)
         {
+            context.Activation.Miss(
+                $"'{options.Workload}' has no key '{options.Key}'",
+                "correct or remove 'key'"
+            );
             return;
         }
 

@@ -37,6 +37,10 @@ public sealed class LoadSpike(LoadSpikeOptions options) : Fault
     public override string Target => options.Workload;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new($"'{options.Workload}' has no arrival rate to multiply", "select a workload that sets 'rate'");
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         Workload? workload = Workload.Find(context.World, options.Workload);

@@ -53,6 +53,15 @@ public sealed class RetryStorm(RetryStormOptions options) : Fault
     {
         _workload = Workload.Find(context.World, options.Workload);
         _workload?.BeginStorm(_retryPlan, context.Effect.Of("retry sent", "retries sent"));
+        long? attempts = _workload?.AttemptCount;
+        context.Activation.Require(() =>
+            _workload?.AttemptCount > attempts || !context.Effect.IsEmpty
+                ? null
+                : new(
+                    $"'{options.Workload}' sent no request that its clients can retry",
+                    "select a key-value workload that is active at that time"
+                )
+        );
     }
 
     /// <inheritdoc/>

@@ -42,6 +42,9 @@ internal sealed class HotSpot(int key, Ratio share, RandomStream random, FaultEf
 {
     private readonly List<RandomStream> _randomByGenerator = [];
 
+    /// <summary>Whether a generator has picked a key that could have been redirected.</summary>
+    public bool HasSeenOtherKeys { get; private set; }
+
     /// <summary>Returns the hot key with the configured probability, and otherwise the picked key.</summary>
     public int RedirectKey(int picked, int generator)
     {
@@ -50,6 +53,7 @@ internal sealed class HotSpot(int key, Ratio share, RandomStream random, FaultEf
             _randomByGenerator.Add(random.Split($"lane/{_randomByGenerator.Count}"));
         }
 
+        HasSeenOtherKeys |= picked != key;
         if (!share.Happens(_randomByGenerator[generator]) || picked == key)
         {
             return picked;

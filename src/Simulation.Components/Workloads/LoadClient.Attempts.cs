@@ -19,6 +19,7 @@ internal abstract partial class LoadClient<TOpen>
             return;
         }
 
+        workload.AttemptCount++;
         SimDuration attemptTimeout =
             workload.Retry is { } retry && open.RetryCount < retry.Count
                 ? retry.AttemptTimeout

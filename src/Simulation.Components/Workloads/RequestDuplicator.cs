@@ -22,6 +22,9 @@ internal sealed class RequestDuplicator(
 {
     private readonly List<RandomStream> _randomByClient = [];
 
+    /// <summary>Whether a client has sent a request that could have been duplicated.</summary>
+    public bool HasSeenRequests => _randomByClient.Count > 0;
+
     /// <summary>
     /// Decides at random whether to duplicate a request. If so, schedules the copy and returns true.
     /// </summary>

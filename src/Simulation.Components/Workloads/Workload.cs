@@ -165,6 +165,9 @@ public sealed class Workload
     /// <summary>The current retry policy, or null for no retries.</summary>
     internal RetryPlan? Retry => _retryStorms.Count > 0 ? _retryStorms[^1].Plan : Plan.Retry;
 
+    /// <summary>The number of attempts that clients have sent under <see cref="Retry"/>.</summary>
+    internal long AttemptCount { get; set; }
+
     /// <summary>Overrides the retry policy for a retry storm. The latest active storm applies.</summary>
     internal void BeginStorm(RetryPlan plan, FaultEffect.Tally repeated) =>
         _retryStorms.Add((plan, repeated));

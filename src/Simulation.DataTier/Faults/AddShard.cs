@@ -41,6 +41,7 @@ public sealed class AddShard(AddShardOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            CompletionNames = ShardAction.CompletionNames,
             ComponentKind = Database.Kind.Name,
             Requires = StoreAbilities.Resharding,
             Swarm = new(draw => draw.AtAComponent()) { Order = 51 },
@@ -50,13 +51,16 @@ public sealed class AddShard(AddShardOptions options) : Fault
     public override string Target => _targetLabel;
 
     /// <inheritdoc/>
+    public override bool ReachesLeaders => false;
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
-        if (context.World.Installed<ShardedStore>(options.Component) is { SupportsMigration: true } store)
+        if (ShardAction.FindStore(context, options.Component) is { } store)
         {
             int shard = store.AddShard(options.Move.Rate);
             _targetLabel = string.Create(CultureInfo.InvariantCulture, $"{options.Component}, shard {shard}");
-            context.Effect.Of("shard added", "shards added").Add();
+            ShardAction.Track(context, store, "shard added", "shards added");
         }
     }
 

@@ -39,6 +39,10 @@ public sealed class CacheExpire(CacheExpireOptions options) : Fault
     public override string Target => $"{options.Component}: {string.Join(" ", options.Keys)}";
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new($"'{options.Component}' held none of the keys", "start it later, or change 'keys'");
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         int gone = context.World.Installed<CacheControl>(options.Component)?.Expire(options.Keys) ?? 0;

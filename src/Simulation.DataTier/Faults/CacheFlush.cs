@@ -32,6 +32,10 @@ public sealed class CacheFlush(CacheFlushOptions options) : Fault
     public override string Target => options.Component;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new($"'{options.Component}' was already empty", "start it later, or set 'warm: true'");
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         int gone = context.World.Installed<CacheControl>(options.Component)?.Flush() ?? 0;

@@ -18,6 +18,8 @@ public sealed record FailBackFaultOptions
 /// <summary>Requests a failback of a store's primary to its preferred location.</summary>
 public sealed class FailBack(FailBackFaultOptions options) : Fault
 {
+    private LeaderMoves? _moves;
+
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =
         FaultKind.Define<FailBackFaultOptions>(
@@ -28,6 +30,7 @@ public sealed class FailBack(FailBackFaultOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            CompletionNames = [PrimaryBackupStore.FailedBack],
         };
 
     /// <inheritdoc/>
@@ -44,6 +47,31 @@ public sealed class FailBack(FailBackFaultOptions options) : Fault
         }
 
         context.Effect.Of("fail-back requested", "fail-backs requested").Add(requested);
+        if (requested == 0)
+        {
+            context.Activation.Miss(
+                $"'{options.Component}' is not a simulated primary-backup store",
+                "select such a store, or inject 'move-leaders'"
+            );
+            return;
+        }
+
+        _moves?.Stop();
+        LeaderMoves moves = _moves = new(
+            context.World.Roles,
+            context.Effect.Of("primary moved back", "primaries moved back"),
+            change =>
+                LeaderMoves.IsHandover(change)
+                && ComponentProcesses.Of(context.World, options.Component).All.Contains(change.Process)
+        );
+        context.Activation.TrackAction(_ =>
+            !IsFinished(context.World) && moves == _moves ? FaultShortfall.Unfinished("the fail-back")
+            : moves.HasMoved ? null
+            : new(
+                "no primary moved back to a preferred location",
+                "set 'primary', and start the fault after a failover"
+            )
+        );
     }
 
     /// <summary>Does nothing, because the failback is permanent.</summary>

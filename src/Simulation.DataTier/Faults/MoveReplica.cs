@@ -52,6 +52,7 @@ public sealed class MoveReplica(MoveReplicaOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            CompletionNames = [.. ShardAction.CompletionNames, "replicas-moved"],
             ComponentKind = Database.Kind.Name,
             Requires = StoreAbilities.ReplicaMoves,
         };
@@ -62,17 +63,12 @@ public sealed class MoveReplica(MoveReplicaOptions options) : Fault
     /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
-        if (context.World.Installed<ShardedStore>(options.Component) is not { SupportsMigration: true } store)
+        if (ShardAction.FindStore(context, options.Component, options.Shard) is not { } store)
         {
             return;
         }
 
         int shard = options.Shard ?? context.Random.NextBelow(store.Groups.Count);
-        if (shard >= store.Groups.Count)
-        {
-            return;
-        }
-
         IReadOnlyList<int> replicas = store.ServerIndexesOf(store.CurrentMap, shard);
         int[] others =
         [
@@ -82,6 +78,12 @@ public sealed class MoveReplica(MoveReplicaOptions options) : Fault
         int joins = ChooseServer(context, store, others, options.Joins);
         if (leaves < 0 || joins < 0)
         {
+            context.Activation.Miss(
+                leaves < 0
+                    ? $"shard {shard} has no replica on {options.Leaves}"
+                    : $"shard {shard} has no free node to move a replica to",
+                "set 'leaves' to a node with a replica of the shard, and 'joins' to a node without one"
+            );
             return;
         }
 
@@ -90,7 +92,7 @@ public sealed class MoveReplica(MoveReplicaOptions options) : Fault
             CultureInfo.InvariantCulture,
             $"{options.Component}, shard {shard}: {ServerName(store, leaves)} to {ServerName(store, joins)}"
         );
-        context.Effect.Of("replica to move", "replicas to move").Add();
+        ShardAction.Track(context, store, "replica moved", "replicas moved");
     }
 
     /// <inheritdoc/>

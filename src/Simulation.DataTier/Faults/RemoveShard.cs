@@ -35,6 +35,7 @@ public sealed class RemoveShard(RemoveShardOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            CompletionNames = ShardAction.CompletionNames,
             ComponentKind = Database.Kind.Name,
             Requires = StoreAbilities.Resharding,
         };
@@ -44,15 +45,15 @@ public sealed class RemoveShard(RemoveShardOptions options) : Fault
         string.Create(CultureInfo.InvariantCulture, $"{options.Component}, shard {options.Shard}");
 
     /// <inheritdoc/>
+    public override bool ReachesLeaders => false;
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
-        if (
-            context.World.Installed<ShardedStore>(options.Component) is { SupportsMigration: true } store
-            && options.Shard < store.Groups.Count
-        )
+        if (ShardAction.FindStore(context, options.Component, options.Shard) is { } store)
         {
             store.RemoveShard(options.Shard, options.Move.Rate);
-            context.Effect.Of("shard removed", "shards removed").Add();
+            ShardAction.Track(context, store, "shard removed", "shards removed");
         }
     }
 

@@ -41,6 +41,7 @@ public sealed class SplitShard(SplitShardOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            CompletionNames = ShardAction.CompletionNames,
             ComponentKind = Database.Kind.Name,
             Requires = StoreAbilities.Resharding,
             Swarm = new(draw => draw.AtAComponent()) { Order = 52 },
@@ -50,19 +51,19 @@ public sealed class SplitShard(SplitShardOptions options) : Fault
     public override string Target => _targetLabel;
 
     /// <inheritdoc/>
+    public override bool ReachesLeaders => false;
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
-        if (
-            context.World.Installed<ShardedStore>(options.Component) is { SupportsMigration: true } store
-            && (options.Shard ?? 0) < store.Groups.Count
-        )
+        if (ShardAction.FindStore(context, options.Component, options.Shard) is { } store)
         {
             int half = store.SplitShard(options.Shard ?? -1, options.Move.Rate);
             _targetLabel = string.Create(
                 CultureInfo.InvariantCulture,
                 $"{options.Component}, into shard {half}"
             );
-            context.Effect.Of("shard split", "shards split").Add();
+            ShardAction.Track(context, store, "shard split", "shards split");
         }
     }
 

@@ -68,7 +68,7 @@ internal sealed class MapReplica(
     protected override void Apply(ISized command, long term)
     {
         _ledger = (MapLedger)command;
-        store.OnMapCommitted(_ledger.Map);
+        store.OnCommitted(_ledger);
         if (Core.IsLeader)
         {
             _controller?.OnCommitted();
@@ -84,7 +84,7 @@ internal sealed class MapReplica(
     /// <inheritdoc/>
     protected override void OnLeaderReady()
     {
-        store.OnMapCommitted(_ledger.Map);
+        store.OnCommitted(_ledger);
         _term = new ShardMapControllerTerm(this, ledger => Propose(ledger), IsLeadershipConfirmed);
         _controller = new ShardMapController(_term, store, _ledger);
         _controller.Start();

@@ -56,6 +56,7 @@ internal sealed class ShardedStore
     private readonly List<ShardGroup> _groups = [];
     private readonly List<ProcessRef> _servers = [];
     private readonly List<ReshardingRequest> _requestedChanges = [];
+    private readonly List<ReshardingProgress> _progressByChange = [];
     private readonly HashSet<string> _writtenKeys = new(StringComparer.Ordinal);
     private readonly ComponentDeployment _deployment;
     private readonly IReadOnlyList<Node> _nodes;
@@ -92,6 +93,9 @@ internal sealed class ShardedStore
 
     /// <summary>The requested resharding changes, in order.</summary>
     public IReadOnlyList<ReshardingRequest> RequestedChanges => _requestedChanges;
+
+    /// <summary>The progress of the change that was requested last.</summary>
+    public ReshardingProgress LatestProgress => _progressByChange[^1];
 
     /// <summary>Whether a requested change has not completed. It is for reports only.</summary>
     public bool IsResharding { get; set; }
@@ -261,6 +265,7 @@ internal sealed class ShardedStore
     public void RequestChange(ReshardingRequest change)
     {
         _requestedChanges.Add(change);
+        _progressByChange.Add(new ReshardingProgress());
         IsResharding = true;
         foreach (ProcessRef replica in MapReplicas)
         {
@@ -268,9 +273,15 @@ internal sealed class ShardedStore
         }
     }
 
-    /// <summary>Records a map that a replica has applied. A group of one starts over if its disk is wiped.</summary>
-    public void OnMapCommitted(ShardMap map) =>
-        CurrentMap = map.Epoch > CurrentMap.Epoch || MapReplicas.Count == 1 ? map : CurrentMap;
+    /// <summary>Records a ledger that a replica has applied. A group of one starts over if its disk is wiped.</summary>
+    public void OnCommitted(MapLedger ledger)
+    {
+        CurrentMap = ledger.Map.Epoch > CurrentMap.Epoch || MapReplicas.Count == 1 ? ledger.Map : CurrentMap;
+        if (ledger.ChangesStarted > 0)
+        {
+            _progressByChange[ledger.ChangesStarted - 1].OnCommitted(ledger);
+        }
+    }
 
     /// <summary>Creates the initial map and, if the map can change, the Raft group that stores it.</summary>
     private void DeployMap(int shards)

@@ -34,6 +34,14 @@ public sealed class BitRot(BitRotOptions options)
         };
 
     /// <inheritdoc/>
+    private protected override NodeRequirement Requirement => NodeRequirement.Disk;
+
+    /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        FaultShortfall.IfRandom(options.Share)
+        ?? new("the disks held no record to corrupt", "start it after the first writes");
+
+    /// <inheritdoc/>
     protected override void Hurt(Node node, FaultContext context)
     {
         FaultEffect.Tally corrupted = context.Effect.Of("record corrupted", "records corrupted");

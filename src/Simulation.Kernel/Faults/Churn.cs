@@ -61,11 +61,14 @@ public sealed class Churn(ChurnOptions options) : Fault
     public override string Target => string.Join(" ", _cycles.Select(cycle => cycle.Node.Name));
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect => FaultShortfall.ByChance;
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         _cycles.Clear();
         FaultEffect.Tally crashes = context.Effect.Of("crash", "crashes");
-        foreach (Node node in options.Select(context.World, context.Random))
+        foreach (Node node in options.SelectNodes(context))
         {
             var cycle = new FailureCycle(node, options, context, crashes);
             _cycles.Add(cycle);

@@ -44,7 +44,7 @@ public sealed class ClockStrobe(ClockStrobeOptions options) : Fault
     /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
-        _nodes = options.Select(context.World, context.Random);
+        _nodes = options.SelectNodes(context);
         new JumpEvent(this, context).Fire(null, null, _activationId);
     }
 

@@ -76,7 +76,7 @@ public sealed class ClockUncertainty(ClockUncertaintyOptions options) : Fault
     public override void Inject(FaultContext context)
     {
         _clockErrors.Clear();
-        foreach (Node node in options.Select(context.World, context.Random))
+        foreach (Node node in options.SelectNodes(context))
         {
             var clockError = new Sawtooth(node, options, context);
             _clockErrors.Add(clockError);

@@ -76,6 +76,10 @@ public sealed class Clog(ClogOptions options) : Fault
     public override string Target => _target;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        options.Mean is null ? null : FaultShortfall.ByChance;
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         PacketFilter filter = options.Filter(context);

@@ -42,6 +42,9 @@ public sealed class CompactionStall(CompactionStallOptions options)
         };
 
     /// <inheritdoc/>
+    private protected override NodeRequirement Requirement => NodeRequirement.Disk;
+
+    /// <inheritdoc/>
     protected override void Hurt(Node node, FaultContext context)
     {
         node.Device.HoldCompaction();

@@ -68,7 +68,7 @@ public sealed class ConnectionExhaustion(ConnectionExhaustionOptions options) : 
     /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
-        IReadOnlyList<Node> nodes = options.Select(context.World, context.Random);
+        IReadOnlyList<Node> nodes = options.SelectNodes(context);
         _target = string.Join(" ", nodes.Select(node => node.Name));
         _rule = new PoolRule(options, nodes, context);
         context.World.Network.AddRule(_rule);

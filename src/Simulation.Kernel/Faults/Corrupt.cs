@@ -35,6 +35,9 @@ public sealed class Corrupt(CorruptOptions options) : MessageFault(options)
         };
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect => FaultShortfall.IfRandom(options.Share);
+
+    /// <inheritdoc/>
     protected override PacketRule CreateRule(PacketFilter filter, FaultContext context) =>
         new CorruptionRule(options, filter, context);
 

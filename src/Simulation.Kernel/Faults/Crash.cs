@@ -80,6 +80,7 @@ public sealed class Crash : Fault
     private readonly List<Node> _downNodes = [];
     private readonly List<Node> _drainingNodes = [];
     private long _activationId;
+    private bool _hasStopped;
     private string _target = "";
 
     internal Crash(NodeTarget nodes, CrashBehavior behavior)
@@ -121,7 +122,10 @@ public sealed class Crash : Fault
     /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
-        IReadOnlyList<Node> nodes = _nodeTarget.Select(context.World, context.Random);
+        IReadOnlyList<Node> nodes = _nodeTarget.SelectNodes(
+            context,
+            _behavior.IsOutage ? NodeRequirement.None : NodeRequirement.Process
+        );
         _target = string.Join(" ", nodes.Select(node => node.Name));
         foreach (Node node in nodes)
         {
@@ -152,6 +156,7 @@ public sealed class Crash : Fault
             }
         }
 
+        context.Activation.TrackAction(_ => _hasStopped ? null : ExplainNoStop());
         int clientCount = nodes.Count(node => node.IsClient);
         FaultEffect.Tally servers = context.Effect.Of(_behavior.SingularLabel, _behavior.PluralLabel);
         if (_behavior.IsOutage)
@@ -187,8 +192,14 @@ public sealed class Crash : Fault
     /// <inheritdoc/>
     internal override bool IsFinished(World world) => _downNodes.Count == 0 && _drainingNodes.Count == 0;
 
+    private FaultShortfall ExplainNoStop() =>
+        _drainingNodes.Count > 0
+            ? FaultShortfall.Unfinished("the drain before the stop")
+            : new("the fault ended while the nodes were still draining", "increase 'for'");
+
     private void Stop(Node node, World world)
     {
+        _hasStopped = true;
         node.Crash(_behavior.LosesUnsynced);
         if (_behavior.Wipes)
         {

@@ -28,6 +28,9 @@ public sealed class DiskError(DiskErrorOptions options) : DiskFault(options)
         };
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect => FaultShortfall.IfRandom(options.Share);
+
+    /// <inheritdoc/>
     protected override DiskRule CreateRule(FaultContext context) =>
         CreateSyncRule(
             options.Share,

@@ -14,6 +14,9 @@ public abstract class DiskFault(NodeTarget options)
     private readonly List<(Node Node, DiskRule Rule)> _rules = [];
 
     /// <inheritdoc/>
+    private protected override NodeRequirement Requirement => NodeRequirement.Disk;
+
+    /// <inheritdoc/>
     protected sealed override void Hurt(Node node, FaultContext context)
     {
         DiskRule rule = CreateRule(context);

@@ -21,6 +21,9 @@ public sealed class DiskStall(DiskStallOptions options) : NodeFault(options, "di
         };
 
     /// <inheritdoc/>
+    private protected override NodeRequirement Requirement => NodeRequirement.Disk;
+
+    /// <inheritdoc/>
     protected override void Hurt(Node node, FaultContext context) => node.Device.Stall();
 
     /// <inheritdoc/>

@@ -14,6 +14,9 @@ public sealed record DuplicateOptions : NetworkTarget
 /// <summary>A fault that duplicates messages.</summary>
 public sealed class Duplicate(DuplicateOptions options) : MessageFault(options)
 {
+    private bool _hasExemptMessages;
+    private bool _hasEligibleMessages;
+
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =
         FaultKind.Define<DuplicateOptions>(
@@ -30,10 +33,24 @@ public sealed class Duplicate(DuplicateOptions options) : MessageFault(options)
         };
 
     /// <inheritdoc/>
-    protected override PacketRule CreateRule(PacketFilter filter, FaultContext context) =>
-        new DuplicateRule(options.Share, filter, context);
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        _hasExemptMessages && !_hasEligibleMessages && options.Mode == TargetMode.All
+            ? new(
+                "all messages were those of clients or of a mesh, which are not duplicated",
+                "inject 'duplicate-request'"
+            )
+            : FaultShortfall.IfRandom(options.Share);
 
-    private sealed class DuplicateRule(Ratio share, PacketFilter filter, FaultContext context) : PacketRule
+    /// <inheritdoc/>
+    protected override PacketRule CreateRule(PacketFilter filter, FaultContext context) =>
+        new DuplicateRule(this, options.Share, filter, context);
+
+    private sealed class DuplicateRule(
+        Duplicate fault,
+        Ratio share,
+        PacketFilter filter,
+        FaultContext context
+    ) : PacketRule
     {
         private readonly FaultEffect.Tally _duplicatedTally = context.Effect.Of(
             "message duplicated",
@@ -42,7 +59,15 @@ public sealed class Duplicate(DuplicateOptions options) : MessageFault(options)
 
         public override PacketFate Decide(in Packet packet)
         {
-            if (filter.Matches(packet) && !IsDeduplicated(packet) && share.Happens(context.Random))
+            if (!filter.Matches(packet))
+            {
+                return PacketFate.Pass;
+            }
+
+            bool isExempt = IsDeduplicated(packet);
+            fault._hasExemptMessages |= isExempt;
+            fault._hasEligibleMessages |= !isExempt;
+            if (!isExempt && share.Happens(context.Random))
             {
                 _duplicatedTally.Add();
                 if (packet.Connection is null)

@@ -23,6 +23,12 @@ public abstract class Fault
     /// </summary>
     public virtual IReadOnlyList<Node> NodesDownUntilHealed => [];
 
+    /// <summary>
+    /// The shortfall if the fault has counted no effect. If null, a fault that has checked its target with
+    /// <see cref="FaultActivation"/> was applied and harmless, and any other fault was not applied.
+    /// </summary>
+    internal virtual FaultShortfall? ShortfallWithoutEffect => null;
+
     /// <summary>Starts the fault. Called once for each activation.</summary>
     public abstract void Inject(FaultContext context);
 

@@ -9,4 +9,8 @@ namespace Simulation.Kernel.Faults;
 /// <param name="Effect">Counts what the fault affects.</param>
 /// <param name="Length">The duration of this activation, or null if it lasts until the end of the
 /// run.</param>
-public sealed record FaultContext(World World, RandomStream Random, FaultEffect Effect, SimDuration? Length);
+public sealed record FaultContext(World World, RandomStream Random, FaultEffect Effect, SimDuration? Length)
+{
+    /// <summary>The evidence that this activation took place.</summary>
+    internal FaultActivation Activation { get; } = new();
+}

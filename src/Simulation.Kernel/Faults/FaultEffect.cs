@@ -6,6 +6,8 @@ namespace Simulation.Kernel.Faults;
 /// <summary>Counts what a fault affected. Counters are listed in the order in which they were created.</summary>
 public sealed class FaultEffect
 {
+    internal const string EmptyLine = "touched nothing";
+
     private readonly List<Tally> _tallies = [];
 
     /// <summary>Whether the fault had no effect.</summary>
@@ -17,7 +19,7 @@ public sealed class FaultEffect
     /// <summary>The effect summary, such as <c>1,284 messages dropped, 2 nodes crashed</c>.</summary>
     public string Line =>
         IsEmpty
-            ? "touched nothing"
+            ? EmptyLine
             : string.Join(", ", _tallies.Where(tally => tally.Count > 0).Select(tally => tally.ToString()));
 
     /// <summary>Whether the fault was applied to nodes of which none runs a process.</summary>

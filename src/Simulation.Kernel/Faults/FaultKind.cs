@@ -24,6 +24,9 @@ public sealed record FaultKind(string Name, string Summary, Type OptionsType, Fu
     /// <summary>The options that apply only to targets that are not of <see cref="ComponentKind"/>.</summary>
     internal IReadOnlyList<string> KeysOfOtherKinds { get; init; } = [];
 
+    /// <summary>The events and metrics by which an expectation can test how the fault's action has ended.</summary>
+    internal IReadOnlyList<string> CompletionNames { get; init; } = [];
+
     /// <summary>How a swarm (randomized fault testing) generates this fault, or null if swarms never use it.</summary>
     public SwarmShare? Swarm { get; init; }
 

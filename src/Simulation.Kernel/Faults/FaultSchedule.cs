@@ -55,10 +55,12 @@ public sealed class ScheduledFault
     private readonly List<(SimTime Start, SimTime? End)> _activations = [];
     private readonly List<(int From, int To)> _leaderSpans = [];
     private readonly List<FaultedPaths?> _paths = [];
+    private readonly List<FaultActivation> _evidence = [];
     private FaultContext? _context;
     private Node? _triggerNode;
     private bool _isPermanentlyHealed;
     private bool _hasEnd;
+    private bool _wasTriggered;
 
     private ScheduledFault(World world, PlannedFault plan)
     {
@@ -104,6 +106,10 @@ public sealed class ScheduledFault
     /// <summary>The nodes that this fault has stopped and that the scenario never brings back.</summary>
     public IReadOnlyList<Node> PermanentlyLostNodes => _hasEnd ? [] : _fault.NodesDownUntilHealed;
 
+    /// <summary>Whether the fault counted no effect, or counted only targets that cannot feel it.</summary>
+    internal bool HasTouchedNothing =>
+        Effect.IsEmpty || _evidence.TrueForAll(activation => activation.Obstacle is not null);
+
     /// <summary>Returns <see cref="EffectLine"/> for a run whose load ended at <paramref name="end"/>.</summary>
     public string DescribeEffect(SimTime end) => DescribeEffect(end, _ => true);
 
@@ -121,7 +127,12 @@ public sealed class ScheduledFault
             return $"{Effect.Line}: no process runs there";
         }
 
-        string outcome = Effect.IsEmpty ? "" : _fault.DescribeOutcome(_world, end);
+        if (HasTouchedNothing && !Effect.IsEmpty)
+        {
+            return $"{FaultEffect.EmptyLine}: {FindShortfall(end)!.Reason}";
+        }
+
+        string outcome = Effect.IsEmpty ? "" : DescribeOutcome(end);
         string consequences =
             Effect.IsEmpty || !_fault.ReachesLeaders
                 ? ""
@@ -132,6 +143,33 @@ public sealed class ScheduledFault
                 : "";
         return times
             + string.Join(", ", new[] { Effect.Line, outcome, consequences }.Where(part => part.Length > 0));
+    }
+
+    /// <summary>Returns why the fault did not take place by the end of the run, or null if it did.</summary>
+    /// <remarks>One repetition that took place is enough, and the end of the run may cut off one other.</remarks>
+    internal FaultShortfall? FindShortfall(SimTime end)
+    {
+        if (_evidence.Count == 0)
+        {
+            return ExplainNoStart();
+        }
+
+        FaultShortfall[] shortfalls =
+        [
+            .. _evidence.Select(activation => activation.FindShortfall(end)).OfType<FaultShortfall>(),
+        ];
+        if (
+            shortfalls.Length == _evidence.Count
+            || shortfalls.Count(one => one.Kind == ShortfallKind.Unfinished) > 1
+        )
+        {
+            return shortfalls.MaxBy(one => one.Kind);
+        }
+
+        FaultShortfall? fallback = _evidence.Exists(activation => activation.IsChecked)
+            ? null
+            : new("it affected nothing", "change its target or its start time");
+        return Effect.IsEmpty ? _fault.ShortfallWithoutEffect ?? fallback : null;
     }
 
     /// <summary>Schedules a fault in a world.</summary>
@@ -161,6 +199,28 @@ public sealed class ScheduledFault
         End();
     }
 
+    private FaultShortfall ExplainNoStart() =>
+        Plan.Upon is { } trigger && !_wasTriggered
+            ? new(
+                $"its trigger '{trigger.Signal}' did not occur"
+                    + (Plan.At > SimTime.Zero ? $" after {Plan.At}" : ""),
+                "add a fault that causes the event, or replace 'upon' with 'at'"
+            )
+            : new(
+                $"it was not due before {(_isPermanentlyHealed ? "'heal-at'" : "the end of the run")}",
+                "start it earlier"
+            );
+
+    private string DescribeOutcome(SimTime end) =>
+        _fault.DescribeOutcome(_world, end) is { Length: > 0 } outcome
+            ? outcome
+            : FindShortfall(end) switch
+            {
+                { Kind: ShortfallKind.Unfinished } => "unfinished at the end of the run",
+                { Kind: ShortfallKind.NotApplied } shortfall => "but " + shortfall.Reason,
+                _ => "",
+            };
+
     private void SubscribeToTrigger() => _world.Happenings.Signalled += OnSignal;
 
     private void OnSignal(string signal, Node? node)
@@ -169,6 +229,7 @@ public sealed class ScheduledFault
         {
             _world.Happenings.Signalled -= OnSignal;
             _triggerNode = node;
+            _wasTriggered = true;
             _world.Loop.After(Plan.Upon.Delay + DrawJitter(), _beginEvent);
         }
     }
@@ -191,6 +252,7 @@ public sealed class ScheduledFault
         }
 
         _context = new FaultContext(_world, _random, Effect, Plan.Length);
+        _evidence.Add(_context.Activation);
         _activations.Add((_world.Loop.Now, null));
         _leaderSpans.Add((_world.Roles.LeaderChanges.Count, int.MaxValue));
         _world.Roles.TriggerNode = _triggerNode;
@@ -216,6 +278,7 @@ public sealed class ScheduledFault
             return;
         }
 
+        _context.Activation.End();
         _fault.Heal(_context);
         Healed?.Invoke();
         _context = null;

@@ -28,6 +28,9 @@ public sealed class FsyncErrorThenClean(FsyncErrorThenCleanOptions options) : Di
         };
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect => FaultShortfall.IfRandom(options.Share);
+
+    /// <inheritdoc/>
     protected override DiskRule CreateRule(FaultContext context) =>
         CreateSyncRule(
             options.Share,

@@ -12,6 +12,9 @@ internal interface IHandsOver
     /// must become false within a bounded time.
     /// </summary>
     bool DelaysStop { get; }
+
+    /// <summary>Whether the process leads because its predecessor handed over to it.</summary>
+    bool LeadsByHandover => false;
 }
 
 /// <summary>An operator's request that a leader pass its role to a peer.</summary>

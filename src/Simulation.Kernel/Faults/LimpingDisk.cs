@@ -27,6 +27,9 @@ public sealed class LimpingDisk(LimpingDiskOptions options)
         };
 
     /// <inheritdoc/>
+    private protected override NodeRequirement Requirement => NodeRequirement.Disk;
+
+    /// <inheritdoc/>
     protected override void Hurt(Node node, FaultContext context) => node.Device.SlowDown(options.Factor);
 
     /// <inheritdoc/>

@@ -27,6 +27,9 @@ public sealed class LostWrite(LostWriteOptions options) : DiskFault(options)
         };
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect => FaultShortfall.IfRandom(options.Share);
+
+    /// <inheritdoc/>
     protected override DiskRule CreateRule(FaultContext context) =>
         CreateRecordRule(
             options.Share,

@@ -36,6 +36,9 @@ public sealed class LyingFsync(LyingFsyncOptions options) : DiskFault(options)
         };
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect => FaultShortfall.IfRandom(options.Share);
+
+    /// <inheritdoc/>
     protected override DiskRule CreateRule(FaultContext context) =>
         CreateSyncRule(
             options.Share,

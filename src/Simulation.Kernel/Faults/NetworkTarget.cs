@@ -62,19 +62,38 @@ public abstract record NetworkTarget : NodeTarget
     /// <summary>Selects targets from the current state of the world and returns a filter for their messages.</summary>
     public PacketFilter Filter(FaultContext context)
     {
-        bool[] isTarget = new bool[context.World.Topology.Nodes.Count];
+        IReadOnlyList<Node> nodes = context.World.Topology.Nodes;
+        bool[] isTarget = new bool[nodes.Count];
         List<IReadOnlyList<string>> links = Link.Count > 0 ? [Link] : [.. Links];
         if (links.Count > 0)
         {
-            return new PacketFilter(isTarget, Direction, SelectByMode(links, context.Random));
+            var selected = new PacketFilter(isTarget, Direction, SelectByMode(links, context.Random));
+            if (selected.Links.Count == 0)
+            {
+                this.ReportEmptySelection(context, "link", links.Count);
+            }
+
+            context.Activation.Require(() =>
+                IsUsed(selected) ? null
+                : IsUsed(new PacketFilter(isTarget, Direction, links)) ? FaultShortfall.ByChance
+                : new("no process runs at one end of the link", "select a link between components or clients")
+            );
+            return selected;
         }
 
-        foreach (Node node in Select(context.World, context.Random))
+        foreach (Node node in this.SelectNodes(context))
         {
             isTarget[node.Index] = true;
         }
 
+        context.Activation.Require(() =>
+            new FaultedLink(nodes, nodes).ConnectsProcesses()
+                ? null
+                : new("all processes run on one node, so no message crosses the network", "use several nodes")
+        );
         return new PacketFilter(isTarget, Direction, []);
+
+        bool IsUsed(PacketFilter filter) => filter.LinksAmong(nodes).Any(link => link.ConnectsProcesses());
     }
 
     /// <summary>Returns a short description of the selected nodes or links.</summary>

@@ -19,10 +19,13 @@ public abstract class NodeFault(NodeTarget options, string one, string many, boo
     /// <inheritdoc/>
     public sealed override string Target => string.Join(" ", _nodes.Select(node => node.Name));
 
+    /// <summary>What a selected node must have to feel the fault.</summary>
+    private protected virtual NodeRequirement Requirement => NodeRequirement.Process;
+
     /// <inheritdoc/>
     public sealed override void Inject(FaultContext context)
     {
-        _nodes = options.Select(context.World, context.Random);
+        _nodes = options.SelectNodes(context, Requirement);
         foreach (Node node in _nodes)
         {
             int stops = node.StopCount;

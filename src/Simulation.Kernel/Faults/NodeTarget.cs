@@ -111,11 +111,12 @@ public abstract record NodeTarget : IValidatedOptions
     /// <summary>
     /// Returns the selected nodes in index order. Uses the random stream only if the mode requires a choice.
     /// </summary>
-    public IReadOnlyList<Node> Select(World world, RandomStream random)
-    {
-        List<Node> matching = [.. world.Topology.Nodes.Where(node => Matches(world, node))];
-        return SelectByMode(matching, random);
-    }
+    public IReadOnlyList<Node> Select(World world, RandomStream random) =>
+        SelectByMode(FindMatches(world), random);
+
+    /// <summary>Returns the nodes from which the mode selects.</summary>
+    internal List<Node> FindMatches(World world) =>
+        [.. world.Topology.Nodes.Where(node => Matches(world, node))];
 
     /// <summary>Returns a random subset of the size set by the mode, in the original order.</summary>
     internal IReadOnlyList<T> SelectByMode<T>(List<T> matching, RandomStream random)
@@ -182,5 +183,5 @@ public abstract record NodeTarget : IValidatedOptions
     private static bool Allows(IReadOnlyList<string> names, string name) =>
         names.Count == 0 || names.Contains(name, StringComparer.Ordinal);
 
-    private int PercentOf(int count) => (int)((long)count * Percent.Millionths / 1_000_000);
+    internal int PercentOf(int count) => (int)((long)count * Percent.Millionths / 1_000_000);
 }

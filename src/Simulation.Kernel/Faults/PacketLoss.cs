@@ -86,6 +86,9 @@ public sealed class PacketLoss(PacketLossOptions options) : MessageFault(options
     private protected override bool CutsLinks => options.Loss == Ratio.One;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect => FaultShortfall.IfRandom(options.Loss);
+
+    /// <inheritdoc/>
     protected override PacketRule CreateRule(PacketFilter filter, FaultContext context) =>
         new LossRule(options, filter, context);
 

@@ -152,6 +152,7 @@ public sealed class Partition(PartitionOptions options) : Fault
         _sides = sides;
         _rule = new PartitionRule(sides, options.Direction, context.Effect);
         context.World.Network.AddRule(_rule);
+        context.Activation.Require(() => FindObstacle(context.World));
     }
 
     /// <inheritdoc/>
@@ -188,6 +189,32 @@ public sealed class Partition(PartitionOptions options) : Fault
             (source, target) => IsCut(options.Direction, sides[source.Index], sides[target.Index]),
             IsCut: true
         );
+    }
+
+    /// <summary>Returns why the current sides separate no processes, or null if they do.</summary>
+    private FaultShortfall? FindObstacle(World world)
+    {
+        IReadOnlyList<FaultedLink> cuts = LinksIn(world);
+        if (cuts.Any(cut => cut.ConnectsProcesses()))
+        {
+            return null;
+        }
+
+        if (options.Shape is null)
+        {
+            return new(
+                "no process runs on one side of the partition",
+                "list 'groups' with components or clients on each side"
+            );
+        }
+
+        int hostCount = world.Topology.Nodes.Count(node => !node.IsClient && node.Processes.Count > 0);
+        return hostCount > 1 && (cuts.Count > 0 || options.Shape == PartitionShape.Random)
+            ? FaultShortfall.ByChance
+            : new(
+                "its shape separated no two nodes that run processes",
+                "add replicas, or use another 'shape' or 'groups'"
+            );
     }
 
     /// <summary>Returns whether messages are dropped between two nodes with the given sides.</summary>
@@ -234,7 +261,7 @@ public sealed class Partition(PartitionOptions options) : Fault
             sides[node.Index] = node.IsClient ? 0UL : 2UL;
         }
 
-        foreach (Node node in options.Select(context.World, context.Random))
+        foreach (Node node in options.SelectNodes(context))
         {
             sides[node.Index] = 1UL;
         }

@@ -43,6 +43,14 @@ public sealed class RegionIsolated(RegionIsolatedOptions options) : Fault
     {
         _rule = new IsolationRule(options, context);
         context.World.Network.AddRule(_rule);
+        context.Activation.Require(() =>
+            LinksIn(context.World)[0].ConnectsProcesses()
+                ? null
+                : new(
+                    $"no process runs on one side of the border of '{options.Region}'",
+                    "place components or clients both inside and outside the region"
+                )
+        );
     }
 
     /// <inheritdoc/>

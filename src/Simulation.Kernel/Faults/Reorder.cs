@@ -35,6 +35,9 @@ public sealed class Reorder(ReorderOptions options) : MessageFault(options)
         };
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect => FaultShortfall.IfRandom(options.Share);
+
+    /// <inheritdoc/>
     protected override PacketRule CreateRule(PacketFilter filter, FaultContext context) =>
         new ReorderRule(options, filter, context);
 

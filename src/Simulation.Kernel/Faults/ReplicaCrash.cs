@@ -14,7 +14,7 @@ internal sealed class ReplicaCrash(CrashOptions options) : Fault
 
     public override void Inject(FaultContext context)
     {
-        _selection = options.SelectReplicas(context.World, context.Random);
+        _selection = options.SelectReplicas(context);
         _downProcesses = _selection.Processes;
         foreach (ProcessRef process in _downProcesses)
         {

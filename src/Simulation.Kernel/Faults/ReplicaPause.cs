@@ -11,7 +11,7 @@ internal sealed class ReplicaPause(PauseOptions options) : Fault
 
     public override void Inject(FaultContext context)
     {
-        _selection = options.SelectReplicas(context.World, context.Random);
+        _selection = options.SelectReplicas(context);
         foreach (ProcessRef process in _selection.Processes)
         {
             ProcessFaults.Of(process).Pause(this, endsWithProcess: !_selection.IncludesLaterReplicas);

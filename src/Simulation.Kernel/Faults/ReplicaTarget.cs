@@ -38,9 +38,10 @@ internal static class ReplicaTarget
     }
 
     /// <summary>Returns the selected processes of <see cref="IReplicaTarget.Service"/>.</summary>
-    public static ReplicaSelection SelectReplicas<T>(this T target, World world, RandomStream random)
+    public static ReplicaSelection SelectReplicas<T>(this T target, FaultContext context)
         where T : NodeTarget, IReplicaTarget
     {
+        (World world, RandomStream random) = (context.World, context.Random);
         var component = ComponentProcesses.Of(world, target.Service!);
         HashSet<Node> nodes =
         [
@@ -61,13 +62,24 @@ internal static class ReplicaTarget
                 target.Roles.Contains(world.Roles.Of(process)) && target.Matches(world, process.Node)
             ),
         ];
-        List<ProcessRef[]> replicas = [.. target.SelectByMode(component.ReplicasAmong(matching), random)];
+        List<ProcessRef[]> candidates = component.ReplicasAmong(matching);
+        List<ProcessRef[]> replicas = [.. target.SelectByMode(candidates, random)];
         while (replicas.Count > target.Replicas)
         {
             replicas.RemoveAt(random.NextBelow(replicas.Count));
         }
 
         bool isAll = target.Replicas is null && target.Mode == TargetMode.All;
+        if (isAll && !target.SelectsNodes && matching.Length > 0)
+        {
+            // The fault also applies to replicas that start later, so none has to run now.
+            context.Activation.Require(() => null);
+        }
+        else if (replicas.Count == 0)
+        {
+            target.ReportEmptySelection(context, $"replica of '{target.Service}'", candidates.Count);
+        }
+
         return new ReplicaSelection(
             isAll ? matching : [.. replicas.SelectMany(replica => replica)],
             replicas.Count,

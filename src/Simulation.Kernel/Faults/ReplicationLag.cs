@@ -39,7 +39,7 @@ public sealed class ReplicationLag(ReplicationLagOptions options) : Fault
     public override void Inject(FaultContext context)
     {
         bool[] isLagging = new bool[context.World.Topology.Nodes.Count];
-        IReadOnlyList<Nodes.Node> nodes = options.Select(context.World, context.Random);
+        IReadOnlyList<Nodes.Node> nodes = options.SelectNodes(context);
         foreach (Nodes.Node node in nodes)
         {
             isLagging[node.Index] = true;
@@ -49,6 +49,11 @@ public sealed class ReplicationLag(ReplicationLagOptions options) : Fault
         _paths = new FaultedPaths((_, target) => isLagging[target.Index]);
         _rule = new LagRule(options.Add, isLagging, context);
         context.World.Network.AddRule(_rule);
+        context.Activation.Require(() =>
+            !context.Effect.IsEmpty || context.World.Topology.Nodes.Count(node => node.UsesDisk) > 1
+                ? null
+                : new("the selected nodes replicate from no other server", "select the replicas of a store")
+        );
     }
 
     /// <inheritdoc/>

@@ -28,6 +28,9 @@ public sealed class RollingRestart(RollingRestartOptions options) : Fault
     private long _activationId;
     private int _stopsLeft;
 
+    /// <summary>The current activation, or null once it is healed, which cancels the remaining restarts.</summary>
+    private FaultActivation? _activation;
+
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =
         FaultKind.Define<RollingRestartOptions>(
@@ -43,18 +46,29 @@ public sealed class RollingRestart(RollingRestartOptions options) : Fault
     public override string Target => string.Join(" ", _nodes.Select(node => node.Name));
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new("the fault ended before it restarted a process", "increase 'for'");
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
-        _nodes = options.Select(context.World, context.Random);
+        _nodes = options.SelectNodes(context);
         _stopsLeft = _nodes.Count;
         _restartedTally = context.Effect.Of("node restarted", "nodes restarted");
         Schedule(context, first: 0, SimDuration.Zero);
+        _activation = context.Activation;
+        context.Activation.TrackAction(_ =>
+            _activation != context.Activation || IsFinished(context.World)
+                ? null
+                : FaultShortfall.Unfinished("the rolling restart")
+        );
     }
 
     /// <inheritdoc/>
     public override void Heal(FaultContext context)
     {
         _activationId++;
+        _activation = null;
         EndDrain();
         _stoppedNode?.Restart();
         _stoppedNode = null;

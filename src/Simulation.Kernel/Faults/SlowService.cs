@@ -60,7 +60,7 @@ public sealed class SlowService(SlowServiceOptions options) : Fault
     /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
-        _selection = options.SelectReplicas(context.World, context.Random);
+        _selection = options.SelectReplicas(context);
         context.Effect.Of("replica slowed", "replicas slowed").Add(_selection.ReplicaCount);
         var component = ComponentProcesses.Of(context.World, options.Service!);
         if (component.AddsServiceTime)

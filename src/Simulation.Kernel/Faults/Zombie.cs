@@ -22,6 +22,15 @@ public sealed class Zombie(ZombieOptions options) : MessageFault(options)
         };
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        options.Mode == TargetMode.All
+            ? new(
+                "no client of a workload called the selected nodes",
+                "select nodes that a workload calls, or inject 'pause'"
+            )
+            : FaultShortfall.ByChance;
+
+    /// <inheritdoc/>
     protected override PacketRule CreateRule(PacketFilter filter, FaultContext context) =>
         new DropClientTrafficRule(filter, context);
 

@@ -64,6 +64,9 @@ public sealed class Node
     /// </summary>
     internal bool IsImplicit { get; set; }
 
+    /// <summary>Whether a process has opened a file on the node's simulated disk, or synced it.</summary>
+    internal bool UsesDisk { get; set; }
+
     /// <summary>The node's local clock.</summary>
     public NodeClock Clock { get; }
 

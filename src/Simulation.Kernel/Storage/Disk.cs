@@ -131,6 +131,7 @@ public sealed class Disk
     private T Open<T>(string name, Func<T> create)
         where T : DiskFile
     {
+        _owner.Node.UsesDisk = true;
         if (!_files.TryGetValue(name, out DiskFile? file))
         {
             file = create();
@@ -143,6 +144,7 @@ public sealed class Disk
     private void StartSync()
     {
         DiskDevice device = _owner.Node.Device;
+        _owner.Node.UsesDisk = true;
         _isSyncing = true;
         _runningSyncTicket = _lastSyncTicket;
         _syncOutcome = device.DecideSync();

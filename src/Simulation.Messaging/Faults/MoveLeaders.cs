@@ -1,10 +1,12 @@
 using Akka.Actor;
 using Simulation.Components.Logs;
 using Simulation.Components.Logs.Cluster;
+using Simulation.Components.Stores.Raft;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
+using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Faults;
 
@@ -34,6 +36,11 @@ public sealed record MoveLeadersOptions
 /// </summary>
 public sealed class MoveLeaders(MoveLeadersOptions options) : Fault
 {
+    /// <summary>The time after which a new partition leader no longer counts as the result of the request.</summary>
+    private static readonly SimDuration PartitionMoveTimeMax = 10.Seconds;
+
+    private LeaderMoves? _moves;
+
     /// <summary>The catalogue entry.</summary>
     public static FaultKind Kind { get; } =
         FaultKind.Define<MoveLeadersOptions>(
@@ -44,6 +51,7 @@ public sealed class MoveLeaders(MoveLeadersOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            CompletionNames = [RaftStore.LeadershipTransferred, "handed-over"],
             ComponentKind = MessageBroker.Kind.Name,
             Requires = StoreAbilities.Handover,
             KeysOfOtherKinds = ["to", "shards"],
@@ -66,11 +74,23 @@ public sealed class MoveLeaders(MoveLeadersOptions options) : Fault
         ProcessRef? active = log.Controllers.FirstOrDefault(controller =>
             context.World.Roles.Of(controller) == Controller.ActiveRole
         );
-        if (active is not null)
+        if (active is null)
         {
-            active.Tell(new ClusterCommand.MoveLeaders(), ActorRefs.NoSender);
-            context.Effect.Of("partition moved", "partitions moved").Add(log.PartitionCount);
+            context.Activation.Miss(
+                $"'{options.Component}' had no active controller at {context.World.Loop.Now}",
+                "start it after the controller's election"
+            );
+            return;
         }
+
+        active.Tell(new ClusterCommand.MoveLeaders(), ActorRefs.NoSender);
+        SimTime deadline = context.World.Loop.Now + PartitionMoveTimeMax;
+        IReadOnlyList<ProcessRef> brokers = ComponentProcesses.Of(context.World, options.Component).All;
+        TrackMoves(
+            context,
+            context.Effect.Of("partition moved", "partitions moved"),
+            change => change.Time <= deadline && brokers.Contains(change.Process)
+        );
     }
 
     /// <summary>Does nothing. The controller restores preferred leaders every five minutes.</summary>
@@ -95,11 +115,47 @@ public sealed class MoveLeaders(MoveLeadersOptions options) : Fault
                     && !options.To.Any(process.Node.IsIn)
                 ),
         ];
+        if (leaders.Length == 0)
+        {
+            context.Activation.Miss(
+                $"'{options.Component}' had no leader {(options.To.Count > 0 ? "outside 'to' " : "")}"
+                    + $"that could hand over at {context.World.Loop.Now}",
+                "change the selection or the start time"
+            );
+            return;
+        }
+
         foreach (ProcessRef leader in leaders)
         {
             leader.Tell(new HandoverRequest(options.To), ActorRefs.NoSender);
         }
 
         context.Effect.Of("handover requested", "handovers requested").Add(leaders.Length);
+        TrackMoves(
+            context,
+            context.Effect.Of("leader moved", "leaders moved"),
+            change =>
+                LeaderMoves.IsHandover(change)
+                && leaders.Any(leader => leader.GroupName == change.Process.GroupName)
+                && (options.To.Count == 0 || options.To.Any(change.Process.Node.IsIn))
+        );
+    }
+
+    private void TrackMoves(
+        FaultContext context,
+        FaultEffect.Tally tally,
+        Func<LeaderChange, bool> isRequested
+    )
+    {
+        _moves?.Stop();
+        LeaderMoves moves = _moves = new(context.World.Roles, tally, isRequested);
+        context.Activation.TrackAction(_ =>
+            moves.HasMoved
+                ? null
+                : new(
+                    $"no other replica of '{options.Component}' took over",
+                    "start it while a replica at the destination is in sync"
+                )
+        );
     }
 }

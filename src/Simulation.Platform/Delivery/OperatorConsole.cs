@@ -1,11 +1,16 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Delivery;
 
 /// <summary>A manual edit of a deployment.</summary>
-internal sealed record Edit(string Deployment, DesiredDeployment Wanted);
+internal sealed record Edit(string Deployment, DesiredDeployment Wanted)
+{
+    /// <summary>Counts the edit once the cluster has accepted it.</summary>
+    internal FaultEffect.Tally? Changed { get; init; }
+}
 
 /// <summary>
 /// A console that edits the cluster directly, bypassing the repository, like <c>kubectl edit</c>.
@@ -36,7 +41,10 @@ internal sealed class OperatorConsole(IReadOnlyList<ProcessRef> servers) : ApiPr
             {
                 if (read.Object is Deployment live)
                 {
-                    _api.Write(new ObjectWrite(WriteVerb.Update, edit.Wanted.ApplyTo(live)), _ => { });
+                    _api.Write(
+                        new ObjectWrite(WriteVerb.Update, edit.Wanted.ApplyTo(live)),
+                        written => edit.Changed?.Add(written.Status == WriteStatus.Done ? 1 : 0)
+                    );
                 }
             }
         );

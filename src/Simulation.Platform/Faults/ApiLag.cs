@@ -39,6 +39,10 @@ public sealed class ApiLag(ApiLagOptions options) : Fault
     public override string Target => options.Component;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new($"'{options.Component}' has no API server {options.Server}", "correct or remove 'server'");
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context) =>
         context.Effect.Of("API server behind", "API servers behind").Add(AdjustLag(context, options.By));
 

@@ -37,6 +37,10 @@ public sealed class ApiOverload(ApiOverloadOptions options) : Fault
     public override string Target => options.Component;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new($"no API server of '{options.Component}' was running", "start it while the control plane is up");
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         if (ClusterControl.Find(context.World, options.Component) is { } cluster)

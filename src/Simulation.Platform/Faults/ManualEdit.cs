@@ -46,6 +46,13 @@ public sealed class ManualEdit(ManualEditOptions options) : Fault
     public override string Target => string.Join(" ", options.Set.Select(one => $"{one.Key}: {one.Value}"));
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new(
+            "the cluster accepted none of the edits",
+            "edit an existing deployment while the control plane is up"
+        );
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         ProcessRef? console = GitOps.FindConsole(context.World, options.Component);
@@ -54,10 +61,10 @@ public sealed class ManualEdit(ManualEditOptions options) : Fault
             return;
         }
 
+        FaultEffect.Tally changed = context.Effect.Of("deployment changed", "deployments changed");
         foreach ((string deployment, DesiredDeployment wanted) in DesiredState.Resolve(options.Set))
         {
-            console.Tell(new Edit(deployment, wanted), ActorRefs.NoSender);
-            context.Effect.Of("deployment changed", "deployments changed").Add();
+            console.Tell(new Edit(deployment, wanted) { Changed = changed }, ActorRefs.NoSender);
         }
     }
 

@@ -57,6 +57,7 @@ public sealed class NodeDrain : Fault
         {
             Class = FaultClass.Node,
             ComponentKind = Cluster.Kind.Name,
+            CompletionNames = [Drainer.CompletedEvent, Drainer.BlockedEvent],
             Swarm = new(draw => draw.AtOneNode().AtAComponent()),
         };
 
@@ -70,6 +71,7 @@ public sealed class NodeDrain : Fault
         {
             Class = FaultClass.Node,
             ComponentKind = Cluster.Kind.Name,
+            CompletionNames = Kind.CompletionNames,
             Swarm = new(draw => draw.Milliseconds("notice", 0, 120_000).AtOneNode().AtAComponent()),
         };
 
@@ -80,6 +82,10 @@ public sealed class NodeDrain : Fault
     public override IReadOnlyList<Node> NodesDownUntilHealed => _shutDownNodes;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new("the selected nodes had not joined the cluster", "start it later");
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         if (ClusterControl.Find(context.World, _options.Component) is not { } cluster)
@@ -87,10 +93,14 @@ public sealed class NodeDrain : Fault
             return;
         }
 
-        IReadOnlyList<Node> nodes =
-        [
-            .. _options.Select(context.World, context.Random).Where(node => cluster.IsWorker(node.Name)),
-        ];
+        HashSet<Node> workers = [.. context.World.Topology.Nodes.Where(node => cluster.IsWorker(node.Name))];
+        var isWorker = new NodeRequirement(
+            workers.Contains,
+            $"'{cluster.Name}' has no worker on",
+            "select a worker node of the cluster"
+        );
+        IReadOnlyList<Node> nodes = [.. _options.SelectNodes(context, isWorker).Where(workers.Contains)];
+        int firstDrain = _drains.Count;
         _target = string.Join(" ", nodes.Select(node => node.Name));
         foreach (Node node in nodes)
         {
@@ -109,6 +119,12 @@ public sealed class NodeDrain : Fault
         context
             .Effect.Of("node drain started", "node drains started")
             .Add(_noticePeriod is null ? _drainingNodes.Count : nodes.Count);
+        List<Drain> started = _drains[firstDrain..];
+        context.Activation.TrackAction(end =>
+            started
+                .Select(drain => OutcomeOf(drain, context.World, end).Shortfall)
+                .FirstOrDefault(one => one is not null)
+        );
     }
 
     /// <inheritdoc/>
@@ -134,7 +150,7 @@ public sealed class NodeDrain : Fault
     public override string DescribeOutcome(World world, SimTime runEnd) =>
         Outcomes.Join(_drains.Select(drain => OutcomeOf(drain, world, runEnd)));
 
-    private (bool IsCompleted, string Text) OutcomeOf(Drain drain, World world, SimTime runEnd)
+    private ActionOutcome OutcomeOf(Drain drain, World world, SimTime runEnd)
     {
         (SimTime end, string limit) =
             drain.HealedAt is { } healed && healed < runEnd
@@ -149,7 +165,7 @@ public sealed class NodeDrain : Fault
         ILookup<string, Happening> events = Outcomes.Events(world, cluster, drain.Start, end);
         if (Outcomes.TimeOf(events[Drainer.CompletedEvent], drain.Node) is { } time)
         {
-            return (true, $"drain of {drain.Node} completed at {time}");
+            return new(true, $"drain of {drain.Node} completed at {time}");
         }
 
         string prefix = drain.Node + " ";
@@ -159,7 +175,11 @@ public sealed class NodeDrain : Fault
                 $"blocked by the disruption budget of {one.Detail[prefix.Length..]} at {Outcomes.Format(one.Time)} and "
             )
             .LastOrDefault();
-        return (false, $"drain of {drain.Node} {blocked}unfinished {limit}");
+        return new(
+            false,
+            $"drain of {drain.Node} {blocked}unfinished {limit}",
+            end < runEnd ? null : FaultShortfall.Unfinished($"the drain of {drain.Node}")
+        );
     }
 
     private static bool SetDraining(ClusterControl cluster, Node node, bool isLeaving) =>

@@ -61,6 +61,13 @@ public sealed class OperatorFault(OperatorFaultOptions options) : Fault
     public override string Target => options.Component;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new(
+            $"'{options.Component}' did not reach write {options.Write} while the fault was active",
+            "start it earlier, or lower 'write'"
+        );
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         FaultEffect.Tally struck = context.Effect.Of("operator interrupted", "operators interrupted");

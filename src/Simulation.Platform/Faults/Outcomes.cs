@@ -1,10 +1,17 @@
 using System.Globalization;
 using Simulation.Components.Clusters;
 using Simulation.Kernel;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Faults;
+
+/// <summary>How a rollout or a drain has ended.</summary>
+/// <param name="IsCompleted">Whether the cluster has the requested state.</param>
+/// <param name="Text">The text for the effect summary.</param>
+/// <param name="Shortfall">Null if the action took place and reached a definite end, such as a rollback.</param>
+internal sealed record ActionOutcome(bool IsCompleted, string Text, FaultShortfall? Shortfall = null);
 
 /// <summary>Finds and formats the outcomes of drains and rollouts for a fault's effect summary.</summary>
 internal static class Outcomes
@@ -32,9 +39,9 @@ internal static class Outcomes
         string.Create(CultureInfo.InvariantCulture, $"{time.Nanoseconds / 1e9:0.0}s");
 
     /// <summary>Lists the first outcomes, starting with those that did not complete, and counts the rest.</summary>
-    public static string Join(IEnumerable<(bool IsCompleted, string Text)> outcomes)
+    public static string Join(IEnumerable<ActionOutcome> outcomes)
     {
-        (bool IsCompleted, string Text)[] sorted = [.. outcomes.OrderBy(one => one.IsCompleted)];
+        ActionOutcome[] sorted = [.. outcomes.OrderBy(one => one.IsCompleted)];
         IEnumerable<string> rest = sorted
             .Skip(ShownMax)
             .CountBy(one => one.IsCompleted ? "completed" : "not completed", StringComparer.Ordinal)

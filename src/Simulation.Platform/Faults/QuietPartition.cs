@@ -39,6 +39,13 @@ public sealed class QuietPartition(QuietPartitionOptions options) : Fault
         string.Create(CultureInfo.InvariantCulture, $"{options.Component} partition {options.Partition}");
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new(
+            $"'{options.Component}' has no built-in source with a partition {options.Partition}",
+            "select a partition of a pipeline with 'source'"
+        );
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         StreamLayout? stream = Pipeline.FindStreamLayout(context.World, options.Component);

@@ -38,6 +38,12 @@ public sealed class Rollout(RolloutFaultOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            CompletionNames =
+            [
+                DeploymentReconciler.CompletedEvent,
+                DeploymentReconciler.StuckEvent,
+                DeliveryChecker.AbortedEvent,
+            ],
             ComponentKind = Cluster.PodsKind.Name,
         };
 
@@ -60,6 +66,8 @@ public sealed class Rollout(RolloutFaultOptions options) : Fault
         _starts.Add(new Start(cluster, deployment, context.World.Loop.Now, isUnchanged));
         bool exists = cluster.Edit(key, known => ((Deployment)known) with { Version = version });
         context.Effect.Of("rollout started", "rollouts started").Add(exists ? 1 : 0);
+        int index = _starts.Count - 1;
+        context.Activation.TrackAction(end => OutcomeOf(_starts[index], context.World, end).Shortfall);
     }
 
     /// <summary>Does nothing. The new version remains.</summary>
@@ -78,13 +86,13 @@ public sealed class Rollout(RolloutFaultOptions options) : Fault
             )
         );
 
-    private (bool IsCompleted, string Text) OutcomeOf(Start start, World world, SimTime end)
+    private ActionOutcome OutcomeOf(Start start, World world, SimTime end)
     {
         ILookup<string, Happening> events = Outcomes.Events(world, start.Cluster, start.Time, end);
         string? TimeOf(string name) => Outcomes.TimeOf(events[name], $"{start.Deployment} {options.Version}");
         if (TimeOf(DeploymentReconciler.CompletedEvent) is { } completed)
         {
-            return (true, $"completed at {completed}");
+            return new(true, $"completed at {completed}");
         }
 
         string? replaced = events[DeploymentReconciler.CompletedEvent]
@@ -96,9 +104,20 @@ public sealed class Rollout(RolloutFaultOptions options) : Fault
         string stuck = TimeOf(DeploymentReconciler.StuckEvent) is { } deadline
             ? $"stuck at {deadline} and "
             : "";
-        return TimeOf(DeliveryChecker.AbortedEvent) is { } aborted ? (false, $"{stuck}aborted at {aborted}")
-            : start.IsUnchanged && stuck.Length == 0 ? (true, $"the version was already {options.Version}")
-            : (false, stuck + (replaced ?? "unfinished at the end of the run"));
+        if (TimeOf(DeliveryChecker.AbortedEvent) is { } aborted)
+        {
+            return new(false, $"{stuck}aborted at {aborted}");
+        }
+
+        string unchanged = $"the version was already {options.Version}";
+        return start.IsUnchanged && stuck.Length == 0
+                ? new(true, unchanged, new(unchanged, "set another 'version'"))
+            : replaced is not null ? new(false, stuck + replaced)
+            : new(
+                false,
+                stuck + "unfinished at the end of the run",
+                FaultShortfall.Unfinished("the rollout")
+            );
     }
 
     /// <summary>One activation. <c>IsUnchanged</c> means that the deployment already had the version.</summary>

@@ -25,6 +25,10 @@ public sealed class WatchBreak(ClusterFaultOptions options) : Fault
     public override string Target => options.Component;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new($"no API server of '{options.Component}' was running", "start it while the control plane is up");
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context) =>
         context
             .Effect.Of("API server", "API servers")

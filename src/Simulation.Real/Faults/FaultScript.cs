@@ -151,7 +151,12 @@ internal sealed class FaultScript
             script.Sample(now);
         }
 
-        script.Outcomes = [.. script._faults.Select(fault => OutcomeOf(fault))];
+        var reach = new RealFaultReach(
+            cell,
+            [.. script._members.Select(one => one.Member.Node)],
+            [.. script.ControlledLinks(cell)]
+        );
+        script.Outcomes = [.. script._faults.Select(fault => OutcomeOf(fault, reach.FindShortfall(fault)))];
         return script;
     }
 
@@ -246,6 +251,18 @@ internal sealed class FaultScript
                 .Select(peer => KeyValuePair.Create(PeerProxy.KeyOf(peer.Node.Name), peer))
             : [];
 
+    /// <summary>Returns the links on which the real run can inject network faults.</summary>
+    private IEnumerable<(Node, Node)> ControlledLinks(ScenarioCell cell) =>
+        from one in _members
+        let hasOwnNetwork = cell.Options.Real.Any(real =>
+            real.Key == one.Component && real.Value.Network == RealNetwork.Own
+        )
+        from peer in _clientsByRegion
+            .Concat(PeersOf(one.Component, one.Member))
+            .Select(entry => entry.Value)
+            .Concat(hasOwnNetwork ? OtherMembers(one.Component, one.Member) : [])
+        select (one.Member.Node, peer.Node);
+
     private IEnumerable<ProcessRef> OtherMembers(string component, ProcessRef system) =>
         _members.Where(one => one.Component == component && one.Member != system).Select(one => one.Member);
 
@@ -271,22 +288,23 @@ internal sealed class FaultScript
             fault.Plan.Kind.Name == Reject.Kind.Name && fault.Activations is [.., (_, null)]
         );
 
-    private static FaultOutcome OutcomeOf(ScheduledFault fault)
+    private static FaultOutcome OutcomeOf(ScheduledFault fault, FaultShortfall? shortfall)
     {
         SimTime start = fault.Activations.Count > 0 ? fault.Activations[0].Start : fault.Plan.At;
+        bool isMissed = shortfall is { Kind: not ShortfallKind.Unfinished };
         return new FaultOutcome(
             fault.Plan.Id,
             fault.Plan.Kind.Name,
             start,
             fault.Activations is [.., (_, { } end)] ? end : null,
             fault.Target,
-            "",
-            TouchedNothing: false
+            isMissed ? $"{FaultEffect.EmptyLine}: {shortfall!.Reason}" : "injected into the real system",
+            TouchedNothing: isMissed
         )
         {
             Activations = [.. fault.Activations],
             Class = fault.Plan.Kind.Class,
-        };
+        }.WithStatus(shortfall);
     }
 
     /// <summary>An idle process that serves as the target of faults.</summary>

@@ -224,13 +224,14 @@ public static class ScenarioRunner
             isHealed ? fault.Activations[^1].End : null,
             fault.Target,
             fault.DescribeEffect(end, scope.Of(fault.Plan.Options)),
-            fault.Effect.IsEmpty
+            fault.HasTouchedNothing
         )
         {
             Activations = [.. fault.Activations],
             Class = fault.Plan.Kind.Class,
             Touched = fault.Effect.Count,
             SetOffBy = fault.Plan.Upon?.Signal,
-        };
+            CompletionNames = fault.Plan.Kind.CompletionNames,
+        }.WithStatus(fault.FindShortfall(end));
     }
 }

@@ -56,6 +56,13 @@ public sealed class SidecarCrash(SidecarCrashOptions options) : Fault
     public override bool ReachesLeaders => false;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new(
+            $"'{options.Component}' has no sidecar process that matches",
+            "run the mesh's sidecars as processes, and check 'of' and 'nodes'"
+        );
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         _crashedSidecars =

@@ -42,6 +42,10 @@ public sealed class WrongRule(WrongRuleOptions options) : Fault
     public override bool ReachesLeaders => false;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new($"'{options.To}' is not a member of '{options.Component}'", "set 'to' to a member of the mesh");
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context) => AdjustRejection(context.World, context.Effect, 1);
 
     /// <inheritdoc/>

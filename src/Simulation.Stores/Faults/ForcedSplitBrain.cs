@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Components.Stores.Raft;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Networking;
@@ -26,7 +27,7 @@ public sealed record ForcedSplitBrainOptions : NodeTarget;
 public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
 {
     private IsolateLeaderRule? _rule;
-    private Action<LeaderChange>? _onLeaderChanged;
+    private LeaderMoves? _promotion;
     private IReadOnlyList<FaultedLink> _links = [];
     private string _targetLabel = "nobody";
 
@@ -54,15 +55,21 @@ public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
     public override void Inject(FaultContext context)
     {
         World world = context.World;
-        IReadOnlyList<Node> nodes = options.Select(world, context.Random);
-        ProcessRef[] leaders =
+        ProcessRef[] replicated =
         [
             .. world.Processes.Where(process =>
-                world.Roles.IsLeading(process)
-                && nodes.Contains(process.Node)
-                && OtherReplicas(world, process).Length > 0
+                world.Roles.IsLeading(process) && OtherReplicas(world, process).Length > 0
             ),
         ];
+        IReadOnlyList<Node> nodes = options.SelectNodes(
+            context,
+            new NodeRequirement(
+                node => replicated.Any(process => process.Node == node),
+                "no leader with a running replica was on",
+                "select the leader of a Raft or primary-backup group, after its election"
+            )
+        );
+        ProcessRef[] leaders = [.. replicated.Where(process => nodes.Contains(process.Node))];
         _rule = null;
         _links = [];
         if (leaders.Length == 0)
@@ -76,7 +83,7 @@ public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
         _targetLabel = $"{leader.Name} | {second.Name}";
         second.Tell(new TakeOver(), ActorRefs.NoSender);
         context.Effect.Of("leader cut off", "leaders cut off").Add();
-        CountPromotion(world.Roles, second, context.Effect.Of("replica promoted", "replicas promoted"));
+        TrackPromotion(context, second);
         ProcessRef[] cut =
         [
             .. others,
@@ -96,7 +103,7 @@ public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
     /// <inheritdoc/>
     public override void Heal(FaultContext context)
     {
-        context.World.Roles.LeaderChanged -= _onLeaderChanged;
+        _promotion?.Stop();
         if (_rule is not null)
         {
             context.World.Network.RemoveRule(_rule);
@@ -104,18 +111,28 @@ public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
     }
 
     /// <summary>Counts the promotion once the replica leads. It may ignore the request, or lose its election.</summary>
-    private void CountPromotion(Roles roles, ProcessRef replica, FaultEffect.Tally promotions)
+    private void TrackPromotion(FaultContext context, ProcessRef replica)
     {
-        roles.LeaderChanged -= _onLeaderChanged;
-        _onLeaderChanged = change =>
+        LeaderMoves promotion = _promotion = new(
+            context.World.Roles,
+            context.Effect.Of("replica promoted", "replicas promoted"),
+            change => change.Partition is null && ReferenceEquals(change.Process, replica)
+        );
+        FaultShortfall? withoutPromotion = replica.CurrentProcess switch
         {
-            if (change is { Leads: true, Partition: null } && ReferenceEquals(change.Process, replica))
-            {
-                promotions.Add();
-                roles.LeaderChanged -= _onLeaderChanged;
-            }
+            // A Raft replica always campaigns. If it loses, the protocol has withstood the fault.
+            ReplicatedProcess => null,
+            PrimaryBackupWitness => FaultShortfall.ByChance,
+            PrimaryBackupReplica => new(
+                $"{replica.Name} was not promoted before the fault ended",
+                "increase 'for'"
+            ),
+            _ => new(
+                $"{replica.Name} cannot be promoted by force",
+                "inject 'partition', or use a simulated Raft or primary-backup store"
+            ),
         };
-        roles.LeaderChanged += _onLeaderChanged;
+        context.Activation.TrackAction(_ => promotion.HasMoved ? null : withoutPromotion);
     }
 
     /// <summary>

@@ -45,6 +45,7 @@ public sealed class MembershipChange(MembershipChangeOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            CompletionNames = [RaftStore.MembersChanged],
             ComponentKind = KvStore.Kind.Name,
             Requires = StoreAbilities.MemberChanges,
             Swarm = new(draw => draw.AtAComponent()) { Order = 46 },
@@ -59,6 +60,10 @@ public sealed class MembershipChange(MembershipChangeOptions options) : Fault
         _plan = null;
         if (RaftGroup.In(context.World, options.Component) is not { CanChange: true } group)
         {
+            context.Activation.Miss(
+                $"the model of '{options.Component}' cannot change its members",
+                "use a Raft-based kv-store without bounded staleness"
+            );
             return;
         }
 
@@ -68,23 +73,42 @@ public sealed class MembershipChange(MembershipChangeOptions options) : Fault
             : ChooseSpareNode(context, group) ?? leaver;
         if (leaver is null || joiner is null)
         {
+            context.Activation.Miss(
+                $"no member of '{options.Component}' matched 'leaves: {options.Leaves}' at {context.World.Loop.Now}",
+                "change 'leaves' or the start time"
+            );
             return;
         }
 
         var leaving = new MemberWish(group.PlaceOn(leaver), IsJoining: false);
         var joining = new MemberWish(group.Add(joiner), IsJoining: true);
-        _plan = new MembershipPlan(ReferenceEquals(leaver, joiner) ? [leaving, joining] : [joining, leaving])
+        bool hasProgress = false;
+        MembershipPlan plan = _plan = new MembershipPlan(
+            ReferenceEquals(leaver, joiner) ? [leaving, joining] : [joining, leaving]
+        )
         {
-            Fulfilled = wish => RecordEffect(context.Effect, wish),
+            Fulfilled = wish =>
+            {
+                hasProgress = true;
+                RecordEffect(context.Effect, wish);
+            },
             PutOff = _ =>
-                context.Effect.Of("new member failed to catch up", "new members failed to catch up").Add(),
+            {
+                hasProgress = true;
+                context.Effect.Of("new member failed to catch up", "new members failed to catch up").Add();
+            },
         };
         _targetLabel = string.Create(
             CultureInfo.InvariantCulture,
             $"{options.Component}: {leaver.Name} leaves, {joiner.Name} joins"
         );
         context.Effect.Of("change requested", "changes requested").Add();
-        group.Change(joiner, _plan);
+        group.Change(joiner, plan);
+        context.Activation.TrackAction(_ =>
+            !plan.IsOver ? FaultShortfall.Unfinished("the membership change")
+            : hasProgress ? null
+            : new("no member joined or left", "increase 'for', and keep a majority of the group running")
+        );
     }
 
     /// <summary>Cancels the remaining steps. Completed steps are not undone.</summary>

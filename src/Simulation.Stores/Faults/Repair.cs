@@ -36,16 +36,23 @@ public sealed class Repair(RepairOptions options) : Fault
     public override string Target => options.Component;
 
     /// <inheritdoc/>
+    internal override FaultShortfall? ShortfallWithoutEffect =>
+        new(
+            $"no running replica of '{options.Component}' uses the quorum protocol",
+            "repair a quorum store while its replicas are up"
+        );
+
+    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
+        FaultEffect.Tally started = context.Effect.Of("repair started", "repairs started");
         foreach (
             ProcessRef replica in ComponentProcesses
                 .Of(context.World, options.Component)
                 .All.Where(process => process.CurrentProcess is QuorumReplica)
         )
         {
-            replica.Tell(new RepairRequest(), ActorRefs.NoSender);
-            context.Effect.Of("repair started", "repairs started").Add();
+            replica.Tell(new RepairRequest { Started = started }, ActorRefs.NoSender);
         }
     }
 

@@ -26,6 +26,9 @@ internal abstract class PrimaryBackupReplica(
     /// <inheritdoc/>
     public bool DelaysStop => _stop?.IsPending == true;
 
+    bool IHandsOver.LeadsByHandover =>
+        _primaryRole.Term?.Origin is TermOrigin.Handover or TermOrigin.FailBack;
+
     /// <summary>
     /// Whether the node refuses all requests, because the primaries of too many shards are unreachable.
     /// </summary>

@@ -1,3 +1,4 @@
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 
@@ -63,7 +64,11 @@ internal sealed record HandedOff(long[] Ids) : ISized
 }
 
 /// <summary>An operator's request that a replica compare its data with its peers.</summary>
-internal sealed record RepairRequest;
+internal sealed record RepairRequest
+{
+    /// <summary>Counts the replicas that start the repair.</summary>
+    internal FaultEffect.Tally? Started { get; init; }
+}
 
 /// <summary>A node of a Merkle tree.</summary>
 internal readonly record struct TreeNode(int Index, ulong Hash);

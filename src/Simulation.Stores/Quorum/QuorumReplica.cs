@@ -60,8 +60,9 @@ internal sealed class QuorumReplica(
             return;
         }
 
-        if (message is RepairRequest)
+        if (message is RepairRequest repair)
         {
+            repair.Started?.Add();
             _merkleExchange.Repair();
             return;
         }

@@ -49,6 +49,9 @@ internal abstract class ReplicatedProcess(
                 : !Address.Node.IsDraining && _core.IsLeader
         );
 
+    /// <inheritdoc/>
+    bool IHandsOver.LeadsByHandover => _core.IsTransfer;
+
     /// <summary>The last index that is applied.</summary>
     public long LastApplied => _lastApplied;
 
