@@ -1,0 +1,112 @@
+using Simulation.Cli.Lab;
+using Simulation.Components;
+using Simulation.Kernel.Faults;
+using Simulation.Scenarios.Running;
+using Simulation.Tests.Applications;
+
+namespace Simulation.Tests.Scenarios.FaultEffects;
+
+/// <summary>Injects every fault into every component kind and product, and checks the status that it reports.</summary>
+[Collection(ServerScenarios.Collection)]
+public sealed class FaultMatrixTests
+{
+    private const int SampleStride = 23;
+
+    private readonly HashSet<FaultKind> _applied = [];
+    private readonly List<string> _errors = [];
+
+    public static TheoryData<string> Programs => [.. FaultHost.Programs.Select(host => host.Name)];
+
+    private static IReadOnlyList<FaultKind> Faults => LabCatalog.Kinds.Faults;
+
+    [SlowFact]
+    [Landing(LandingStage.Contracts)]
+    public void A_sample_of_faults_reports_what_happened_to_each_model()
+    {
+        foreach ((int row, FaultHost host) in FaultHost.Models.Index())
+        {
+            Check(host, Faults.Where((_, column) => (row + column) % SampleStride == 0));
+        }
+
+        AssertNoErrors();
+    }
+
+    [SlowFact]
+    public void Every_fault_reports_what_happened_to_each_model()
+    {
+        foreach (FaultHost host in FaultHost.Models)
+        {
+            Check(host, Faults);
+        }
+
+        _errors.AddRange(
+            Faults
+                .Except(_applied)
+                .Select(fault => $"{fault.Name} is applied nowhere: extend tests/data/fault-matrix")
+        );
+        AssertNoErrors();
+    }
+
+    [SlowTheory]
+    [MemberData(nameof(Programs))]
+    public void Every_fault_reports_what_happened_to_a_program(string name)
+    {
+        Check(FaultHost.Programs.Single(host => host.Name == name), Faults);
+
+        AssertNoErrors();
+    }
+
+    private void AssertNoErrors()
+    {
+        Assert.True(_errors.Count == 0, string.Join('\n', _errors));
+        Assert.NotEmpty(_applied);
+    }
+
+    private void Check(FaultHost host, IEnumerable<FaultKind> faults)
+    {
+        LoadedScenario plain = host.Load(null);
+        Assert.True(plain.Runs.Count > 0, $"{host.Name}: {plain.Problems(false)}");
+        var quiet = new ObservedRun(plain);
+
+        // A worker's machines cannot be inspected, so a model that uses its disk in the same way stands in for them.
+        FaultHost inspected = plain.Runs[0].Scenario!.HasPrograms
+            ? FaultHost.OfKind(quiet.HasSynced ? "kv-store" : "service")[0]
+            : host;
+        string quietState = TargetState.Of(inspected.Load(null));
+        Assert.Equal(quietState, TargetState.Of(inspected.Load(null)));
+        Assert.Equal(quiet.Behaviour, new ObservedRun(plain).Behaviour);
+        foreach (FaultKind fault in faults)
+        {
+            if (host.Load(fault) is not { Runs.Count: > 0 } loaded)
+            {
+                continue;
+            }
+
+            var run = new ObservedRun(loaded);
+            FaultOutcome outcome = run.Result.Faults[^1];
+            bool isSame = run.Behaviour == quiet.Behaviour;
+            string? error = outcome switch
+            {
+                { Status: FaultStatus.Applied } => isSame
+                && TargetState.Of(inspected.Load(fault)) == quietState
+                    ? "changed nothing"
+                    : null,
+                { Reason: "" or "it affected nothing" } or { Remedy: "" } =>
+                    "has no specific reason or remedy",
+                { Status: FaultStatus.NotApplied, TouchedNothing: true } when !isSame => "changed the run",
+                _ => null,
+            };
+            string cell =
+                $"{fault.Name} on {host.Name}: {outcome.Status} ({outcome.Effect}; {outcome.Reason})";
+            TestContext.Current.TestOutputHelper?.WriteLine(cell);
+            if (error is not null)
+            {
+                _errors.Add($"{cell}, but it {error}");
+            }
+            else if (outcome.Status == FaultStatus.Applied)
+            {
+                _applied.Add(fault);
+            }
+        }
+    }
+}
