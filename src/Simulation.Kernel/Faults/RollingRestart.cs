@@ -46,10 +46,6 @@ public sealed class RollingRestart(RollingRestartOptions options) : Fault
     public override string Target => string.Join(" ", _nodes.Select(node => node.Name));
 
     /// <inheritdoc/>
-    internal override FaultShortfall? ShortfallWithoutEffect =>
-        new("the fault ended before it restarted a process", "increase 'for'");
-
-    /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
         _nodes = options.SelectNodes(context);
@@ -58,9 +54,10 @@ public sealed class RollingRestart(RollingRestartOptions options) : Fault
         Schedule(context, first: 0, SimDuration.Zero);
         _activation = context.Activation;
         context.Activation.TrackAction(_ =>
-            _activation != context.Activation || IsFinished(context.World)
-                ? null
-                : FaultShortfall.Unfinished("the rolling restart")
+            _activation == context.Activation && !IsFinished(context.World)
+                ? FaultShortfall.Unfinished("the rolling restart")
+            : _restartedTally.Count > 0 ? null
+            : new("the fault ended before it restarted a process", "increase 'for'")
         );
     }
 
@@ -69,6 +66,11 @@ public sealed class RollingRestart(RollingRestartOptions options) : Fault
     {
         _activationId++;
         _activation = null;
+        if (_drainingNode is { } node)
+        {
+            context.Effect.AddNodes(context.Effect.Of("drain cancelled", "drains cancelled"), [node]);
+        }
+
         EndDrain();
         _stoppedNode?.Restart();
         _stoppedNode = null;

@@ -71,6 +71,14 @@ public sealed class SlowService(SlowServiceOptions options) : Fault
 
         _rule = new DelayRule([.. _selection.Processes], [.. component.All], options.Add);
         context.World.Network.AddRule(_rule);
+        context.Activation.Require(() =>
+            context.World.Processes.Except(component.All).Any()
+                ? null
+                : new(
+                    $"nothing outside '{options.Service}' sends it requests",
+                    "add a caller, or inject 'slow-cpu'"
+                )
+        );
     }
 
     /// <inheritdoc/>

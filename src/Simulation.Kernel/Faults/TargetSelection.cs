@@ -60,8 +60,9 @@ internal static class TargetSelection
         if (matchCount == 0)
         {
             string selector = FormatSelector(target);
+            string condition = selector.Length > 0 ? "matched " + selector : "was running";
             context.Activation.Miss(
-                $"no {candidate} {(selector.Length > 0 ? "matched " + selector : "was running")} at {context.World.Loop.Now}",
+                $"no {candidate} {condition} at {context.World.Loop.Now}",
                 target.Roles.Count > 0
                     ? "select a role that is held at that time, or change the start with 'at' or 'upon'"
                     : "change the selection or the start time"

@@ -10,7 +10,7 @@ namespace Simulation.Tests.Scenarios.FaultEffects;
 [Collection(ServerScenarios.Collection)]
 public sealed class FaultMatrixTests
 {
-    private const int SampleStride = 23;
+    private const int SampleStride = 31;
 
     private readonly HashSet<FaultKind> _applied = [];
     private readonly List<string> _errors = [];

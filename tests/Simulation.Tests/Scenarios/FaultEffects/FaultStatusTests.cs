@@ -5,6 +5,7 @@ using Simulation.Tests.Applications;
 
 namespace Simulation.Tests.Scenarios.FaultEffects;
 
+[Collection(ServerScenarios.Collection)]
 public sealed class FaultStatusTests
 {
     private const string Raft = "kind: kv-store, protocol: raft, runs-on: [n1, n2, n3]";
@@ -49,6 +50,7 @@ public sealed class FaultStatusTests
     [InlineData(Single, "at: 2s, inject: partition, shape: halves", "separated no two")]
     [InlineData(Raft, "at: 2s, inject: capacity-loss, share: 10%", "^10% of 4 is less than one node")]
     [InlineData(Raft, "at: 2s, for: 1s, inject: restart, drain: 2s", "still draining")]
+    [InlineData(Raft, "at: 2s, for: 1s, inject: rolling-restart, drain: 2s", "before it restarted")]
     [InlineData("kind: service", "at: 2s, inject: disk-stall", "simulated disk")]
     [InlineData("product: vitess", "at: 2s, inject: add-shard, component: db", "cannot move data")]
     [InlineData(

@@ -57,8 +57,8 @@ internal static class TargetState
         value switch
         {
             IConvertible or SimDuration => $"{value}",
-            null or Delegate or World or Node or ProcessRef or Kernel.Events.EventLoop or FaultEffect.Tally =>
-                "",
+            null => "null",
+            Delegate or World or Node or ProcessRef or Kernel.Events.EventLoop or FaultEffect.Tally => "",
             _ when depth == 0 => "?",
             IEnumerable items =>
                 $"[{string.Join(',', items.Cast<object>().Take(200).Select(item => Dump(item, depth - 1)))}]",
