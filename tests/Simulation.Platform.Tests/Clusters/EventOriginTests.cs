@@ -20,7 +20,7 @@ public sealed class EventOriginTests
               west: {kind: cluster, runs-on: [eu-2], deployments: {web: {}}}
             workload: []
             faults:
-              - {id: a, at: 30s, inject: rollout, component: east.web}
+              - {id: a, optional: true, at: 30s, inject: rollout, component: east.web}
               - {id: b, at: 30s, inject: rollout, component: west.web}
             """,
             "east.violations == 0"
