@@ -46,6 +46,9 @@ public abstract class ComponentDefinition<TOptions>
     /// <inheritdoc cref="ComponentKind.SyncsOwnState"/>
     internal virtual bool SyncsOwnState => false;
 
+    /// <inheritdoc cref="ComponentKind.NeedsCaller"/>
+    internal virtual bool NeedsCaller => false;
+
     /// <summary>Whether the component accepts only single-key transactions.</summary>
     public virtual bool IsSingleKeyOnly => false;
 
@@ -210,8 +213,8 @@ public abstract class ComponentDefinition<TOptions>
     /// <inheritdoc cref="ComponentKind.EndpointsOf"/>
     internal virtual IReadOnlyList<EndpointOutline> EndpointOutlines(TOptions options) => [];
 
-    /// <inheritdoc cref="ComponentKind.ProtocolOf"/>
-    internal virtual string? SelectedProtocol(TOptions options) => null;
+    /// <inheritdoc cref="ComponentKind.AbsentNamesOf"/>
+    internal virtual IEnumerable<string> AbsentNames(TOptions options) => [];
 
     /// <inheritdoc cref="ComponentKind.AbilitiesOf"/>
     internal virtual StoreAbilities? Abilities(TOptions options) => null;
@@ -233,6 +236,7 @@ public abstract class ComponentDefinition<TOptions>
             Languages = PossibleApis,
             HoldsData = HoldsData,
             SyncsOwnState = SyncsOwnState,
+            NeedsCaller = NeedsCaller,
             TakesOneKey = IsSingleKeyOnly,
             RaisesAlerts = RaisesAlerts,
             Part = Part,
@@ -274,7 +278,7 @@ public abstract class ComponentDefinition<TOptions>
             TopologyProblemOf = (own, nodes) => CheckTopology(Typed(own), nodes),
             QueryMistakesOf = (own, outline) => CheckQueries(Typed(own), outline),
             EndpointsOf = own => own is TOptions typed ? EndpointOutlines(typed) : [],
-            ProtocolOf = own => SelectedProtocol(Typed(own)),
+            AbsentNamesOf = own => own is TOptions typed ? AbsentNames(typed) : [],
             AbilitiesOf = own => own is TOptions typed ? Abilities(typed) : null,
             IgnoredOptionsOf = own => IgnoredOptions(Typed(own)),
             OfferOf = (own, nodes) => Offer(Typed(own), nodes),

@@ -136,8 +136,11 @@ public sealed partial record ComponentKind(
     /// <summary>Returns the events that its options define, in addition to <see cref="Happenings"/>.</summary>
     public Func<object, IEnumerable<string>> EventsOf { get; init; } = _ => [];
 
-    /// <summary>Returns the name of the store protocol that its options select, or null if it has none.</summary>
-    internal Func<object, string?> ProtocolOf { get; init; } = _ => null;
+    /// <summary>Returns the <see cref="Roles"/> and <see cref="Happenings"/> that the options rule out.</summary>
+    internal Func<object, IEnumerable<string>> AbsentNamesOf { get; init; } = _ => [];
+
+    /// <summary>Whether the component only serves requests, and so is useless if nothing calls it.</summary>
+    internal bool NeedsCaller { get; init; }
 
     /// <summary>Returns what a component can do with the given options, or null if its kind does not say.</summary>
     internal Func<object, StoreAbilities?> AbilitiesOf { get; init; } = _ => null;

@@ -27,6 +27,14 @@ public static class MessageBroker
 /// <summary>Defines <c>kind: message-broker</c>.</summary>
 internal sealed class MessageBrokerDefinition : ComponentDefinition<MessageBrokerOptions>
 {
+    private static readonly string[] LogEvents =
+    [
+        "controller-elected",
+        "controller-stepped-down",
+        PartitionRoles.InSyncExpanded,
+        PartitionRoles.InSyncShrunk,
+    ];
+
     public override string Name => "message-broker";
 
     public override string Summary =>
@@ -34,10 +42,7 @@ internal sealed class MessageBrokerDefinition : ComponentDefinition<MessageBroke
 
     public override IReadOnlyList<string> Events =>
         [
-            "controller-elected",
-            "controller-stepped-down",
-            PartitionRoles.InSyncExpanded,
-            PartitionRoles.InSyncShrunk,
+            .. LogEvents,
             PartitionRoles.LeaderElected,
             Channels.AlarmRaised,
             Channels.AlarmCleared,
@@ -54,6 +59,8 @@ internal sealed class MessageBrokerDefinition : ComponentDefinition<MessageBroke
 
     public override IReadOnlyList<ClientLanguage> PossibleApis => [ClientLanguage.Messages];
 
+    internal override bool NeedsCaller => true;
+
     public override IReadOnlyList<ComponentMetric> Metrics =>
         [.. ClusterMeters.Metrics, .. LogMeters.Metrics, .. QueueMeters.Metrics];
 
@@ -68,6 +75,21 @@ internal sealed class MessageBrokerDefinition : ComponentDefinition<MessageBroke
             Headline.Total("dead letters", "dead-letters"),
             Headline.Total("leader elections", "elections"),
         ];
+
+    internal override IEnumerable<string> AbsentNames(MessageBrokerOptions options) =>
+        options.Mode switch
+        {
+            BrokerMode.Log => [Channels.AlarmRaised, Channels.AlarmCleared, RaftStore.LeaderSteppedDown],
+            BrokerMode.QuorumQueue => [.. LogEvents, "controller"],
+            _ =>
+            [
+                .. LogEvents,
+                "controller",
+                "replica",
+                RaftStore.LeaderElected,
+                RaftStore.LeaderSteppedDown,
+            ],
+        };
 
     public override ClientLanguage ExposedApi(MessageBrokerOptions options) => ClientLanguage.Messages;
 

@@ -68,6 +68,8 @@ internal sealed class ServiceDefinition : ComponentDefinition<ServiceOptions>
 
     public override string? Part => ComponentPart.Front;
 
+    internal override bool NeedsCaller => true;
+
     public override IReadOnlyList<ComponentMetric> Metrics =>
         [
             .. StationMeters.Declared("replica"),

@@ -177,6 +177,8 @@ internal sealed class KvStoreDefinition : ComponentDefinition<KvStoreOptions>
 
     public override string? Part => ComponentPart.Store;
 
+    internal override bool NeedsCaller => true;
+
     public override IReadOnlyList<ComponentMetric> Metrics => CatchUpMeters.Descriptions;
 
     public override IReadOnlyList<Headline> Headlines =>
@@ -215,12 +217,12 @@ internal sealed class KvStoreDefinition : ComponentDefinition<KvStoreOptions>
     internal override ConsistencyOffer Offer(KvStoreOptions options, IReadOnlyList<NodeSite> nodes) =>
         KvStore.OfferOf(StorePlan.Resolve(options), nodes, nodes, shards: null);
 
+    internal override IEnumerable<string> AbsentNames(KvStoreOptions options) =>
+        StorePlan.Resolve(options).AbsentNames;
+
     internal override StoreAbilities? Abilities(KvStoreOptions options) =>
         StorePlan.Resolve(options).Abilities;
 
     internal override IEnumerable<IgnoredOption> IgnoredOptions(KvStoreOptions options) =>
         StorePlan.Resolve(options).FindIgnoredFactor();
-
-    internal override string SelectedProtocol(KvStoreOptions options) =>
-        StorePlan.Resolve(options).Protocol.Name;
 }

@@ -24,6 +24,13 @@ internal sealed record StorePlan(
     /// <summary>What one replica group can do.</summary>
     public StoreAbilities Abilities => Protocol.AbilitiesOf(Settings);
 
+    /// <summary>The roles and events of stores that this protocol, with its settings, does not have.</summary>
+    public IEnumerable<string> AbsentNames =>
+        StoreProtocol
+            .All.SelectMany(other => other.Roles.Concat(other.Happenings))
+            .Except(Protocol.Roles.Concat(Protocol.Happenings), StringComparer.Ordinal)
+            .Concat(Protocol.AbsentNamesOf(Settings));
+
     /// <summary>Returns the plan, even for invalid options. <see cref="Validate"/> returns their errors.</summary>
     /// <remarks>Options must not cache their plan, because <c>with</c> would copy it.</remarks>
     public static StorePlan Resolve(KvStoreOptions options)

@@ -62,6 +62,9 @@ public sealed record StoreProtocol(
     /// <inheritdoc cref="ProtocolDefinition{TSettings}.Roles"/>
     internal IReadOnlyList<string> Roles { get; private init; } = [];
 
+    /// <inheritdoc cref="ProtocolDefinition{TSettings}.AbsentNames"/>
+    internal Func<KvStoreOptions, IEnumerable<string>> AbsentNamesOf { get; private init; } = _ => [];
+
     /// <inheritdoc cref="ProtocolDefinition{TSettings}.Abilities"/>
     internal Func<KvStoreOptions, StoreAbilities> AbilitiesOf { get; private init; } =
         _ => StoreAbilities.None;
@@ -163,6 +166,7 @@ public sealed record StoreProtocol(
             Sections = protocol.Sections,
             Consistency = protocol.Consistency,
             Roles = protocol.Roles,
+            AbsentNamesOf = options => protocol.AbsentNames(settingsOf(options)),
             Recovery = protocol.RecoveryEvents,
             AbilitiesOf = options => protocol.Abilities(settingsOf(options)),
             SupportsMigration = protocol.SupportsMigration,

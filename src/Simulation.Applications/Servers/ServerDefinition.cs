@@ -57,6 +57,9 @@ internal abstract class ServerDefinition<TOptions>(ServerEngine engine) : Compon
     public override Component Deploy(ComponentDeployment deployment, TOptions options) =>
         ServerComponent.Deploy(deployment, options);
 
+    internal override IEnumerable<string> AbsentNames(TOptions options) =>
+        options.IsReplicated ? [] : [ServerComponent.FailedOver];
+
     internal override StoreAbilities? Abilities(TOptions options) => StoreAbilities.None;
 
     public override CallKinds AcceptedCalls(TOptions options) => CallKinds.None;

@@ -61,7 +61,7 @@ internal abstract record ServerOptions : IValidatedOptions
     public abstract bool ConfiguresFailover { get; }
 
     /// <summary>Whether the component may have several replicas.</summary>
-    protected bool IsReplicated => Replicas is > 1 || (Replicas is null && RunsOn.Count > 0);
+    public bool IsReplicated => Replicas is > 1 || (Replicas is null && RunsOn.Count > 0);
 
     /// <summary>Returns the value of a setting, or null if it is not set.</summary>
     public string? Setting(string name) =>

@@ -50,6 +50,8 @@ internal sealed class CacheDefinition : ComponentDefinition<CacheOptions>
 
     public override string? Part => ComponentPart.Cache;
 
+    internal override bool NeedsCaller => true;
+
     public override IReadOnlyList<ComponentMetric> Metrics => [.. CacheMetrics.All, .. NearMetrics.All];
 
     public override IReadOnlyList<Headline> Headlines =>

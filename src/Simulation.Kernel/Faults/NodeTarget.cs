@@ -65,7 +65,8 @@ public abstract record NodeTarget : IValidatedOptions
             + "and derived stores: cache, application, relay. Clusters: control-plane, store-leader. "
             + "Pipelines: master, worker, sink. Others: client, lock-holder, "
             + "map-keeper, name-server, member, operator. With 'upon', trigger is the node on which the "
-            + "trigger occurred.",
+            + "trigger occurred. leader and primary are synonyms, unless the other keys select components "
+            + "with both roles.",
         Names = NameKind.Role
     )]
     public IReadOnlyList<string> Roles { get; init; } = [];
@@ -149,7 +150,7 @@ public abstract record NodeTarget : IValidatedOptions
     /// <summary>Returns whether a node matches all selection keys.</summary>
     internal bool Matches(World world, Node node)
     {
-        if (Roles.Count > 0 && !Roles.Any(role => HasRole(world, node, role)))
+        if (Roles.Count > 0 && !RolesIn(world).Any(role => HasRole(world, node, role)))
         {
             return false;
         }
@@ -166,6 +167,18 @@ public abstract record NodeTarget : IValidatedOptions
         && Allows(Regions, node.Place.Region)
         && Allows(Zones, node.Place.Zone)
         && Allows(Clouds, node.Place.Cloud);
+
+    /// <summary>Returns <see cref="Roles"/> in the terms of the processes that the other keys select.</summary>
+    internal string[] RolesIn(World world)
+    {
+        IEnumerable<ProcessRef> scope = this is IReplicaTarget { Service: { } service }
+            ? ComponentProcesses.Of(world, service).All
+            : world.Processes;
+        scope = scope.Where(one =>
+            IsInSelectedPlace(one.Node) && (Shards.Count == 0 || IsInSelectedShard(one))
+        );
+        return [.. Roles.Select(role => world.Roles.Resolve(role, scope))];
+    }
 
     private bool HasRole(World world, Node node, string role) =>
         string.Equals(role, FaultTrigger.Role, StringComparison.Ordinal) ? node == world.Roles.TriggerNode

@@ -43,13 +43,14 @@ internal static class ReplicaTarget
     {
         (World world, RandomStream random) = (context.World, context.Random);
         var component = ComponentProcesses.Of(world, target.Service!);
+        string[] roles = target.RolesIn(world);
         HashSet<Node> nodes =
         [
             .. component
                 .All.Where(process =>
                     target.Roles.Count == 0
                     || target.Roles.Contains(FaultTrigger.Role)
-                    || target.Roles.Contains(world.Roles.Of(process))
+                    || roles.Contains(world.Roles.Of(process))
                 )
                 .Select(process => process.Node)
                 .Distinct()

@@ -11,11 +11,18 @@ public sealed class Happenings
 {
     private readonly World _world;
     private readonly List<Happening> _events = [];
+    private readonly List<Happening> _synonymEvents = [];
 
     internal Happenings(World world) => _world = world;
 
     /// <summary>All events, in order.</summary>
     public IReadOnlyList<Happening> All => _events;
+
+    /// <summary>The occurrences of synonyms, in order. Each stands for an entry of <see cref="All"/>.</summary>
+    internal IReadOnlyList<Happening> SynonymEvents => _synonymEvents;
+
+    /// <summary>The synonyms of the design's events, or null if the world has no scenario.</summary>
+    internal EventSynonyms? Synonyms { get; set; }
 
     /// <summary>Raised with the arguments of <see cref="Signal"/>. Fault triggers subscribe to it.</summary>
     internal event Action<string, Node?>? Signalled;
@@ -24,11 +31,17 @@ public sealed class Happenings
     internal event Action<ProcessRef>? Reported;
 
     /// <summary>Records a component event in the log and the trace, and notifies fault triggers.</summary>
-    public void Report(string name, ProcessRef process, string detail)
+    public void Report(string name, ProcessRef process, string detail) =>
+        Report(name, process, detail, succession: default);
+
+    /// <summary>Reports an event that may be an election, with the circumstances that decide its synonyms.</summary>
+    internal void Report(string name, ProcessRef process, string detail, Succession succession)
     {
-        _events.Add(
-            new Happening(_world.Loop.Now, name, process.Node.Name, detail) { Process = process.Name }
-        );
+        var happening = new Happening(_world.Loop.Now, name, process.Node.Name, detail)
+        {
+            Process = process.Name,
+        };
+        _events.Add(happening);
         _world.RecordProcessEvent(
             TraceKind.Happened,
             process,
@@ -36,6 +49,12 @@ public sealed class Happenings
         );
         Reported?.Invoke(process);
         Signal(name, process.Node);
+        foreach (string synonym in Synonyms?.Translate(name, process, succession) ?? [])
+        {
+            _synonymEvents.Add(happening with { Name = synonym });
+            Signal(synonym, process.Node);
+        }
+
         Signal(Signals.AnyEvent, process.Node);
     }
 

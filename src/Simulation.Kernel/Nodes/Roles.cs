@@ -6,13 +6,17 @@ namespace Simulation.Kernel.Nodes;
 /// <param name="world">The world that provides the time and the nodes.</param>
 public sealed class Roles(World world)
 {
-    private static readonly string[] LeaderRoles = ["leader", "primary"];
+    private const string Leader = "leader";
+    private const string Primary = "primary";
 
     private readonly Dictionary<ProcessRef, string> _roles = new(ReferenceEqualityComparer.Instance);
     private readonly Dictionary<ProcessRef, SortedSet<int>> _ledPartitions = new(
         ReferenceEqualityComparer.Instance
     );
     private readonly List<LeaderChange> _leaderChanges = [];
+
+    /// <summary>The leading roles that each process, by index, has had or can have.</summary>
+    private readonly HashSet<(int Process, string Role)> _candidates = [];
 
     /// <summary>Raised with the arguments of <see cref="SetStarting"/>.</summary>
     internal event Action<ProcessRef, bool>? StartUpChanged;
@@ -33,7 +37,7 @@ public sealed class Roles(World world)
         if (
             _roles.TryGetValue(process, out string? previous)
             && !string.Equals(previous, role, StringComparison.Ordinal)
-            && !LeaderRoles.Contains(role, StringComparer.Ordinal)
+            && !IsLeadingRole(role)
         )
         {
             process.AbandonCalls();
@@ -42,6 +46,7 @@ public sealed class Roles(World world)
         if (role.Length > 0)
         {
             _roles[process] = role;
+            Declare(process, role);
         }
         else
         {
@@ -85,13 +90,31 @@ public sealed class Roles(World world)
     public string Of(ProcessRef process) => _roles.GetValueOrDefault(process, "");
 
     /// <summary>Returns whether a process has the leader or primary role.</summary>
-    public bool IsLeading(ProcessRef process) => LeaderRoles.Contains(Of(process), StringComparer.Ordinal);
+    public bool IsLeading(ProcessRef process) => IsLeadingRole(Of(process));
 
     /// <summary>Returns the nodes that host a process with the given role, in index order.</summary>
     public IEnumerable<Node> NodesIn(string role) =>
         world.Topology.Nodes.Where(node =>
             node.Processes.Any(process => string.Equals(Of(process), role, StringComparison.Ordinal))
         );
+
+    /// <summary>Returns whether a role is <c>leader</c> or its synonym <c>primary</c>.</summary>
+    internal static bool IsLeadingRole(string role) => role is Leader or Primary;
+
+    /// <summary>Declares that a process may take a role, so that <see cref="Resolve"/> ignores a vacancy.</summary>
+    internal void Declare(ProcessRef process, string role)
+    {
+        if (IsLeadingRole(role))
+        {
+            _candidates.Add((process.Index, role));
+        }
+    }
+
+    /// <summary>Returns a written role, or its synonym if no process in the scope can have the role.</summary>
+    internal string Resolve(string role, IEnumerable<ProcessRef> scope) =>
+        !IsLeadingRole(role) || scope.Any(process => _candidates.Contains((process.Index, role))) ? role
+        : role is Leader ? Primary
+        : Leader;
 
     private void Record(LeaderChange change)
     {

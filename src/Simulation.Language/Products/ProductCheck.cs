@@ -170,7 +170,9 @@ internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)
             component.KindIn(kinds) is not { } kind
             || !kind.OptionsType.IsAssignableTo(typeof(IProductOptions))
             || key is "kind" or NamedProduct.Key
-            || OptionProperty.Of(kind.OptionsType).Any(option => option.Key == key)
+            || OptionProperty
+                .Of(kind.OptionsType)
+                .Any(option => option.Key == key && !IsNumberForSection(entry, option))
         )
         {
             return false;
@@ -207,10 +209,19 @@ internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)
                 + (named is null ? "" : $", not of '{named}'"),
             named is null
                 ? $"write 'product: {owners[0].Name}' on the component"
+                    + (
+                        OptionProperty.Of(kind.OptionsType).Any(option => option.Key == key)
+                            ? $", or write '{key}' as a map"
+                            : ""
+                    )
                 : $"(simlab explain {named})"
         );
         return true;
     }
+
+    /// <summary>Returns whether a number is written for a section, as in Redis Sentinel's <c>quorum: 2</c>.</summary>
+    private static bool IsNumberForSection(YamlEntry entry, OptionProperty option) =>
+        OptionProperty.IsRecord(option.Type) && entry.Value is YamlScalar { Text: [>= '0' and <= '9', ..] };
 
     /// <summary>Warns if a real name belongs to another vendor, or has its full meaning only with a product.</summary>
     private void WarnAboutAlias(

@@ -72,6 +72,16 @@ internal static class SwarmExpansion
         }
 
         WarnAboutExcluded(block, field, context);
+        if (field.Kinds.Count == 0 && options.Faults.Count == 0)
+        {
+            context.Problems.Warning(
+                ProblemCode.DoesNotFit,
+                (block["without"] ?? block).Span,
+                "the swarm draws no faults, because 'without' lists every kind that fits the scenario",
+                "remove a kind from 'without'"
+            );
+        }
+
         FaultDraw draw = options.Version == 1 ? new UniformDraw(field) : new FocusedDraw(field);
         List<YamlMap> drawn = draw.DrawTrial(block["chance"] is null ? null : options.Chance, random);
         foreach (int mutation in mutations)

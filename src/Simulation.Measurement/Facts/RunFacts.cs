@@ -72,6 +72,9 @@ public sealed record RunFacts
     /// <summary>The component events in order, or null if they were not recorded.</summary>
     public IReadOnlyList<Happening>? Happenings { get; init; }
 
+    /// <summary>The events under their other names, such as <c>failover</c> for a replaced Raft leader.</summary>
+    internal IReadOnlyList<Happening> SynonymEvents { get; init; } = [];
+
     /// <summary>The events that end each phase of a recovery.</summary>
     public RecoveryMarks Recovery { get; init; } = new();
 
@@ -92,6 +95,10 @@ public sealed record RunFacts
 
     /// <summary>The rollbacks of each real server in the simulation.</summary>
     internal IReadOnlyList<ServerRollbacks> Servers { get; init; } = [];
+
+    /// <summary>Returns the occurrences of an event or synonym, or null if events were not recorded.</summary>
+    internal IEnumerable<Happening>? EventsNamed(string name) =>
+        Happenings?.Concat(SynonymEvents).Where(happening => happening.Name == name);
 
     /// <summary>Returns the number of occurrences of each event, sorted by name.</summary>
     public IReadOnlyList<HappeningCount> HappeningCounts() =>

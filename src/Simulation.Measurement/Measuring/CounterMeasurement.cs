@@ -23,9 +23,9 @@ internal static class CounterMeasurement
 
     /// <summary>Returns how often an event occurred in a window, or null if events were not recorded.</summary>
     public static int? CountEvents(RunFacts facts, string name, Window window) =>
-        facts.Happenings?.Count(happening =>
-            happening.Name == name && happening.Time >= window.Start && happening.Time < window.End
-        );
+        facts
+            .EventsNamed(name)
+            ?.Count(happening => happening.Time >= window.Start && happening.Time < window.End);
 
     /// <summary>Counts leader elections.</summary>
     public static Measurement MeasureElections(RunFacts facts, Window window) =>

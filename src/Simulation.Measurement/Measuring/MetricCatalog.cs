@@ -86,7 +86,7 @@ public static class MetricCatalog
             "elections",
             [],
             MetricUnit.Count,
-            "The number of times that a leader was elected.",
+            "The number of times that a leader or a new primary was elected.",
             [],
             (run, query) => CounterMeasurement.MeasureElections(run.Facts, query.Window)
         ),

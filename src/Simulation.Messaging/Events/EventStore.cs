@@ -45,6 +45,8 @@ internal sealed class EventStoreDefinition : ComponentDefinition<EventStoreOptio
 
     public override bool IsSingleKeyOnly => true;
 
+    internal override bool NeedsCaller => true;
+
     public override IReadOnlyList<ComponentMetric> Metrics => EventMeters.All;
 
     public override IReadOnlyList<Headline> Headlines =>

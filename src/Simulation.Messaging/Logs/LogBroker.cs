@@ -128,7 +128,8 @@ internal sealed class LogBroker(int number, LogLayout layout, IReadOnlyList<Repl
     }
 
     /// <summary>Emits a component event.</summary>
-    public void ReportEvent(string eventName, string detail) => Announce(eventName, detail);
+    public void ReportEvent(string eventName, string detail, Succession succession = default) =>
+        World.Happenings.Report(eventName, Address, detail, succession);
 
     /// <summary>Notifies the coordinators that this broker gained or lost a partition's leadership.</summary>
     public void OnLeadershipChanged(PartitionReplica replica)

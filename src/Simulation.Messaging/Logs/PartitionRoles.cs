@@ -48,9 +48,17 @@ internal sealed class PartitionRoles(LogBroker broker, ControllerLink link)
         // Until this incarnation is registered, the metadata's leaderships belong to a previous one.
         BrokerState own = image.Brokers[broker.Number];
         bool isActive = own.Incarnation == broker.Incarnation && !own.IsShuttingDown;
-        Array.ForEach(replicas, replica => Apply(replica, image.Partitions[replica.Partition], isActive));
+        Array.ForEach(replicas, replica => Apply(replica, before, image, isActive));
         return changed is null;
     }
+
+    /// <summary>Returns whether a partition's previous leader still runs, or is shutting down in order.</summary>
+    private static bool IsHandover(int partition, ClusterImage? before, ClusterImage image) =>
+        before is not null
+        && partition < before.Partitions.Count
+        && before.Partitions[partition] is { HasLeader: true, Leader: var previous }
+        && image.Brokers[previous].Incarnation == before.Brokers[previous].Incarnation
+        && image.Brokers[previous] is { IsFenced: false } or { IsShuttingDown: true };
 
     /// <summary>Returns the partitions whose ISR changed, or null if a replica's role may have changed.</summary>
     private int[]? InSyncChanges(ClusterImage before, ClusterImage image)
@@ -72,8 +80,9 @@ internal sealed class PartitionRoles(LogBroker broker, ControllerLink link)
     /// Applies a partition's metadata to the local replica. A broker that is not registered in its
     /// current incarnation or is shutting down is not active, and neither leads nor follows.
     /// </summary>
-    private void Apply(PartitionReplica replica, PartitionState state, bool isActive)
+    private void Apply(PartitionReplica replica, ClusterImage? before, ClusterImage image, bool isActive)
     {
+        PartitionState state = image.Partitions[replica.Partition];
         if (isActive && state.Leader == broker.Number)
         {
             if (replica.Leadership is { } leadership && leadership.State.LeaderEpoch == state.LeaderEpoch)
@@ -91,7 +100,8 @@ internal sealed class PartitionRoles(LogBroker broker, ControllerLink link)
                 string.Create(
                     CultureInfo.InvariantCulture,
                     $"{_layout.KeyOf(replica.Partition)} epoch {state.LeaderEpoch}"
-                )
+                ),
+                new(IsHandover(replica.Partition, before, image), replica.Partition)
             );
         }
         else

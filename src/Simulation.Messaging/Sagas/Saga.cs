@@ -34,6 +34,8 @@ internal sealed class SagaDefinition : ComponentDefinition<SagaOptions>
 
     public override IReadOnlyList<string> Roles => [RaftStore.LeaderRole, RaftStore.ReplicaRole];
 
+    internal override bool NeedsCaller => true;
+
     public override IReadOnlyList<ComponentMetric> Metrics => SagaMeters.All;
 
     public override IReadOnlyList<Headline> Headlines =>
@@ -48,6 +50,9 @@ internal sealed class SagaDefinition : ComponentDefinition<SagaOptions>
         ];
 
     public override IReadOnlyList<Func<ComponentNumbers, ComponentTable?>> Tables => [SagaReport.Of];
+
+    internal override IEnumerable<string> AbsentNames(SagaOptions options) =>
+        options.By == SagaRule.Orchestration ? [RaftStore.LeadershipTransferred] : [.. Roles, .. Events];
 
     public override bool Supports(
         SagaOptions options,

@@ -74,7 +74,7 @@ internal sealed class CellBinder
         IReadOnlyList<WorkloadOptions> workloads = workloadBinder.Bind(_root["workload"]);
         IReadOnlyList<string> events = EmittedEvents.Of(names, components, workloads, _context.Kinds);
         IReadOnlyList<PlannedFault> faults = new FaultBinder(named, ReadDuration()).Bind(_root["faults"]);
-        new TriggerCheck(_root, components, events, _context).Check(names.Faults, faults);
+        new TriggerCheck(_root, components, workloads, events, _context).Check(names.Faults, faults);
         IgnoredOptionCheck.Check(_root, components, _problems);
         new FaultTargetCheck(_root, components, _context.Kinds, _problems).Check();
         var expectations = new ExpectationBinder(_root, _context, names, events);

@@ -1,5 +1,6 @@
 using Simulation.Components;
 using Simulation.Components.Workloads;
+using Simulation.Kernel.Nodes;
 using Simulation.Scenarios.Names;
 
 namespace Simulation.Scenarios.Loading;
@@ -7,19 +8,22 @@ namespace Simulation.Scenarios.Loading;
 /// <summary>Lists the events that a scenario's components and clients emit, such as <c>leader-elected</c>.</summary>
 internal static class EmittedEvents
 {
-    /// <summary>Returns the events of one component, without those of the protocols that it does not use.</summary>
-    public static IEnumerable<string> Of(PlannedComponent component, KindCatalog kinds)
-    {
-        ComponentKind kind = component.Kind;
-        string? selected = kind.ProtocolOf(component.Options);
-        IEnumerable<ComponentProtocol> protocols = selected is null ? [] : kinds.Protocols;
-        return kind
-            .Happenings.Except(protocols.SelectMany(one => one.Happenings), StringComparer.Ordinal)
-            .Concat(protocols.Where(one => one.Name == selected).SelectMany(one => one.Happenings))
-            .Concat(kind.EventsOf(component.Options));
-    }
+    /// <summary>Returns the events that can occur with the components' options, and their synonyms.</summary>
+    public static IReadOnlyList<string> WithSynonyms(
+        IReadOnlyList<PlannedComponent> components,
+        IReadOnlyList<WorkloadOptions> workloads
+    ) =>
+        EventSynonyms.AddTo(
+            components
+                .SelectMany(component => component.Events)
+                .Concat(
+                    workloads.Any(one => one.Kind == LockWorkload.Name)
+                        ? [LockWorkload.Acquired, LockWorkload.Lost]
+                        : []
+                )
+        );
 
-    /// <summary>Returns the event names. If a component is invalid, returns the events of all kinds.</summary>
+    /// <summary>Returns the names that a scenario may use. If a component is invalid, all kinds contribute.</summary>
     public static IReadOnlyList<string> Of(
         DeclaredNames names,
         IReadOnlyList<PlannedComponent> components,
@@ -33,15 +37,9 @@ internal static class EmittedEvents
                 : kinds.Components;
         return
         [
-            .. emitters
-                .SelectMany(kind => kind.Happenings)
-                .Concat(components.SelectMany(component => component.Kind.EventsOf(component.Options)))
-                .Concat(
-                    workloads.Any(one => one.Kind == LockWorkload.Name)
-                        ? [LockWorkload.Acquired, LockWorkload.Lost]
-                        : []
-                )
-                .Distinct(StringComparer.Ordinal),
+            .. EventSynonyms
+                .AddTo(emitters.SelectMany(kind => kind.Happenings))
+                .Union(WithSynonyms(components, workloads), StringComparer.Ordinal),
         ];
     }
 }

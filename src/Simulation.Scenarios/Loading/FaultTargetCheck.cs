@@ -26,7 +26,7 @@ internal sealed class FaultTargetCheck(
                 continue;
             }
 
-            if (kind.ComponentKind is null && !IsDrawn(fault))
+            if (kind.ComponentKind is null && IsRequired(fault))
             {
                 CheckSomeTarget(kind, inject);
             }
@@ -49,7 +49,10 @@ internal sealed class FaultTargetCheck(
         }
     }
 
-    /// <summary>Returns whether a swarm drew the fault. Swarms choose targets by kind, not by ability.</summary>
+    /// <summary>Returns false if a fault is optional or was drawn by a swarm, which ignores abilities.</summary>
+    public static bool IsRequired(YamlMap fault) =>
+        fault["optional"] is not YamlScalar { Text: "true" or "True" or "TRUE" } && !IsDrawn(fault);
+
     private static bool IsDrawn(YamlMap fault) =>
         (fault["id"], fault["inject"]) is (YamlScalar id, YamlScalar kind)
         && id.Text.StartsWith(SwarmExpansion.IdPrefix + kind.Text, StringComparison.Ordinal);
@@ -119,7 +122,7 @@ internal sealed class FaultTargetCheck(
         }
 
         bool isTolerated = IsTolerated(kind, target);
-        if (Fits(kind, target) || (isTolerated && IsDrawn(fault)))
+        if (Fits(kind, target) || (isTolerated && !IsRequired(fault)))
         {
             return;
         }

@@ -139,6 +139,16 @@ public sealed record PlannedComponent(string Name, ComponentKind Kind, object Op
     /// <summary>The names of the components that this one calls.</summary>
     public IReadOnlyList<string> Uses => Kind.UsesOf(Options);
 
+    /// <summary>The roles that the component's processes can have with its options.</summary>
+    internal IEnumerable<string> Roles =>
+        Kind.Roles.Except(Kind.AbsentNamesOf(Options), StringComparer.Ordinal);
+
+    /// <summary>The events that the component can emit with its options.</summary>
+    internal IEnumerable<string> Events =>
+        Kind
+            .Happenings.Except(Kind.AbsentNamesOf(Options), StringComparer.Ordinal)
+            .Concat(Kind.EventsOf(Options));
+
     /// <summary>The component's endpoints. Most components have none.</summary>
     internal IReadOnlyList<EndpointOutline> Endpoints => Kind.EndpointsOf(Options);
 

@@ -90,6 +90,7 @@ public sealed class ScenarioLoader
     private readonly LoadOptions _options;
     private readonly ProblemList _problems = new();
     private readonly UnusedOptionCheck _unusedOptions = new();
+    private readonly UnusedComponentCheck _unusedComponents = new();
     private readonly ExtensionBinder _extensions;
     private BindContext _context;
     private Designs? _designs;
@@ -163,7 +164,10 @@ public sealed class ScenarioLoader
         // A stored run is one cell of its scenario, and --set may leave cells out.
         bool isStored = file.EndsWith(".resolved.yaml", StringComparison.Ordinal);
         bool isWholeMatrix = !isStored && (map["matrix"] is null || sets.Length == 0);
-        IEnumerable<Problem> unused = isWholeMatrix && !_problems.HasErrors ? _unusedOptions.Warnings : [];
+        IEnumerable<Problem> unused =
+            isWholeMatrix && !_problems.HasErrors
+                ? _unusedOptions.Warnings.Concat(_unusedComponents.Warnings)
+                : [];
         foreach (Problem problem in _problems.PerCell.Resolve(isWholeMatrix).Concat(unused))
         {
             _problems.Add(problem);
@@ -346,9 +350,7 @@ public sealed class ScenarioLoader
         }
 
         programs.CheckStartDate(plain);
-        new LockCheck(bound, plain, _problems).Check();
-        new KeySpaceCheck(bound, plain, _problems).Check();
-        new ConsistencyCheck(bound, plain, _problems).Check();
+        CheckValidCell(bound, plain);
         Assumptions.Check(
             plain,
             bound,
@@ -367,6 +369,16 @@ public sealed class ScenarioLoader
             Resolved = ResolvedScenario.Of(plain.Without("swarm"), bound.Seed, settings.Values),
             ResolveWithSeed = hasSwarm ? null : other => ResolvedScenario.Of(plain, other, settings.Values),
         };
+    }
+
+    private void CheckValidCell(ScenarioCell cell, YamlMap root)
+    {
+        new LockCheck(cell, root, _problems).Check();
+        new KeySpaceCheck(cell, root, _problems).Check();
+        new ConsistencyCheck(cell, root, _problems).Check();
+        new IdleFaultCheck(cell, root, _problems).Check();
+        new IdleExpectationCheck(cell, root, _problems).Check();
+        _unusedComponents.Add(root, cell);
     }
 
     private YamlMap WithStandardSpelling(YamlMap written) =>

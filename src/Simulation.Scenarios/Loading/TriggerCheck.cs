@@ -1,4 +1,6 @@
+using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
+using Simulation.Kernel.Nodes;
 using Simulation.Scenarios.Names;
 using Simulation.Scenarios.Options;
 using Simulation.Scenarios.Problems;
@@ -10,11 +12,13 @@ namespace Simulation.Scenarios.Loading;
 /// <summary>Reports faults whose trigger is unknown or can never occur.</summary>
 /// <param name="root">The scenario.</param>
 /// <param name="components">The valid components.</param>
-/// <param name="events">The events that the components emit.</param>
+/// <param name="workloads">The valid workloads.</param>
+/// <param name="events">The event names that the scenario may use.</param>
 /// <param name="context">The catalogue and the problem list.</param>
 internal sealed class TriggerCheck(
     YamlMap root,
     IReadOnlyList<PlannedComponent> components,
+    IReadOnlyList<WorkloadOptions> workloads,
     IReadOnlyList<string> events,
     BindContext context
 )
@@ -69,6 +73,7 @@ internal sealed class TriggerCheck(
                 fault.Upon is { Signal: var signal }
                 && !possible.Contains(signal)
                 && !fault.Id.StartsWith(SwarmExpansion.IdPrefix, StringComparison.Ordinal)
+                && (FaultTargetCheck.IsRequired(entry) || !conceivable.Contains(signal))
             )
             {
                 (string cause, string remedy) = WhyNever(signal, faults);
@@ -111,12 +116,6 @@ internal sealed class TriggerCheck(
                 $"use a trigger that it has, such as {FaultTrigger.NewLeader}, or use 'at'"
             ),
         };
-
-    private bool CanElectLeader(PlannedComponent component) =>
-        component.Kind.HasLeaders
-        && EmittedEvents
-            .Of(component, context.Kinds)
-            .Any(name => name.EndsWith("-elected", StringComparison.Ordinal));
 
     private void CheckName(YamlMap entry, IReadOnlyList<string> ids)
     {
@@ -167,15 +166,11 @@ internal sealed class TriggerCheck(
 
     private IEnumerable<string> SignalsOfComponents()
     {
-        string[] emitted =
-        [
-            .. events.Except(components.SelectMany(one => one.Kind.Happenings), StringComparer.Ordinal),
-            .. components.SelectMany(one => EmittedEvents.Of(one, context.Kinds)),
-        ];
+        IReadOnlyList<string> emitted = EmittedEvents.WithSynonyms(components, workloads);
         (string Signal, bool IsPossible)[] general =
         [
-            (FaultTrigger.AnyEvent, emitted.Length > 0),
-            (FaultTrigger.NewLeader, components.Any(CanElectLeader)),
+            (FaultTrigger.AnyEvent, emitted.Count > 0),
+            (FaultTrigger.NewLeader, components.SelectMany(one => one.Roles).Any(Roles.IsLeadingRole)),
             (FaultTrigger.UnsyncedData, components.Any(one => one.Kind.HoldsData || one.Kind.SyncsOwnState)),
         ];
         return emitted.Concat(general.Where(one => one.IsPossible).Select(one => one.Signal));

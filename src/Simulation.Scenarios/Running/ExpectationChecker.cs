@@ -98,6 +98,14 @@ internal static class ExpectationChecker
         }
 
         Evaluation evaluation = ExpectationEvaluator.Evaluate(expectation.Expectation, measurements, window);
+        if (
+            evaluation.Judgement == Judgement.Held
+            && IdleExpectationCheck.WhyVacuous(cell, expectation) is { } why
+        )
+        {
+            return CreateOutcome(cell, expectation, Judgement.Unknown, "", why, at: null);
+        }
+
         FailureExample? example =
             evaluation.Judgement == Judgement.Failed
                 ? measurements.FindExample(expectation.Expectation, window)
@@ -143,7 +151,7 @@ internal static class ExpectationChecker
 
     private static ExpectationOutcome Check(ScenarioCell cell, RunFacts facts, RequiredHappening required)
     {
-        bool hasHappened = facts.Happenings?.Any(happening => happening.Name == required.Name) == true;
+        bool hasHappened = facts.EventsNamed(required.Name)?.Any() == true;
         bool isKnown = facts.Happenings is not null;
         return new ExpectationOutcome(
             "reached " + required.Name,

@@ -187,6 +187,7 @@ internal sealed class LiveRun : IDisposable
                 Series = World.Metrics.Series,
                 Cost = null,
                 Happenings = World.Happenings.All,
+                SynonymEvents = World.Happenings.SynonymEvents,
             },
             models: [],
             workloads: [],
@@ -232,9 +233,21 @@ internal sealed class LiveRun : IDisposable
     /// <inheritdoc/>
     public void Dispose() => World.Dispose();
 
+    private void DeclareRoles(PlannedComponent component, int firstProcess)
+    {
+        foreach (string role in component.Roles)
+        {
+            foreach (ProcessRef process in World.Processes.Skip(firstProcess))
+            {
+                World.Roles.Declare(process, role);
+            }
+        }
+    }
+
     private IReadOnlyList<ScheduledFault> Build()
     {
         TopologyBuilder.Build(World, _cell.Options.Topology);
+        World.Happenings.Synonyms = new([.. _cell.Components.SelectMany(component => component.Events)]);
         if (_cell.Options.Report.Traces.Millionths > 0)
         {
             SpanCollector.Install(World, _cell.Options.Report.Traces);
@@ -270,6 +283,7 @@ internal sealed class LiveRun : IDisposable
             int firstProcess = World.Processes.Count;
             _components.Add(planned.Kind.Deploy(deployment, planned.Options));
             FaultTargets.Register(World, _components[^1], firstProcess);
+            DeclareRoles(planned, firstProcess);
             _dataPaths.Flows.Add(
                 planned,
                 _components[^1],

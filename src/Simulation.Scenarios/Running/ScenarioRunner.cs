@@ -156,6 +156,7 @@ public static class ScenarioRunner
             Counts = [.. cell.Components.SelectMany(CountsOf)],
             Spans = [.. (SpanCollector.In(live.World)?.Spans ?? []).Select(ToOutcome)],
             Happenings = [.. live.World.Happenings.All],
+            SynonymEvents = [.. live.World.Happenings.SynonymEvents],
             ReachableFrom = target => ComponentGraph.ReachableFrom(cell.Components, target),
             Recovery = RecoveryMarks.Of(cell.Components.Select(component => component.Kind.Recovery)),
             Nodes = [.. live.World.Topology.Nodes.Select(ToOutcome)],

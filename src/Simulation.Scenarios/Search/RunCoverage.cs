@@ -103,7 +103,7 @@ public sealed class RunCoverage
 
     /// <summary>Returns the events of a scenario's components, without those of unused protocols.</summary>
     public static IEnumerable<string> PossibleEvents(ScenarioCell cell) =>
-        cell.Components.SelectMany(component => EmittedEvents.Of(component, cell.Kinds));
+        cell.Components.SelectMany(component => component.Events);
 
     /// <summary>Returns the coverage of a run.</summary>
     public static RunCoverage Of(RunResult run) => new(run);

@@ -24,6 +24,8 @@ internal sealed class BroadcastDefinition : ComponentDefinition<BroadcastOptions
 
     public override IReadOnlyList<string> Roles => ["replica"];
 
+    internal override bool NeedsCaller => true;
+
     public override IReadOnlyList<ComponentMetric> Metrics => BroadcastTracker.Metrics;
 
     public override IReadOnlyList<Headline> Headlines =>

@@ -23,7 +23,7 @@ internal sealed class ChainProtocol(bool isApportioned)
 
     public override string Consistency => "linearizable";
 
-    public override IReadOnlyList<string> Roles => ["head", "tail"];
+    public override IReadOnlyList<string> Roles => ["head", "tail", "replica", "leader"];
 
     public override RecoveryMarks RecoveryEvents => RaftStore.Recovery;
 

@@ -132,7 +132,7 @@ public sealed class MembershipChange(MembershipChangeOptions options) : Fault
             return members[context.Random.NextBelow(members.Count)];
         }
 
-        return string.Equals(options.Leaves, RaftStore.LeaderRole, StringComparison.Ordinal)
+        return Roles.IsLeadingRole(options.Leaves)
             ? members.FirstOrDefault(member => HostsLeader(context.World, group, member))
             : members.FirstOrDefault(member => HasName(member, options.Leaves));
     }

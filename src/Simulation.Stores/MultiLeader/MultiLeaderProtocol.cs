@@ -23,6 +23,9 @@ internal sealed class MultiLeaderProtocol : ProtocolDefinition<MultiLeaderOption
 
     public override string Consistency => "eventual";
 
+    public override IEnumerable<string> AbsentNames(MultiLeaderOptions settings) =>
+        settings.Regional is null ? [RaftStore.LeaderRole, .. RaftStore.Announcements] : [];
+
     public override StoreAbilities Abilities(MultiLeaderOptions settings) =>
         settings.Regional is null ? StoreAbilities.None : StoreAbilities.ForcedPromotion;
 

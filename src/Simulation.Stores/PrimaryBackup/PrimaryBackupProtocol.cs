@@ -24,6 +24,14 @@ internal sealed class PrimaryBackupProtocol : ProtocolDefinition<PrimaryBackupOp
 
     public override RecoveryMarks RecoveryEvents => PrimaryBackupStore.Recovery;
 
+    public override IEnumerable<string> AbsentNames(PrimaryBackupOptions settings) =>
+        new[]
+        {
+            settings.Witnesses.Count > 0 ? null : "witness",
+            settings.HasArbiter ? null : Arbiter.Role,
+            settings.SharedStorage || settings.Regions is not null ? null : StorageReplica.Role,
+        }.OfType<string>();
+
     public override StoreAbilities Abilities(PrimaryBackupOptions settings) =>
         StoreAbilities.Handover | StoreAbilities.ForcedPromotion;
 

@@ -45,6 +45,9 @@ internal abstract class ProtocolDefinition<TSettings>
     /// <summary>Returns what one replica group can do with the given settings.</summary>
     public virtual StoreAbilities Abilities(TSettings settings) => StoreAbilities.None;
 
+    /// <summary>Returns those of its <see cref="Roles"/> and <see cref="Events"/> that the settings rule out.</summary>
+    public virtual IEnumerable<string> AbsentNames(TSettings settings) => [];
+
     /// <summary>Returns whether the protocol supports an operation.</summary>
     public virtual bool Supports(TSettings settings, KvFunction function) =>
         KvFunctions.IsOfRegister(function);

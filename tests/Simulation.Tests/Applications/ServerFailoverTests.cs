@@ -21,6 +21,20 @@ public sealed class ServerFailoverTests
 
     private const string FastPatroni = "ttl: 20s, loop_wait: 2s, retry_timeout: 3s";
 
+    [SlowFact]
+    public void A_server_accepts_the_role_and_the_election_of_a_leader()
+    {
+        const string Experiment =
+            "faults: [{id: f, at: 2s, inject: crash, roles: [leader]}]\nreached: [leader-elected]";
+
+        RunResult run = Run(Orders("redis", "replicas: 3, down-after: 1s", Experiment, seconds: 10));
+
+        Assert.Contains(
+            run.Expectations,
+            one => one is { That: "reached leader-elected", Judgement: Judgement.Held }
+        );
+    }
+
     [SlowTheory]
     [InlineData("postgres", "patroni")]
     [InlineData("other-postgres", "patroni")]

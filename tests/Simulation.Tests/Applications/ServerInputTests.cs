@@ -74,6 +74,17 @@ public sealed class ServerInputTests
     }
 
     [Theory]
+    [InlineData("faults: [{id: f, at: 1s, inject: disk-stall}]", "has no simulated disk")]
+    [InlineData("swarm: {faults: [disk-full]}", "has no simulated disk")]
+    [InlineData("expect: [{that: never leader-elected}]", "cannot fail")]
+    public void An_experiment_that_a_single_server_cannot_take_gets_a_warning(string block, string message) =>
+        Assert.Contains(
+            message,
+            Assert.Single(Load(Script($"kind: redis, program: {App}", block, "a")).Found).Message,
+            StringComparison.Ordinal
+        );
+
+    [Theory]
     [InlineData("postgres")]
     [InlineData("redis")]
     public void A_forced_promotion_on_a_server_gets_a_warning(string kind)

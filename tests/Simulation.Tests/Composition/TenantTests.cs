@@ -164,9 +164,10 @@ public sealed class TenantTests
             writerKeys.Length == 0
                 ? ""
                 : $"- {{name: writers, target: db, rate: 1/s, keys: {{{writerKeys}}}}}";
+        string web = front.Contains("web", StringComparison.Ordinal) ? ", web: {kind: service}" : "";
         string text = Text(
             $$"""
-            components: {api: { {{front}} }, db: { {{Raft}} }, web: {kind: service} }
+            components: {api: { {{front}} }, db: { {{Raft}} }{{web}} }
             workload:
               - {name: w, target: api, rate: 1/s, mix: {read: 100%} }
               {{writer}}

@@ -263,9 +263,11 @@ internal abstract class ReplicatedProcess(
 
         _wasLeader = _core.IsLeader;
         TakeRole(_wasLeader ? LeadingRole : FollowingRole);
-        Announce(
+        World.Happenings.Report(
             LeadingRole + (_wasLeader ? "-elected" : "-stepped-down"),
-            string.Create(CultureInfo.InvariantCulture, $"term {Term}")
+            Address,
+            string.Create(CultureInfo.InvariantCulture, $"term {Term}"),
+            new Succession(_core.IsTransfer)
         );
         if (_wasLeader)
         {

@@ -38,6 +38,28 @@ public static class Database
 /// <summary>Defines <c>kind: database</c>.</summary>
 internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
 {
+    private static readonly string[] EventsOfTransactions =
+    [
+        TransactionEvents.TransactionWounded,
+        TransactionEvents.LeaseExpired,
+        TransactionEvents.TransactionInDoubt,
+        TransactionEvents.PresumedAborted,
+        TransactionEvents.VotesCounted,
+        TransactionEvents.CoordinatorRecovered,
+        TransactionEvents.CommitInterrupted,
+    ];
+
+    private static readonly string[] EventsOfShardMap =
+    [
+        ShardMapController.ChangeBegun,
+        ShardMapController.ChangeDone,
+        ShardMapController.MigrationPostponed,
+        ShardMapController.RangeSplit,
+        ShardMapController.RangesJoined,
+        MapReplica.KeeperRole + "-elected",
+        MapReplica.KeeperRole + "-stepped-down",
+    ];
+
     public override string Name => "database";
 
     public override string Summary =>
@@ -46,26 +68,9 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
 
     public override IReadOnlyList<string> Events =>
         [
-            .. (
-                (string[])
-                    [
-                        TransactionEvents.TransactionWounded,
-                        TransactionEvents.LeaseExpired,
-                        TransactionEvents.TransactionInDoubt,
-                        TransactionEvents.PresumedAborted,
-                        TransactionEvents.VotesCounted,
-                        TransactionEvents.CoordinatorRecovered,
-                        TransactionEvents.CommitInterrupted,
-                        ShardMapController.ChangeBegun,
-                        ShardMapController.ChangeDone,
-                        ShardMapController.MigrationPostponed,
-                        ShardMapController.RangeSplit,
-                        ShardMapController.RangesJoined,
-                        MapReplica.KeeperRole + "-elected",
-                        MapReplica.KeeperRole + "-stepped-down",
-                        .. StoreProtocol.All.SelectMany(protocol => protocol.Happenings),
-                    ]
-            )
+            .. EventsOfTransactions
+                .Concat(EventsOfShardMap)
+                .Concat(KvStore.Kind.Happenings)
                 .Distinct()
                 .Order(StringComparer.Ordinal),
         ];
@@ -82,6 +87,8 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
     // Replicating each shard to every node would be unrealistic.
     public override IReadOnlyList<KeyValuePair<string, string>> DefaultsOnOwnNodes =>
         [new("replication.factor", $"{ComponentKind.CopiesUsual}")];
+
+    internal override bool NeedsCaller => true;
 
     public override IReadOnlyList<ComponentMetric> Metrics =>
         [.. ReshardingMetrics.All, .. QueryMetrics.All, .. StorageMetrics.All];
@@ -149,14 +156,30 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
         string size
     ) => written.Text("isolation") is null ? [new("record-size", size)] : [];
 
+    internal override IEnumerable<string> AbsentNames(DatabaseOptions options)
+    {
+        var plan = DatabasePlan.Resolve(options);
+        IEnumerable<string> absent = plan.Store.AbsentNames.Concat(
+            options.Isolation is null ? EventsOfTransactions : []
+        );
+
+        // Only shards that can migrate have a replicated map. Transactional shards report no transfers.
+        return plan.Abilities.HasFlag(StoreAbilities.Resharding)
+            ? absent
+            :
+            [
+                .. absent,
+                .. EventsOfShardMap,
+                MapReplica.KeeperRole,
+                .. options.Isolation is null ? [] : (string[])[RaftStore.LeadershipTransferred],
+            ];
+    }
+
     internal override StoreAbilities? Abilities(DatabaseOptions options) =>
         DatabasePlan.Resolve(options).Abilities;
 
     internal override IEnumerable<IgnoredOption> IgnoredOptions(DatabaseOptions options) =>
         IgnoredDatabaseOptions.Of(options);
-
-    internal override string SelectedProtocol(DatabaseOptions options) =>
-        DatabasePlan.Resolve(options).Store.Protocol.Name;
 
     public override bool Supports(
         DatabaseOptions options,

@@ -29,6 +29,8 @@ internal sealed class GatewayDefinition : ComponentDefinition<GatewayOptions>
 
     public override string? Part => ComponentPart.Front;
 
+    internal override bool NeedsCaller => true;
+
     public override IReadOnlyList<ComponentMetric> Metrics => GatewayMeters.Metrics;
 
     public override IReadOnlyList<Headline> Headlines =>

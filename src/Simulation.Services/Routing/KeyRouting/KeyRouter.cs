@@ -24,6 +24,8 @@ internal sealed class KeyRouterDefinition : ComponentDefinition<KeyRouterOptions
 
     public override bool HoldsData => false;
 
+    internal override bool NeedsCaller => true;
+
     public override IReadOnlyList<ComponentMetric> Metrics => StoreMeters.Metrics;
 
     public override IReadOnlyList<Headline> Headlines =>

@@ -41,7 +41,7 @@ internal static class HostScenarios
         Find(site).ToLookup(host => host.Mode, host => host.Write);
 
     /// <summary>Returns the cells of a folder's scenarios, shortest first.</summary>
-    private static IEnumerable<ScenarioCell> CellsIn(string folder) =>
+    public static IEnumerable<ScenarioCell> CellsIn(string folder) =>
         Directory
             .GetFiles(folder, "*.yaml", SearchOption.AllDirectories)
             .Order(StringComparer.Ordinal)

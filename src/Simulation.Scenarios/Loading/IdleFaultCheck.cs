@@ -1,0 +1,242 @@
+using Simulation.Components.Placement;
+using Simulation.Components.Workloads;
+using Simulation.Kernel.Faults;
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Names;
+using Simulation.Scenarios.Problems;
+using Simulation.Scenarios.Yaml;
+
+namespace Simulation.Scenarios.Loading;
+
+/// <summary>Warns about written faults that select nothing in a valid cell, or that end in its warm-up.</summary>
+internal sealed class IdleFaultCheck(ScenarioCell cell, YamlMap root, ProblemList problems)
+{
+    private const string OrOptional = ", or set 'optional: true'";
+
+    private NodeSite[] Nodes =>
+        field ??= [
+            .. TopologyBuilder
+                .NodesOf(cell.Options.Topology)
+                .Select(node => new NodeSite(node.Name, node.Place)),
+        ];
+
+    private bool HasLeaders => cell.Components.SelectMany(one => one.Roles).Any(Roles.IsLeadingRole);
+
+    public void Check()
+    {
+        IEnumerable<YamlMap> entries = (root["faults"] as YamlList)?.Items.OfType<YamlMap>() ?? [];
+        foreach ((YamlMap entry, PlannedFault fault) in entries.Zip(cell.Faults))
+        {
+            if (FaultTargetCheck.IsRequired(entry) && FindObstacle(fault, entry) is { } found)
+            {
+                Warn($"fault '{fault.Id}'", found with { Remedy = found.Remedy + OrOptional });
+            }
+        }
+
+        foreach (YamlScalar name in DeclaredNames.ScalarsOf(root.At("swarm.faults")))
+        {
+            if (
+                cell.Kinds.FindFault(name.Text) is { } kind
+                && CheckKind(kind, name, target: null) is { } found
+            )
+            {
+                Warn($"'{name.Text}'", found);
+            }
+        }
+    }
+
+    private static bool HasRole(IEnumerable<string> roles, string wanted) =>
+        roles.Any(role => role == wanted || (Roles.IsLeadingRole(role) && Roles.IsLeadingRole(wanted)));
+
+    /// <summary>Returns whether a replica group, such as <c>db.3</c> or <c>db-master</c>, is a component's.</summary>
+    private static bool Owns(PlannedComponent component, string group) =>
+        group.StartsWith(component.Name, StringComparison.Ordinal)
+        && (group.Length == component.Name.Length || !char.IsLetterOrDigit(group[component.Name.Length]));
+
+    private void Warn(string subject, Obstacle obstacle) =>
+        problems.Warning(
+            ProblemCode.DoesNotFit,
+            obstacle.Where.Span,
+            $"{subject} has no effect {obstacle.Cause}",
+            obstacle.Remedy
+        );
+
+    private Obstacle? FindObstacle(PlannedFault fault, YamlMap entry) =>
+        CheckShards(entry)
+        ?? CheckRoles(fault, entry)
+        ?? CheckKind(fault.Kind, entry["inject"]!, fault.Options as NodeTarget)
+        ?? CheckWorkload(entry)
+        ?? CheckLeavingMember(fault, entry)
+        ?? CheckSpareNode(fault, entry)
+        ?? CheckWarmup(fault, entry);
+
+    private Obstacle? CheckShards(YamlMap entry) =>
+        DeclaredNames
+            .ScalarsOf(entry["shards"])
+            .FirstOrDefault(name => !cell.Components.Any(one => Owns(one, name.Text)))
+            is { } shard
+            ? new(
+                shard,
+                $"on '{shard.Text}', which is not a shard",
+                "write a component and an index, such as db.0"
+            )
+            : null;
+
+    /// <summary>One existing role is enough, because a list may name the roles of several designs.</summary>
+    private Obstacle? CheckRoles(PlannedFault fault, YamlMap entry)
+    {
+        if (fault.Options is not NodeTarget { Roles.Count: > 0 } target || target is LeaderKillOptions)
+        {
+            return null;
+        }
+
+        string? service = (target as IReplicaTarget)?.Service;
+        string[] roles =
+        [
+            .. cell
+                .Components.Where(one => service is null || one.Name == service)
+                .Where(one => target.Shards.Count == 0 || target.Shards.Any(shard => Owns(one, shard)))
+                .SelectMany(one => one.Roles)
+                .Distinct(StringComparer.Ordinal),
+        ];
+        string[] others = [FaultTrigger.Role, .. service is null ? ClientRoles() : []];
+        return target.Roles.Any(role => HasRole(roles.Concat(others), role))
+            ? null
+            : new(
+                entry["roles"] ?? entry,
+                $"because no process{(service is null ? "" : $" of '{service}'")} can have the role "
+                    + string.Join(" or ", target.Roles.Select(role => $"'{role}'")),
+                roles.Length == 0 ? "remove 'roles'" : "use " + string.Join(" or ", roles)
+            );
+    }
+
+    private string[] ClientRoles() =>
+        cell.Workloads.Any(one => one.Kind == LockWorkload.Name)
+            ? ["client", LockWorkload.HolderRole]
+            : ["client"];
+
+    private Obstacle? CheckKind(FaultKind kind, YamlNode name, NodeTarget? target) =>
+        kind.Name == LeaderKill.Kind.Name && !HasLeaders
+            ? new(name, "because no component has a leader", "use 'crash'")
+        : kind.Class == FaultClass.Disk ? CheckDisks(name, target)
+        : null;
+
+    private Obstacle? CheckDisks(YamlNode name, NodeTarget? target)
+    {
+        if (cell.Components.All(one => one.Kind.Programs?.Server is null))
+        {
+            return null;
+        }
+
+        HashSet<NodeSite> selected = [.. Nodes.Where(node => target is null || CanSelect(target, node))];
+        PlannedComponent[] reached = [.. cell.Components.Where(one => NodesOf(one).Any(selected.Contains))];
+        bool hasSimulatedDisk = reached.Any(one =>
+            one.Kind.Programs is null && (one.Kind.HoldsData || one.Kind.SyncsOwnState)
+        );
+        return
+            !hasSimulatedDisk && Array.Find(reached, one => one.Kind.Programs?.Server is not null) is { } real
+            ? new(
+                name,
+                $"because the real server '{real.Name}' has no simulated disk",
+                $"use 'product: {real.Kind.Programs!.Server!.Model}'"
+            )
+            : null;
+    }
+
+    private bool CanSelect(NodeTarget target, NodeSite node) =>
+        new[] { target.Nodes, target.Zones, target.Regions, target.Clouds }.All(places =>
+            places.Count == 0 || places.Any(node.IsIn)
+        )
+        && (
+            target.Roles.Count == 0
+            || HasRole(target.Roles, FaultTrigger.Role)
+            || cell.Components.Any(one =>
+                target.Roles.Any(role => HasRole(one.Roles, role)) && NodesOf(one).Contains(node)
+            )
+        );
+
+    /// <summary>Returns the nodes on which a component may run.</summary>
+    private IEnumerable<NodeSite> NodesOf(PlannedComponent component)
+    {
+        IReadOnlyList<string> places = component.Kind.CopiesOf(component.Options).Places;
+        return Nodes.Where(node => places.Count == 0 || places.Any(node.IsIn));
+    }
+
+    private Obstacle? CheckWorkload(YamlMap entry)
+    {
+        if (entry["workload"] is not YamlScalar { IsNull: false } name)
+        {
+            return null;
+        }
+
+        if (cell.Workloads.FirstOrDefault(one => one.Name == name.Text) is not { } workload)
+        {
+            return new(
+                name,
+                $"because '{name.Text}' is not a workload",
+                cell.Workloads.Count == 0
+                    ? "add the workload"
+                    : "use " + string.Join(" or ", cell.Workloads.Select(one => one.Name))
+            );
+        }
+
+        return entry["key"] is YamlScalar { IsNull: false } key && workload.Keys.Space.IndexOf(key.Text) < 0
+            ? new(
+                key,
+                $"because '{key.Text}' is not a key of '{workload.Name}'",
+                "remove 'key' to use a random one"
+            )
+            : null;
+    }
+
+    private Obstacle? CheckLeavingMember(PlannedFault fault, YamlMap entry) =>
+        fault.Kind.Requires == StoreAbilities.MemberChanges
+        && entry["leaves"] is YamlScalar { IsNull: false } name
+        && !Roles.IsLeadingRole(name.Text)
+        && Nodes.All(node => node.Name != name.Text)
+            ? new(name, $"because '{name.Text}' is not a node", "write a node's name or 'leader'")
+            : null;
+
+    private Obstacle? CheckSpareNode(PlannedFault fault, YamlMap entry)
+    {
+        if (
+            fault.Kind.Requires != StoreAbilities.ReplicaMoves
+            || entry["component"] is not YamlScalar name
+            || ComponentGraph.Find(cell.Components, name.Text) is not { } store
+            || store.Kind.AbilitiesOf(store.Options)?.HasFlag(StoreAbilities.ReplicaMoves) != true
+        )
+        {
+            return null;
+        }
+
+        return store.Kind.CopiesOf(store.Options).Count < NodesOf(store).Count()
+            ? null
+            : new(
+                name,
+                $"because every node of '{store.Name}' already has a replica of each shard",
+                "use more nodes than 'replication.factor'"
+            );
+    }
+
+    private Obstacle? CheckWarmup(PlannedFault fault, YamlMap entry)
+    {
+        SimDuration warmup = cell.Options.Warmup;
+        SimTime lastStart = fault is { Every: null, Upon: null } ? fault.At : fault.Until;
+        return
+            fault.Length is { } length && lastStart - SimTime.Zero <= warmup - length && !IsPreparation(fault)
+            ? new(
+                entry["at"] ?? entry,
+                $"in the measured period, because it ends within the warm-up of {warmup}",
+                "start it later, shorten 'warmup'"
+            )
+            : null;
+    }
+
+    /// <summary>Returns whether an expectation or another fault refers to the time after a fault.</summary>
+    private bool IsPreparation(PlannedFault fault) =>
+        cell.Expectations.Any(one => one.After == fault.Id)
+        || cell.Faults.Any(one => one.Upon?.Signal == FaultTrigger.Healed(fault.Id));
+
+    private sealed record Obstacle(YamlNode Where, string Cause, string Remedy);
+}
