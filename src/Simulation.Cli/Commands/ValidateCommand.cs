@@ -86,7 +86,9 @@ internal sealed class ValidateCommand : Command
         }
         else
         {
-            shell.Out.Write($"{file}: no problems, {Figures.Some(scenario.Runs.Count, "run")}\n");
+            string found =
+                scenario.Found.Count == 0 ? "no problems" : Figures.Some(scenario.Found.Count, "warning");
+            shell.Out.Write($"{file}: {found}, {Figures.Some(scenario.Runs.Count, "run")}\n");
         }
     }
 

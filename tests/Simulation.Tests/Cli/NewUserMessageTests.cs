@@ -119,6 +119,30 @@ public sealed class NewUserMessageTests
     }
 
     [Theory]
+    [InlineData("etcd", "-: no problems, 1 run\n")]
+    [InlineData("cassandra", "-: 1 warning, 1 run\n")]
+    public void Validate_counts_warnings_and_still_succeeds(string product, string summary)
+    {
+        using StringWriter output = new();
+        using StringReader input = new(
+            "scenario: v1\nname: a\nduration: 9s\nworkload: []\nreached: [failover]\n"
+                + $"components: {{db: {{product: {product}}}}}"
+        );
+        using Shell shell = new()
+        {
+            Out = output,
+            Error = TextWriter.Null,
+            In = input,
+            IsTerminal = false,
+            HasProgress = false,
+            Variable = _ => null,
+        };
+
+        Assert.Equal(0, CommandLine.Run(["validate", "-"], shell, Laboratory.Create()));
+        Assert.Equal(summary, output.ToString());
+    }
+
+    [Theory]
     [InlineData("lag")]
     [InlineData("app.lag")]
     public void Explain_finds_a_component_metric(string name)
