@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
+using Simulation.Components.Monitoring.Alerts;
 using Simulation.Components.Monitoring.Queries;
 using Simulation.Components.Services;
 using Simulation.Kernel.Options;
@@ -101,7 +102,44 @@ internal sealed class MonitoringQueries
                 (rule, index) => WithLocation(check.Check(rule.Query), "rules", index)
             ),
             .. queries.Alerts.SelectMany((alert, index) => WithLocation(check.Check(alert), "alerts", index)),
+            .. queries.FindUnknownGroupLabels(options),
         ];
+    }
+
+    /// <summary>Returns a warning for each label in <c>group-by</c> that no series, rule or alert mentions.</summary>
+    private IEnumerable<TextMistake> FindUnknownGroupLabels(MonitoringOptions options)
+    {
+        string[] known =
+        [
+            AlertGroups.NameLabel,
+            .. AvailableSeries
+                .SelectMany(series => series.Labels ?? [])
+                .Union(
+                    options
+                        .Rules.SelectMany(rule => rule.Labels)
+                        .Concat(options.Alerts.SelectMany(alert => alert.Labels))
+                        .Select(label => label.Key),
+                    StringComparer.Ordinal
+                ),
+        ];
+
+        // A query can create a label, as with label_replace.
+        string queries = string.Join(
+            ' ',
+            options.Rules.Select(rule => rule.Expr).Concat(options.Alerts.Select(alert => alert.Expr ?? ""))
+        );
+        return from label in options.Notify.GroupBy.Except([.. known, "..."], StringComparer.Ordinal)
+            where !queries.Contains(label, StringComparison.Ordinal)
+            select new TextMistake(
+                0,
+                1,
+                $"no alert has the label '{label}'",
+                "use one of " + string.Join(", ", known)
+            )
+            {
+                Path = ["notify", "group-by"],
+                IsWarning = true,
+            };
     }
 
     private static IEnumerable<TextMistake> WithLocation(
