@@ -64,6 +64,9 @@ internal readonly record struct OperationLevel(LevelKind Kind, int Count = 0)
         ("strong", new(LevelKind.Linearizable)),
     ];
 
+    /// <summary>All names of levels.</summary>
+    public static IEnumerable<string> Names => Named.Select(one => one.Name);
+
     /// <summary>A single replica.</summary>
     public static OperationLevel One => new(LevelKind.Count, 1);
 

@@ -1,7 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Simulation.Components;
+using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Failover;
+using Simulation.Components.Stores.Levels;
 using Simulation.Components.Transactions.Deployment;
 using Simulation.Kernel.Options;
 using Simulation.Scenarios.Loading;
@@ -29,7 +32,7 @@ internal static class OptionEffects
     private const int CandidatesMax = 40;
 
     /// <summary>The trace records after which runs are compared. Most options show their effect early.</summary>
-    private static readonly int[] RunLengths = [2_000, 40_000];
+    public static readonly int[] RunLengths = [2_000, 40_000];
 
     public static OptionEffect Measure(
         OptionSite site,
@@ -61,7 +64,7 @@ internal static class OptionEffects
     public static bool Differ(ScenarioCell[] cells, int length) =>
         cells.Select(cell => Observe(cell, length)).Distinct().Skip(1).Any();
 
-    /// <summary>Returns the valid values of a string option that selects a store's engine, or null.</summary>
+    /// <summary>Returns the valid values of a string option with a closed vocabulary, or null.</summary>
     public static IEnumerable<string>? VocabularyOf(OptionSite site) =>
         $"{site}" switch
         {
@@ -73,6 +76,11 @@ internal static class OptionEffects
             ),
             "kv-store.failover" or "database.failover" => FailoverPreset.All.Select(one => one.Name),
             "database.isolation" => Database.IsolationNames,
+            "workload.kind" => LabCatalog.Kinds.Workloads.Select(one => one.Name),
+            "workload.reads.level" or "workload.writes.ack" => OperationLevel.Names.DistinctBy(
+                OperationLevel.Parse
+            ),
+            "mesh.retries.retry-on" => RetryConditions.Names,
             _ => null,
         };
 
@@ -99,20 +107,22 @@ internal static class OptionEffects
     }
 
     /// <summary>Loads the scenarios that cause no problem. Stops at a warning that the option is unused.</summary>
-    private static ScenarioCell[] LoadVariants(OptionSite site, IEnumerable<string> scenarios)
+    public static ScenarioCell[] LoadVariants(OptionSite site, IEnumerable<string> scenarios)
     {
         // A warning that some other key is unused does not count, because a host is one cell of its matrix.
-        bool IsAboutOption(Problem problem) =>
-            site.Path.Any(option => problem.Message.StartsWith($"'{option.Key}' ", StringComparison.Ordinal));
         return
         [
             .. scenarios
                 .Select(HostScenarios.Load)
-                .TakeWhile(result => !result.Problems.Any(one => IsUnused(one) && IsAboutOption(one)))
+                .TakeWhile(result => !result.Problems.Any(one => IsUnused(one) && IsAbout(site, one)))
                 .Where(result => result.Problems.All(one => IsUnused(one) || LacksProduct(one)))
                 .Select(result => result.Cells[0]),
         ];
     }
+
+    /// <summary>Returns whether a problem is about an option or one of the records around it.</summary>
+    public static bool IsAbout(OptionSite site, Problem problem) =>
+        site.Path.Any(option => problem.Message.StartsWith($"'{option.Key}' ", StringComparison.Ordinal));
 
     /// <summary>Returns whether a problem is the warning that a key has no effect.</summary>
     public static bool IsUnused(Problem problem) =>
@@ -124,7 +134,7 @@ internal static class OptionEffects
         problem.Message.StartsWith("without 'product: ", StringComparison.Ordinal);
 
     /// <summary>Returns the fingerprint and the results of a run.</summary>
-    private static string Observe(ScenarioCell cell, int length) =>
+    public static string Observe(ScenarioCell cell, int length) =>
         new BoundedRun(length).Run(cell) is { } run
             ? $"{run.Fingerprint} {string.Join(' ', run.Metrics)} {string.Join(' ', run.Notes)} "
                 + JsonSerializer.Serialize(run.Tables)

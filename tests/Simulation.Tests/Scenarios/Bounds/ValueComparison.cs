@@ -1,0 +1,76 @@
+using System.Text.Json.Nodes;
+using Simulation.Scenarios.Loading;
+
+namespace Simulation.Tests.Scenarios.Bounds;
+
+/// <summary>Runs host scenarios until each two values of an option have given different runs.</summary>
+/// <param name="site">The option.</param>
+/// <param name="values">Its values. Each runs at least once, unless every host reports it.</param>
+/// <param name="exempt">Groups of values that may give the same run.</param>
+internal sealed class ValueComparison(OptionSite site, string[] values, IEnumerable<string[]> exempt)
+{
+    private const int HostsMax = 40;
+
+    /// <summary>The number of first hosts, which fit the option best and so get their long run at once.</summary>
+    private const int LikelyHosts = 2;
+
+    private readonly HashSet<string> _untried = new(values, StringComparer.Ordinal);
+    private readonly HashSet<(string, string)> _compared = [];
+    private readonly List<(string First, string Second)> _open =
+    [
+        .. PairsOf(values).Except(exempt.SelectMany(PairsOf)),
+    ];
+
+    /// <summary>Returns the pairs that some host accepts without a diagnostic, and that no host tells apart.</summary>
+    public IEnumerable<string> FindAlike(IEnumerable<Func<JsonNode, string>> hosts)
+    {
+        List<Dictionary<string, ScenarioCell>> loaded = [];
+        foreach (Func<JsonNode, string> host in hosts.Take(HostsMax))
+        {
+            loaded.Add(Load(host));
+            Compare(loaded[^1], OptionEffects.RunLengths[0]);
+            if (loaded.Count <= LikelyHosts)
+            {
+                Compare(loaded[^1], OptionEffects.RunLengths[^1]);
+            }
+        }
+
+        foreach (var cells in loaded.Skip(LikelyHosts))
+        {
+            Compare(cells, OptionEffects.RunLengths[^1]);
+        }
+
+        return _open.Where(_compared.Contains).Select(pair => $"{pair.First} {pair.Second}");
+    }
+
+    private static IEnumerable<(string, string)> PairsOf(string[] words) =>
+        from first in words
+        from second in words
+        where string.CompareOrdinal(first, second) < 0
+        select (first, second);
+
+    private Dictionary<string, ScenarioCell> Load(Func<JsonNode, string> host) =>
+        (
+            from value in values
+            where
+                _untried.Contains(value) || _open.Exists(pair => pair.First == value || pair.Second == value)
+            from cell in OptionEffects.LoadVariants(site, [host(value)])
+            select (value, cell)
+        ).ToDictionary(StringComparer.Ordinal);
+
+    private void Compare(Dictionary<string, ScenarioCell> cells, int length)
+    {
+        var pairs = _open.FindAll(pair => cells.ContainsKey(pair.First) && cells.ContainsKey(pair.Second));
+        var runs = pairs
+            .SelectMany(pair => new[] { pair.First, pair.Second })
+            .Union(cells.Keys.Where(_untried.Contains), StringComparer.Ordinal)
+            .ToDictionary(
+                value => value,
+                value => OptionEffects.Observe(cells[value], length),
+                StringComparer.Ordinal
+            );
+        _untried.ExceptWith(runs.Keys);
+        _compared.UnionWith(pairs);
+        _open.RemoveAll(pair => pairs.Contains(pair) && runs[pair.First] != runs[pair.Second]);
+    }
+}
