@@ -1,5 +1,6 @@
 using Simulation.Components;
 using Simulation.Scenarios.Loading;
+using Simulation.Testing;
 
 namespace Simulation.Services.Tests;
 
@@ -43,5 +44,6 @@ public sealed class IneffectiveOptionTests
                 """,
                 new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null }
             )
-            .Problems.Select(problem => problem.Message);
+            .Problems.Select(problem => problem.Message)
+            .Where(message => !TestScenario.IsAboutUncalledComponent(message));
 }

@@ -32,6 +32,10 @@ public static class TestScenario
     public static IReadOnlyList<ScenarioCell> LoadFile(string file, params string[] sets) =>
         Load(File.ReadAllText(Repository.PathOf("scenarios", file)), sets);
 
+    /// <summary>Returns whether a message reports a spare component, which a fixture for many cases may have.</summary>
+    public static bool IsAboutUncalledComponent(string message) =>
+        message.EndsWith("no workload or component calls it", StringComparison.Ordinal);
+
     /// <summary>Returns the error messages for scenario text.</summary>
     public static string[] Problems(string text) =>
         [

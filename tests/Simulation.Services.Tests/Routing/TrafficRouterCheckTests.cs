@@ -1,5 +1,6 @@
 using Simulation.Components;
 using Simulation.Scenarios.Loading;
+using Simulation.Testing;
 
 namespace Simulation.Services.Tests.Routing;
 
@@ -41,7 +42,12 @@ public sealed class TrafficRouterCheckTests
 
         Assert.Equal(
             expected,
-            string.Join('\n', loaded.Problems.Select(one => $"{one.Severity}: {one.Message}"))
+            string.Join(
+                '\n',
+                loaded
+                    .Problems.Where(one => !TestScenario.IsAboutUncalledComponent(one.Message))
+                    .Select(one => $"{one.Severity}: {one.Message}")
+            )
         );
     }
 }

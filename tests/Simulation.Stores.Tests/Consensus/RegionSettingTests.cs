@@ -80,7 +80,11 @@ public sealed class RegionSettingTests
 
     [Theory]
     [InlineData(Cockroach, Raft, "membership-change")]
-    [InlineData(Spanner + ", kind: database", "kind: database, shards: 2", "move-replica")]
+    [InlineData(
+        Spanner + ", kind: database",
+        "kind: database, shards: 2, replication: {factor: 3}",
+        "move-replica"
+    )]
     public void A_fault_that_changes_the_members_of_a_layout_is_refused(
         string store,
         string plain,

@@ -1,6 +1,7 @@
 using Simulation.Components;
 using Simulation.Kernel.Randomness;
 using Simulation.Scenarios.Loading;
+using Simulation.Testing;
 
 namespace Simulation.Tests.Composition;
 
@@ -132,7 +133,7 @@ internal sealed record RandomArchitecture(int Seed, ArchitectureBuilder Graph, s
         ScenarioLoader
             .Load("random.yaml", Healthy, new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null })
             .Problems.Select(problem => problem.Message)
-            .FirstOrDefault();
+            .FirstOrDefault(message => !TestScenario.IsAboutUncalledComponent(message));
 
     private string Text(string timing) =>
         $$"""

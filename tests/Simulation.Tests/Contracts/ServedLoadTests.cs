@@ -110,9 +110,11 @@ public sealed class ServedLoadTests
         };
 
     private static IReadOnlyList<Problem> ProblemsIn(string text) =>
-        ScenarioLoader
-            .Load("test.yaml", text, new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null })
-            .Problems;
+        [
+            .. ScenarioLoader
+                .Load("test.yaml", text, new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null })
+                .Problems.Where(problem => !TestScenario.IsAboutUncalledComponent(problem.Message)),
+        ];
 
     internal static string TextFor(string component, string kind, string target) =>
         Scenario
