@@ -74,7 +74,7 @@ public sealed record TrialReach(string[] Injected, string[] InForce, string[] Ha
     /// </summary>
     public string? StatesAtFaults { get; init; }
 
-    /// <summary>The faults and checks for which the trial has no evidence, each with the reason. Null if none.</summary>
+    /// <summary>The faults and checks that the trial did not test, each with the reason. Null if none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Dictionary<string, string>? Untested { get; init; }
 

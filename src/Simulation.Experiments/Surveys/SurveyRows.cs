@@ -77,14 +77,8 @@ internal sealed class SurveyRows(
         runs = [.. runs.Select(run => run.RelativeTo(baseline))];
         if (runs[0] is { TouchedNothing: true } or { WhyNotApplied: not null })
         {
-            return Row(fault, RowStatus.NoEffect, _cells.Unknown()) with
-            {
-                Notes =
-                [
-                    "the fault had no effect on its target"
-                        + (runs[0].WhyNotApplied is { } why ? $": {why}" : ""),
-                ],
-            };
+            string note = $"the fault had no effect on its target: {runs[0].WhyNotApplied}".TrimEnd(':', ' ');
+            return Row(fault, RowStatus.NoEffect, _cells.Unknown()) with { Notes = [note] };
         }
 
         IReadOnlyList<SurveyCell> cells = _cells.Of(fault, runs, baseline);

@@ -38,7 +38,7 @@ workload:
   - {name: buyers, target: api, rate: 5/s, starts: 2s, lasts: 25s, keys: {count: 1}, mix: {write: 100%}}
 
 faults:
-  - {id: broker-restart, at: 5s, for: 3s, inject: crash, service: bus}
+  - {id: broker-restart, at: 5s, for: 3s, inject: crash, service: bus, lose-unsynced: false}
   - {id: api-crash, at: 9s, for: 1s, inject: crash, service: api}
 
 expect:

@@ -50,7 +50,7 @@ public sealed class RegionFaultTests
                 .Range(0, 8)
                 .Select(_ =>
                     $"at: {1000 + random.NextBelow(30_000)}ms, for: {500 + random.NextBelow(7000)}ms, "
-                    + $"inject: {Faults[random.NextBelow(Faults.Length)]}"
+                    + $"optional: true, inject: {Faults[random.NextBelow(Faults.Length)]}"
                 );
             bool mayAbort = load.StartsWith("kind", StringComparison.Ordinal);
             new RegionCase(store, load, string.Join(';', faults))

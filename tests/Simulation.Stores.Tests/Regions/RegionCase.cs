@@ -54,7 +54,7 @@ internal sealed record RegionCase(string Store, string Loads, string Faults = ""
             .Range(0, 10)
             .Select(_ =>
                 $"at: {1000 + random.NextBelow(36_000)}ms, for: {200 + random.NextBelow(7000)}ms, "
-                + $"inject: {Kinds[random.NextBelow(Kinds.Length)]}"
+                + $"optional: true, inject: {Kinds[random.NextBelow(Kinds.Length)]}"
             );
         return this with { Seed = seed, Seconds = 60, Faults = string.Join(';', faults) };
     }

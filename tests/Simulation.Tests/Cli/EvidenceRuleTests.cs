@@ -43,7 +43,7 @@ public sealed class EvidenceRuleTests
     [InlineData("--output=json")]
     [InlineData("--output=junit")]
     [InlineData("--output=github")]
-    [InlineData("--output=markdown")]
+    [InlineData("--output=md")]
     [InlineData("--output=html")]
     public void Every_output_gives_the_reason_and_the_remedy(string format) =>
         Assert.Matches(

@@ -98,7 +98,7 @@ public sealed class SwarmTests
             faults:
               - {id: cut, at: 5s, inject: partition, shape: majority-minority}
               - {id: again, at: 1s, for: 1s, every: 2s, inject: pause, mode: one}
-              - {id: late, at: 21s, for: 1s, inject: crash, mode: one}
+              - {id: late, optional: true, at: 21s, for: 1s, inject: crash, mode: one}
             """;
         ScenarioCell cell = TestScenario
             .Load(Scenario(faults, "liveness: {heal-at: 19500ms, must-progress-within: 5s}"))
