@@ -151,7 +151,11 @@ internal sealed class DesignSearch : ILoadSearch
             return;
         }
 
-        _whyNotApplied ??= samples.Select(sample => sample.WhyNotApplied).OfType<string>().FirstOrDefault();
+        _whyNotApplied ??= samples
+            .Where(sample => _criterion.ViolationOf(sample.Load) is null)
+            .Select(sample => sample.WhyNotApplied)
+            .OfType<string>()
+            .FirstOrDefault();
         Vote(_bracket.Next()!.Value, samples);
         if (IdsOf(AssumptionMark.LowerBound) is { } ids && !samples[0].Load.Resources.Any(IsKnown))
         {
@@ -267,7 +271,7 @@ internal sealed class DesignSearch : ILoadSearch
             ({ } reason, _, _) => (CapacityVerdict.Unknown, reason),
             (_, not null, _) when _whyNotApplied is not null => (
                 CapacityVerdict.Unknown,
-                $"The fault {_options.Fault} was not applied: {_whyNotApplied}. Correct it, or omit --fault."
+                $"The fault {_options.Fault} did not take place: {_whyNotApplied}. Correct it, or omit --fault."
             ),
             (_, { Requests: 0 }, null) when IsComplete && _options.Fault is { } fault => (
                 CapacityVerdict.Unknown,

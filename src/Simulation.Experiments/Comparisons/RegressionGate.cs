@@ -145,7 +145,7 @@ internal static class RegressionGate
             return Verdict(Judgement.Failed, figures);
         }
 
-        if (DescribeDoubt(comparison, measure.Workload, value) is { } doubt)
+        if (DescribeDoubt(comparison, rule, measure, value) is { } doubt)
         {
             return Verdict(Judgement.Unknown, $"{figures}, but {doubt}");
         }
@@ -178,11 +178,33 @@ internal static class RegressionGate
         level < Contrast.Level ? FormattableString.Invariant($" (added seeds need p<={level:0.####})") : "";
 
     /// <summary>Returns why a design's value is no evidence for a pass, or null if it is.</summary>
-    private static string? DescribeDoubt(Comparison comparison, string workload, ComparedValue value) =>
+    private static string? DescribeDoubt(
+        Comparison comparison,
+        FailureRule rule,
+        ComparedMeasure measure,
+        ComparedValue value
+    ) =>
         DescribeOneSidedStop(comparison, value.Design)
         ?? DescribeMissedFault(comparison, value.Design)
         ?? DescribeThinSample(value)
-        ?? DescribeNoSuccess(comparison, workload, value.Design);
+        ?? DescribeNoSuccess(comparison, measure.Workload, value.Design)
+        ?? DescribeMetricDoubt(
+            comparison.Designs.First(one => one.Label == value.Design),
+            rule,
+            measure.Measure
+        );
+
+    /// <summary>A gap counts in any run. A count that no run could raise matters only if the rule names it.</summary>
+    private static string? DescribeMetricDoubt(ComparedDesign design, FailureRule rule, Measure measure)
+    {
+        IEnumerable<MetricDoubt> DoubtsOf(MeasuredRun run) =>
+            run.MetricDoubts.Where(one => one.BearsOn(measure.Name));
+        bool isUntested = rule.Measure is not null && design.Runs.All(run => DoubtsOf(run).Any());
+        return
+            design.Runs.SelectMany(DoubtsOf).FirstOrDefault(one => one.IsModelGap || isUntested) is { } doubt
+            ? $"that is no evidence for {design.Label}. {doubt.Because}"
+            : null;
+    }
 
     private static string? DescribeMissedFault(Comparison comparison, string label)
     {

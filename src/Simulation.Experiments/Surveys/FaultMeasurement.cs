@@ -39,6 +39,9 @@ internal sealed record FaultMeasurement(
     /// <summary>Why the fault was not applied, or null if it was.</summary>
     public string? WhyNotApplied { get; private init; }
 
+    /// <inheritdoc cref="RunResult.MetricDoubts"/>
+    public IReadOnlyList<MetricDoubt> MetricDoubts { get; private init; } = [];
+
     /// <summary>The background work that was not done, or null if the run had none.</summary>
     public LostWork? LostWork { get; private init; }
 
@@ -65,6 +68,7 @@ internal sealed record FaultMeasurement(
         )
         {
             WhyNotApplied = EvidenceRule.WhyNoFaultWasApplied(run),
+            MetricDoubts = run.MetricDoubts,
             Timelines =
             [
                 .. run.Workloads.Select(one => new RecoveryTimeline(

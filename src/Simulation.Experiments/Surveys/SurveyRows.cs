@@ -109,6 +109,7 @@ internal sealed class SurveyRows(
             Notes = notes,
             Metrics = [.. MetricsOf(fault, runs)],
             BrokenChecks = [.. runs.SelectMany(run => run.Broken)],
+            MetricDoubts = runs[0].MetricDoubts,
             IsHarmful = isHarmful,
             LostWork = [.. runs.Select(run => run.LostWork).OfType<LostWork>()],
             FailedPerSecond =

@@ -50,7 +50,11 @@ public sealed class ReplicationLag(ReplicationLagOptions options) : Fault
         _rule = new LagRule(options.Add, isLagging, context);
         context.World.Network.AddRule(_rule);
         context.Activation.Require(() =>
-            !context.Effect.IsEmpty || context.World.Topology.Nodes.Count(node => node.UsesDisk) > 1
+            !context.Effect.IsEmpty
+            || (
+                nodes.Any(node => node.UsesDisk)
+                && context.World.Topology.Nodes.Count(node => node.UsesDisk) > 1
+            )
                 ? null
                 : new("the selected nodes replicate from no other server", "select the replicas of a store")
         );

@@ -2,7 +2,7 @@ using Simulation.Kernel.Nodes;
 
 namespace Simulation.Kernel.Faults;
 
-/// <summary>What a node must have to feel a fault.</summary>
+/// <summary>The condition under which a fault can affect a node.</summary>
 /// <param name="IsMetBy">Returns whether a node can feel the fault.</param>
 /// <param name="Reason">The reason if no selected node can, which the names of the nodes complete.</param>
 /// <param name="Remedy">The remedy for that reason.</param>

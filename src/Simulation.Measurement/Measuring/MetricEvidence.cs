@@ -1,5 +1,6 @@
 using Simulation.Checkers.Staleness;
 using Simulation.Histories;
+using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Measuring;
@@ -16,17 +17,41 @@ internal static class MetricEvidence
     private const string NoRequest =
         "No matching request was sent. Widen the window or the filters, or extend the load.";
 
+    private static readonly string[] WriteMetricNames =
+    [
+        "lost_writes",
+        "rolled_back_writes",
+        "missed_writes",
+        "orphaned_writes",
+        "duplicates",
+        "divergent_keys",
+        "rpo",
+    ];
+
+    /// <summary>Returns the counts of anomalies that could only be zero in a window, for the gates.</summary>
+    public static IEnumerable<MetricDoubt> DoubtsIn(RunEvidence run, Window window)
+    {
+        MetricQuery query = new([], window);
+        if (run.Workloads.Count > 0 && !HasWrite(run, query))
+        {
+            yield return new(WriteMetricNames, NoWrite, IsModelGap: false);
+        }
+
+        if (
+            run.Workloads.Any(one => one.Windows[0].Reads > 0)
+            && run.Workloads.All(one => one.Windows[0].StaleReads == 0)
+            && ReadsFor(run, "stale_reads", query) == 0
+        )
+        {
+            yield return new(["stale_reads", "staleness"], NoRead, IsModelGap: false);
+        }
+    }
+
     /// <summary>Returns why a metric could only be zero and what to change, or null if it was tested.</summary>
     public static string? WhyUntested(RunEvidence run, string metric, MetricQuery query) =>
         metric switch
         {
-            "lost_writes"
-            or "rolled_back_writes"
-            or "missed_writes"
-            or "orphaned_writes"
-            or "duplicates"
-            or "divergent_keys"
-            or "rpo" => HasWrite(run, query) ? null : NoWrite,
+            _ when WriteMetricNames.Contains(metric) => HasWrite(run, query) ? null : NoWrite,
             "aborted" or "lost" or "refused" or "misrouted_reads" => run.InvokedOperations(query).Any()
                 ? null
                 : NoRequest,

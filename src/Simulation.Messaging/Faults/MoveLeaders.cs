@@ -154,7 +154,8 @@ public sealed class MoveLeaders(MoveLeadersOptions options) : Fault
                 ? null
                 : new(
                     $"no other replica of '{options.Component}' took over",
-                    "start it while a replica at the destination is in sync"
+                    "start it while a replica at the destination is in sync",
+                    ShortfallKind.Unfinished
                 )
         );
     }

@@ -42,6 +42,9 @@ public sealed record MeasuredRun
     /// <summary>A written fault without effect in a stored run that predates fault statuses, or null.</summary>
     internal string? UnconfirmedFault { get; init; }
 
+    /// <inheritdoc cref="RunResult.MetricDoubts"/>
+    internal IReadOnlyList<MetricDoubt> MetricDoubts { get; init; } = [];
+
     /// <summary>The names of the workloads.</summary>
     internal IReadOnlyList<string> Workloads { get; init; } = [];
 
@@ -117,6 +120,7 @@ public sealed record MeasuredRun
                 ? ReadString(unmet[0], "because")
                 : null,
             UnconfirmedFault = UnconfirmedFaultOf(run),
+            MetricDoubts = DoubtsOf(run),
             Values = values,
             Failures = FailuresOf(run, workloads),
             Samples =
@@ -134,6 +138,18 @@ public sealed record MeasuredRun
             ],
         };
     }
+
+    private static MetricDoubt[] DoubtsOf(JsonElement run) =>
+        run.TryGetProperty("metric_doubts", out JsonElement doubts)
+            ? [.. doubts.EnumerateArray().Select(DoubtOf)]
+            : [];
+
+    private static MetricDoubt DoubtOf(JsonElement doubt) =>
+        new(
+            [.. doubt.GetProperty("metrics").EnumerateArray().Select(name => name.GetString()!)],
+            ReadString(doubt, "because"),
+            doubt.GetProperty("model_gap").GetBoolean()
+        );
 
     private static MeasuredFault FaultOf(JsonElement fault) =>
         new(

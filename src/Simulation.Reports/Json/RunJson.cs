@@ -51,6 +51,7 @@ public static class RunJson
                 "unmet_preconditions",
                 ToJsonList([.. EvidenceRule.Obstacles(run)], ExpectationJson)
             )
+            .WithOnly(run.MetricDoubts.Count > 0, "metric_doubts", ToJsonList(run.MetricDoubts, DoubtJson))
             .WithOnly(run.Headlines.Count > 0, "headlines", ToJsonList(run.Headlines, HeadlineJson.Of))
             .WithOnly(run.Causes.Count > 0, "causes", ToJsonList(run.Causes, CausesJson.Of))
             .WithOnly(run.Inactions.Count > 0, "inactions", ToJsonList(run.Inactions, CausesJson.Of))
@@ -128,6 +129,12 @@ public static class RunJson
             .With("severity", expectation.IsWarning ? "warn" : "error")
             .With("that", expectation.That)
             .With("was", expectation.Was);
+
+    private static JsonMap DoubtJson(MetricDoubt doubt) =>
+        new JsonMap()
+            .With("because", doubt.Because)
+            .With("metrics", doubt.Metrics)
+            .With("model_gap", doubt.IsModelGap);
 
     private static JsonMap FaultJson(FaultOutcome fault) =>
         new JsonMap()

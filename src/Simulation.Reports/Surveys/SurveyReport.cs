@@ -135,6 +135,9 @@ internal sealed record SurveyRow(
     /// <summary>The checks of components, such as an application's invariants, that failed in any run.</summary>
     public IReadOnlyList<string> BrokenChecks { get; init; } = [];
 
+    /// <inheritdoc cref="RunResult.MetricDoubts"/>
+    public IReadOnlyList<MetricDoubt> MetricDoubts { get; init; } = [];
+
     /// <summary>The lost background work as written and with each alternative. Empty without such work.</summary>
     public IReadOnlyList<LostWork> LostWork { get; init; } = [];
 

@@ -99,6 +99,9 @@ internal sealed partial record SurveyRule(string Text, SurveyMeasure Measure, st
         : row.Status == RowStatus.Measured
             ? Worst([
                 .. rules.SelectMany(rule => rule.Check(row)),
+                .. from doubt in row.MetricDoubts
+                where rules.Any(rule => rule.IsSubjectTo(doubt))
+                select new GateVerdict(Judgement.Unknown, doubt.Because),
                 .. row.BrokenChecks.Select(check => new GateVerdict(Judgement.Unknown, $"breaks '{check}'")),
             ])
         : new GateVerdict(
@@ -120,6 +123,18 @@ internal sealed partial record SurveyRule(string Text, SurveyMeasure Measure, st
             : Judgement.Held;
         return new GateVerdict(worst, string.Join("; ", reasons[worst].Distinct(StringComparer.Ordinal)));
     }
+
+    /// <summary>Returns whether a doubt bears on the rule. The standard columns count their own samples.</summary>
+    private bool IsSubjectTo(MetricDoubt doubt) =>
+        Metric is { } metric
+            ? doubt.BearsOn(metric.Measure.Name)
+            : doubt.IsModelGap
+                && Measure != SurveyMeasure.Consistency
+                && doubt.BearsOn(
+                    Measure is SurveyMeasure.LostWrites or SurveyMeasure.LostWork
+                        ? "lost_writes"
+                        : "availability"
+                );
 
     /// <summary>Returns a verdict for each cell that has the measure, or unknown if no cell has it.</summary>
     private IEnumerable<GateVerdict> Check(SurveyRow row) =>

@@ -6,13 +6,17 @@ namespace Simulation.Scenarios.Running;
 /// </summary>
 internal static class EvidenceRule
 {
+    /// <summary>The end of the claim of a written fault's precondition.</summary>
+    public const string TakesPlace = " takes place";
+
     /// <summary>Returns the unmet preconditions that keep a single run from passing.</summary>
     public static IEnumerable<ExpectationOutcome> Obstacles(RunResult run) =>
         run.UnmetPreconditions.Where(one => !one.IsWarning);
 
     /// <summary>Returns why a failure that a command injects as one or more faults did not occur, or null.</summary>
     public static string? WhyNoFaultWasApplied(RunResult run) =>
-        run.Faults is [var first, ..] && run.Faults.All(fault => fault.Status == FaultStatus.NotApplied)
+        run.Faults is [var first, ..]
+        && run.Faults.All(fault => fault.Status is FaultStatus.NotApplied or FaultStatus.Unfinished)
             ? first.Reason
             : null;
 
@@ -49,6 +53,17 @@ internal static class EvidenceRule
                     ),
                 ],
             };
+
+    /// <summary>Withholds a pass of the user's own check if a server kept writes that it could have lost.</summary>
+    public static ExpectationOutcome WithholdIfLossIsHidden(ExpectationOutcome check, RunResult run) =>
+        check.Judgement == Judgement.Held
+        && run.MetricDoubts.FirstOrDefault(one => one.IsModelGap && one.BearsOn("lost_writes")) is { } gap
+            ? check with
+            {
+                Judgement = Judgement.Unknown,
+                Because = gap.Because,
+            }
+            : check;
 
     /// <summary>Returns whether a verdict is unknown only because of one of the run's obstacles.</summary>
     public static bool IsWithheld(RunResult run, ExpectationOutcome check) =>
@@ -87,12 +102,28 @@ internal static class EvidenceRule
     /// <param name="trials">The result of <see cref="UntestedIn"/> for each trial. Null counts as empty.</param>
     public static (string Claim, string Because)? FindNeverTested(
         IReadOnlyList<Dictionary<string, string>?> trials
-    ) =>
-        trials is [{ } first, ..]
-        && first
-            .Keys.Order(StringComparer.Ordinal)
-            .FirstOrDefault(claim => trials.All(trial => trial?.ContainsKey(claim) == true))
-            is { } missed
-            ? (missed, first[missed])
-            : null;
+    )
+    {
+        KeyValuePair<string, string>[] claims =
+        [
+            .. trials
+                .SelectMany(trial => trial ?? [])
+                .DistinctBy(one => one.Key, StringComparer.Ordinal)
+                .OrderBy(one => one.Key, StringComparer.Ordinal),
+        ];
+        bool IsFault(string claim) => claim.EndsWith(TakesPlace, StringComparison.Ordinal);
+        bool NoTrialTests(params string[] together) =>
+            trials.All(trial => trial is not null && together.Any(trial.ContainsKey));
+
+        // A check must also be decided under each fault, but two faults need not occur together.
+        IEnumerable<(string, string)?> missed =
+        [
+            .. claims.Where(one => NoTrialTests(one.Key)).Select(one => (one.Key, one.Value)),
+            .. from check in claims
+            from fault in claims
+            where !IsFault(check.Key) && IsFault(fault.Key) && NoTrialTests(check.Key, fault.Key)
+            select ($"{check.Key} when {fault.Key}", check.Value),
+        ];
+        return missed.FirstOrDefault();
+    }
 }

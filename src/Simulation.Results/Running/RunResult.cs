@@ -89,6 +89,9 @@ public sealed record RunResult
     /// </summary>
     internal IReadOnlyList<ExpectationOutcome> UnmetPreconditions { get; init; } = [];
 
+    /// <summary>The reasons why a gate must not pass on some metrics of this run.</summary>
+    internal IReadOnlyList<MetricDoubt> MetricDoubts { get; init; } = [];
+
     /// <summary>
     /// The data loss and downtime that the first fault caused for each workload. Empty unless the scenario
     /// has an expectation about recovery.
@@ -252,7 +255,7 @@ public sealed record FaultOutcome(
     /// <summary>The change that would make the fault take place, as a lower-case imperative, or empty.</summary>
     internal string Remedy { get; init; } = "";
 
-    /// <summary>The events and metrics by which an expectation can test that the fault's action has ended.</summary>
+    /// <summary>The events and metrics that show how the fault's action ended. The first is its success.</summary>
     internal IReadOnlyList<string> CompletionNames { get; init; } = [];
 
     /// <summary>

@@ -27,7 +27,7 @@ internal static class FaultPreconditions
         ExpectationOutcome Missed(string what, string reason, string remedy) =>
             Unmet(
                 cell,
-                $"fault {fault.Id} takes place",
+                $"fault {fault.Id}{EvidenceRule.TakesPlace}",
                 fault.Line,
                 $"Fault {fault.Id} {what}: {(reason.Length > 0 ? reason : "it affected nothing")}. To get a verdict, "
                     + $"{(remedy.Length > 0 ? remedy : "check its target and time")}. "
@@ -42,16 +42,15 @@ internal static class FaultPreconditions
                 "start it earlier"
             ),
             { Status: FaultStatus.NotApplied } idle => Missed("was not applied", idle.Reason, idle.Remedy),
-            { Status: FaultStatus.Unfinished } action
-                when !action.CompletionNames.Any(name => IsExpected(cell, name)) => Missed(
+            { Status: FaultStatus.Unfinished } action when !NamesCompletion(cell, action) => Missed(
                 "did not finish",
                 action.Reason,
                 action.Remedy
             ),
-            { Status: FaultStatus.MissedByChance } => Missed(
+            { Status: FaultStatus.MissedByChance } missed => Missed(
                 "was not applied",
-                "it never struck by chance",
-                "raise its probability or duration"
+                missed.Reason,
+                missed.Remedy
             ) with
             {
                 IsWarning = true,
@@ -89,16 +88,19 @@ internal static class FaultPreconditions
         };
     }
 
-    /// <summary>Returns whether an expectation or an entry of <c>reached</c> names an event or a metric.</summary>
-    private static bool IsExpected(ScenarioCell cell, string name) =>
-        cell.Reached.Any(required => required.Name == name)
+    /// <summary>
+    /// Returns whether an expectation or an entry of <c>reached</c> names the end of an action. That a rollout was
+    /// never aborted says nothing about its end, so <c>never</c> counts only for the event of success.
+    /// </summary>
+    private static bool NamesCompletion(ScenarioCell cell, FaultOutcome action) =>
+        cell.Reached.Any(required => action.CompletionNames.Contains(required.Name))
         || cell.Expectations.Any(planned =>
             planned.Expectation switch
             {
-                Expectation.Never never => never.EventName == name,
-                Expectation.Compare { Metric.Metric: var metric } => (
-                    "." + metric.Replace('_', '-')
-                ).EndsWith("." + name, StringComparison.Ordinal),
+                Expectation.Never never => action.CompletionNames.Take(1).Contains(never.EventName),
+                Expectation.Compare claim => action.CompletionNames.Contains(
+                    claim.Metric.Metric.Split('.')[^1].Replace('_', '-')
+                ),
                 _ => false,
             }
         );

@@ -56,6 +56,7 @@ internal static class KnownGaps
         run with
         {
             Notes = [.. run.Notes, gap.Note],
+            MetricDoubts = gap.Doubt is { } doubt ? [.. run.MetricDoubts, doubt] : run.MetricDoubts,
             Expectations =
             [
                 .. run.Expectations.Select(one =>

@@ -13,6 +13,40 @@ internal sealed class MetGap(ScenarioCell cell, string component, GapCondition c
     /// <summary>The strongest models that a lost write does not violate.</summary>
     private static readonly string[] LossTolerantModels = ["at-most-once", "in-order", "strong-eventual"];
 
+    private static readonly string[] LossMetrics =
+    [
+        "lost_writes",
+        "rolled_back_writes",
+        "orphaned_writes",
+        "resurrected_keys",
+        "rpo",
+    ];
+
+    private static readonly string[] OutageMetrics =
+    [
+        "latency",
+        "error_rate",
+        "unavailability",
+        "rto",
+        "lost",
+        "refused",
+    ];
+
+    /// <summary>The metrics that may be worse in the real product, or null if there are none.</summary>
+    public MetricDoubt? Doubt =>
+        condition.BearsOn is GapClaims.Durability or GapClaims.GoodService
+            ? new(
+                [
+                    .. condition.BearsOn == GapClaims.Durability
+                        ? LossMetrics
+                        : [.. OutageMetrics, "availability", "throughput"],
+                    .. condition.Names.Select(name => $"{component}.{name}".Replace('-', '_')),
+                ],
+                $"{condition.Reason} {condition.Remedy}.",
+                IsModelGap: true
+            )
+            : null;
+
     /// <summary>The sentence for the run's notes.</summary>
     public string Note => $"Known gap in the model of {component}: {condition.Reason}";
 
@@ -57,14 +91,7 @@ internal sealed class MetGap(ScenarioCell cell, string component, GapCondition c
         IsNamed(claim.Metric.Metric)
         || (claim.Metric.Metric, condition.BearsOn) switch
         {
-            (
-                "lost_writes"
-                    or "rolled_back_writes"
-                    or "orphaned_writes"
-                    or "resurrected_keys"
-                    or "rpo",
-                GapClaims.Durability
-            ) => claim.IsUpperBound,
+            (var name, GapClaims.Durability) when LossMetrics.Contains(name) => claim.IsUpperBound,
             ("stale_reads" or "staleness", GapClaims.Durability) => claim.IsUpperBound
                 && cell.Workloads.Any(one => HoldsDataOf(one.Name)),
             ("stale_reads" or "staleness", GapClaims.Anomaly) => !claim.IsUpperBound,
@@ -75,8 +102,8 @@ internal sealed class MetGap(ScenarioCell cell, string component, GapCondition c
                         ? GapClaims.Outage
                         : GapClaims.GoodService
                 ),
-            ("latency" or "error_rate" or "unavailability" or "rto" or "lost" or "refused", var claims) =>
-                claims == (claim.IsUpperBound ? GapClaims.GoodService : GapClaims.Outage),
+            var (name, claims) when OutageMetrics.Contains(name) => claims
+                == (claim.IsUpperBound ? GapClaims.GoodService : GapClaims.Outage),
             _ => false,
         };
 

@@ -28,7 +28,7 @@ internal static class LockHeadlines
             (_, Verdict.Violated) => "no: stale write",
             (Verdict.Violated, Verdict.Holds) when isFenced => "only by fencing",
             (Verdict.Violated, _) => "no: two holders",
-            _ when hasMissedFault => "unknown: fault not applied",
+            _ when hasMissedFault => "unknown: a fault is missing",
             (Verdict.Holds, _) => "yes, in this run",
             _ => "unknown: no contention",
         };

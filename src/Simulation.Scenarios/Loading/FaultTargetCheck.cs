@@ -55,7 +55,7 @@ internal sealed class FaultTargetCheck(
 
     private static bool IsDrawn(YamlMap fault) =>
         (fault["id"], fault["inject"]) is (YamlScalar id, YamlScalar kind)
-        && id.Text.StartsWith(SwarmExpansion.IdPrefix + kind.Text, StringComparison.Ordinal);
+        && SwarmExpansion.IsDrawn(id.Text, kind.Text);
 
     private static bool Fits(FaultKind kind, PlannedComponent target) =>
         kind.Requires != StoreAbilities.None && target.Kind.AbilitiesOf(target.Options) is { } abilities

@@ -72,7 +72,7 @@ internal sealed class TriggerCheck(
             if (
                 fault.Upon is { Signal: var signal }
                 && !possible.Contains(signal)
-                && !fault.Id.StartsWith(SwarmExpansion.IdPrefix, StringComparison.Ordinal)
+                && !SwarmExpansion.IsDrawn(fault.Id, fault.Kind.Name)
                 && (FaultTargetCheck.IsRequired(entry) || !conceivable.Contains(signal))
             )
             {

@@ -23,6 +23,8 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
     /// <summary>Whether the run was cut short, in which case no expectation or model is checked.</summary>
     public bool IsCut { get; init; }
 
+    private Window Measured => new(SimTime.Zero + cell.Options.Warmup, cell.End);
+
     /// <summary>Evaluates a run's recorded data.</summary>
     public RunResult Judge(RunFacts facts)
     {
@@ -32,6 +34,8 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             return result;
         }
 
+        RunEvidence evidence = new(facts, result.Workloads, result.Slos);
+        result = result with { MetricDoubts = [.. MetricEvidence.DoubtsIn(evidence, Measured)] };
         result = KnownGaps.Apply(cell, facts, result);
         result = EvidenceRule.WithholdPasses(
             result with
@@ -53,7 +57,6 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             .. facts.Records.Select(record => Measure(record, models, facts.Faults, notes)),
         ];
         var recoveries = new RecoveryMeasurer(facts, workloads);
-        var measured = new Window(SimTime.Zero + cell.Options.Warmup, cell.End);
         IReadOnlyList<SloOutcome> slos = SloMeasurer.Measure(
             cell,
             facts.Records,
@@ -79,7 +82,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             Models = models,
             Expectations = IsCut ? [] : ExpectationChecker.Check(cell, facts, models, workloads, slos),
             RequestedMetrics = IsCut ? [] : ExpectationChecker.MeasureRequested(cell, facts, workloads, slos),
-            Recoveries = HasRecoveryExpectation() ? recoveries.RecoveriesIn(measured) : [],
+            Recoveries = HasRecoveryExpectation() ? recoveries.RecoveriesIn(Measured) : [],
             Notes = [.. IgnoredOptionCheck.NotesOf(cell), .. WriteTargets(), .. facts.Notes],
             Assumptions = Assumptions.OutcomesOf(cell, facts.Assumptions),
             Writes = facts.Audit?.ToOutcomes() ?? [],

@@ -41,9 +41,10 @@ internal static class Cassandra
                         + "respond."
                 ),
                 Approximation("A replica is considered down after a request to it times out, not by gossip."),
-                Approximation(
+                Conditional(
                     "A read replaces every replica that is slower than usual. Cassandra adds one, and none at "
-                        + "EACH_QUORUM, so more of its reads time out until gossip detects a failure."
+                        + "EACH_QUORUM, so more of its reads time out until gossip detects a failure.",
+                    StoreGaps.CassandraEachQuorum
                 ),
                 Approximation(
                     "A tombstone is purged as soon as it expires. Cassandra's reads skip it from then on, but it "

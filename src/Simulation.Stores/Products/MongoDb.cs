@@ -154,7 +154,11 @@ internal static class MongoDb
         [
             new("writeConcern", "write 'w: majority' or 'w: 1'"),
             new("wtimeout", "a write waits for as long as its client does") { Default = "0" },
-            new("j", "every write is journaled before it is acknowledged") { Default = "true" },
+            new("j", "every write is journaled before it is acknowledged")
+            {
+                Default = "true",
+                IsKept = true,
+            },
             new("writeConcernMajorityJournalDefault", "every write is journaled before it is acknowledged")
             {
                 Default = "true",

@@ -101,8 +101,46 @@ internal static class StoreGaps
                 + "The model keeps them.",
             "Write 'w: majority'",
             GapClaims.Durability,
-            run => run.Setting("w") == "1" ? CrashWithLog(run) : null
+            run => run.Setting("j") != "true" && HasWriteConcernOne(run) ? CrashWithLog(run) : null
         );
+
+    public static GapCondition VitessBuffering { get; } =
+        new(
+            "The model buffers statements during an unplanned failover, which Vitess does not guarantee.",
+            "Set 'enable_buffer: false'",
+            GapClaims.GoodService,
+            run =>
+                run.Setting("enable_buffer") == "true" && run.Events.Any(one => one.Name == "failover")
+                    ? FirstUnplannedOutage(run)
+                    : null
+        );
+
+    public static GapCondition CassandraEachQuorum { get; } =
+        new(
+            "Cassandra does not retry an EACH_QUORUM read on another replica, so reads time out until gossip "
+                + "detects a failure. The model retries them.",
+            "Read at QUORUM or LOCAL_QUORUM",
+            GapClaims.GoodService,
+            run => run.Workloads.Any(one => ReadsAtEachQuorum(run, one)) ? FirstUnplannedOutage(run) : null
+        );
+
+    private static bool HasWriteConcernOne(ComponentRun run) =>
+        run.Setting("w") == "1"
+        || (run.Setting("replication.mode") ?? run.Setting("primary-backup.mode")) == "async"
+        || run.Workloads.Any(one => one.Options.Writes.Ack == "1");
+
+    private static bool ReadsAtEachQuorum(ComponentRun run, WorkloadRun workload) =>
+        "EACH_QUORUM".Equals(
+            workload.Options.Reads.Level
+                ?? run.Setting("read_consistency_level")
+                ?? run.Setting("consistency_level"),
+            StringComparison.OrdinalIgnoreCase
+        );
+
+    private static SimTime? FirstUnplannedOutage(ComponentRun run) =>
+        run
+            .Outages.Where(one => one.Cause != Restart.Kind && one.Cause != RollingRestart.Kind)
+            .Min(one => (SimTime?)one.Start);
 
     private static SimTime? PlainReadsUnderLocks(ComponentRun run) =>
         run.Setting("product") is not null
@@ -115,11 +153,12 @@ internal static class StoreGaps
     private static SimTime? FailureAfterReplacement(ComponentRun run)
     {
         int voters = run.Setting("survive") == "region" ? 5 : 3;
+        ReplicaOutage[] outages = [.. run.Outages];
         return (
-            from dead in run.Outages
+            from dead in outages
             let replaced = dead.Start + StoreDeadAfter
             where run.NodeCount > voters && !(dead.End <= replaced)
-            from next in run.Outages
+            from next in outages
             where next.Start > replaced && !(dead.End <= next.Start)
             select (SimTime?)next.Start
         ).Min();

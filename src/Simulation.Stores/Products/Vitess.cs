@@ -45,9 +45,10 @@ internal static class Vitess
                     "A failed primary is silent, so its replicas notice it after replica_net_timeout. An emergency "
                         + "reparent then takes 1 to 3 s, and a planned one 1 to 2 s."
                 ),
-                Approximation(
+                Conditional(
                     "Without buffering, a statement for a shard that has no primary fails within 1 s. With it, "
-                        + "VTGate buffers during unplanned failovers too, which Vitess does not guarantee."
+                        + "VTGate buffers during unplanned failovers too, which Vitess does not guarantee.",
+                    StoreGaps.VitessBuffering
                 ),
                 Approximation("twopc_abandon_age has the value of the documentation's example."),
                 Approximation("A replaced primary discards its unreplicated transactions and rejoins."),

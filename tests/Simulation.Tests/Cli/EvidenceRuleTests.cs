@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Xml.Linq;
+using Simulation.Scenarios.Running;
 using Simulation.Tests.Guards;
 
 namespace Simulation.Tests.Cli;
@@ -102,6 +103,60 @@ public sealed class EvidenceRuleTests
     [InlineData(Optional, 0, "--fail-on=availability worse by 50%")]
     public void A_comparison_needs_the_faults(string faults, int exit, string option) =>
         AssertExit(exit, InProcessCli.Run(Store + Designs + faults, "compare", "-", "--seeds=2", option));
+
+    [Theory]
+    [InlineData("mix: {read: 100%}", "lost_writes > 0", 2)]
+    [InlineData("mix: {read: 100%}", "any worse by 90%", 0)]
+    [InlineData("keys: {count: 1000000}", "stale-reads worse", 2)]
+    [InlineData("keys: {count: 2}", "stale-reads worse", 0)]
+    public void A_gate_does_not_pass_on_a_count_that_could_only_be_zero(string load, string rule, int exit) =>
+        AssertExit(
+            exit,
+            InProcessCli.Run(
+                Store.MustReplace("keys: {count: 3}", load)
+                    + Designs.MustReplace("pre-vote: false", "pre-vote: true"),
+                "compare",
+                "-",
+                "--seeds=2",
+                "--fail-on",
+                rule
+            )
+        );
+
+    [Theory]
+    [InlineData("", 2)]
+    [InlineData(", appendfsync: always", 0)]
+    public void A_gate_does_not_pass_on_a_loss_that_the_model_hides(string setting, int exit)
+    {
+        string redis = $$"""
+            duration: 10s
+            components: {db: {product: redis-sentinel{{setting}} } }
+            workload: [{name: users, target: db, rate: 5/s, mix: {write: 100%} }]
+            faults: [{id: f, at: 5s, for: 1s, inject: crash, roles: [primary]}]
+            designs: {one: {}, other: {components: {db: {down-after-milliseconds: 20000} } } }
+            """;
+        const string Rule = "--fail-on=lost_writes > 0";
+
+        AssertExit(exit, InProcessCli.Run(redis, "compare", "-", "--seeds=2", Rule));
+        AssertExit(
+            exit,
+            InProcessCli.Run(redis, "survey", "-", "--no-report", "--fault=db:down", "--fault-for=6s", Rule)
+        );
+    }
+
+    [Theory]
+    [InlineData("fault g takes place", null)]
+    [InlineData("liveness", "liveness when fault f takes place")]
+    public void A_sweep_needs_each_check_under_each_fault_but_not_all_faults_together(
+        string untested,
+        string? missed
+    ) =>
+        Assert.Equal(
+            missed,
+            EvidenceRule
+                .FindNeverTested([new() { ["fault f takes place"] = "" }, new() { [untested] = "" }])
+                ?.Claim
+        );
 
     [SlowTheory]
     [InlineData(Idle, 2)]

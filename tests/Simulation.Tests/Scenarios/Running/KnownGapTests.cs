@@ -42,6 +42,24 @@ public sealed class KnownGapTests
             NoLoss
         ),
         ["journal"] = Scenario("product: mongodb, w: 1", Writes, Crash, NoLoss),
+        ["arbiter"] = Scenario(
+            "product: mongodb, runs-on: [n1, n2, n3], arbiterOnly: [n3]",
+            Writes,
+            Crash,
+            NoLoss
+        ),
+        ["buffer"] = Scenario(
+            "product: vitess, shards: 2, enable_buffer: true",
+            "rate: 5/s",
+            "{id: f, at: 1s, inject: crash, roles: [primary], mode: one}",
+            "availability > 1%"
+        ),
+        ["each quorum"] = Scenario(
+            "product: cassandra, consistency_level: EACH_QUORUM",
+            "rate: 5/s",
+            "{id: f, at: 5s, inject: crash, nodes: [n1]}",
+            "availability > 1%"
+        ),
         ["classic"] = Scenario(
             "kind: message-broker, mode: classic-queue",
             "kind: messages, rate: 5/s",
@@ -73,6 +91,10 @@ public sealed class KnownGapTests
     [InlineData("snapshots", "crash", "pause")]
     [InlineData("sentinel", NoLoss, "availability > 50%")]
     [InlineData("journal", "w: 1", "w: majority")]
+    [InlineData("journal", "w: 1", "w: 1, j: true")]
+    [InlineData("arbiter", ", arbiterOnly: [n3]", "")]
+    [InlineData("buffer", "true", "false")]
+    [InlineData("each quorum", "EACH_", "")]
     [InlineData("classic", "classic-queue", "quorum-queue")]
     [InlineData("classic", "crash", "crash, lose-unsynced: false")]
     [InlineData("skew", "stale_reads > 0", NoLoss)]
