@@ -63,7 +63,8 @@ public sealed class Rollout(RolloutFaultOptions options) : Fault
         string version = options.Version;
         var key = new ObjectKey(Deployment.KindName, deployment);
         bool isUnchanged = cluster.FindCommitted(key) is Deployment current && current.Version == version;
-        _starts.Add(new Start(cluster, deployment, context.World.Loop.Now, isUnchanged));
+        bool lacksImage = cluster.MissingImages.Contains($"{deployment}:{version}");
+        _starts.Add(new Start(cluster, deployment, context.World.Loop.Now, isUnchanged, lacksImage));
         bool exists = cluster.Edit(key, known => ((Deployment)known) with { Version = version });
         context.Effect.Of("rollout started", "rollouts started").Add(exists ? 1 : 0);
         int index = _starts.Count - 1;
@@ -109,6 +110,8 @@ public sealed class Rollout(RolloutFaultOptions options) : Fault
             return new(false, $"{stuck}aborted at {aborted}");
         }
 
+        // A scenario that withholds the image asks for a rollout that ends at its progress deadline.
+        bool hasFailedAsWritten = start.LacksImage && stuck.Length > 0;
         string unchanged = $"the version was already {options.Version}";
         return start.IsUnchanged && stuck.Length == 0
                 ? new(true, unchanged, new(unchanged, "set another 'version'"))
@@ -116,10 +119,16 @@ public sealed class Rollout(RolloutFaultOptions options) : Fault
             : new(
                 false,
                 stuck + "unfinished at the end of the run",
-                FaultShortfall.Unfinished("the rollout")
+                hasFailedAsWritten ? null : FaultShortfall.Unfinished("the rollout")
             );
     }
 
     /// <summary>One activation. <c>IsUnchanged</c> means that the deployment already had the version.</summary>
-    private sealed record Start(ClusterControl Cluster, string Deployment, SimTime Time, bool IsUnchanged);
+    private sealed record Start(
+        ClusterControl Cluster,
+        string Deployment,
+        SimTime Time,
+        bool IsUnchanged,
+        bool LacksImage
+    );
 }
