@@ -107,7 +107,10 @@ public sealed class ShardMapFailureTests
         RunResult result = Run(
             FourShards,
             nodes: 6,
-            ["at: 1s, inject: crash, nodes: [n6]", $"at: 2s, inject: remove-shard, shard: 3, {ThrottledMove}"]
+            [
+                "at: 1s, inject: crash, nodes: [n6]",
+                $"at: 2s, optional: true, inject: remove-shard, shard: 3, {ThrottledMove}",
+            ]
         );
 
         TestScenario.AssertHeld(result);

@@ -6,7 +6,7 @@ namespace Simulation.Platform.Tests.Clusters;
 /// <summary>Tests disruption budgets during node drains.</summary>
 public sealed class DisruptionBudgetTests
 {
-    private const string DrainAll = "{id: drain, at: 60s, inject: node-drain, regions: [eu]}";
+    private const string DrainAll = "{id: drain, optional: true, at: 60s, inject: node-drain, regions: [eu]}";
 
     [Theory]
     [InlineData("minAvailable: 5", 2)]
@@ -42,7 +42,8 @@ public sealed class DisruptionBudgetTests
             "replicas: 3, pull: 10m, rollout: {surge: 0, unavailable: 1}, budget: {minAvailable: 3}"
         )
         {
-            Faults = "{id: release, at: 10s, inject: rollout, component: shop.web}, " + DrainAll,
+            Faults =
+                "{id: release, optional: true, at: 10s, inject: rollout, component: shop.web}, " + DrainAll,
         };
 
         PlatformRun.AssertHeld(
@@ -66,7 +67,8 @@ public sealed class DisruptionBudgetTests
                 + $"budget: {{minAvailable: 1, unhealthyPodEvictionPolicy: {policy}}}"
         )
         {
-            Faults = "{id: release, at: 10s, inject: rollout, component: shop.web}, " + DrainAll,
+            Faults =
+                "{id: release, optional: true, at: 10s, inject: rollout, component: shop.web}, " + DrainAll,
         };
 
         PlatformRun.AssertHeld(scenario.Text, $"shop.evictions == {evictions}", "shop.violations == 0");
@@ -87,7 +89,8 @@ public sealed class DisruptionBudgetTests
                 + $"service: {{cold-start: {coldStart}}}"
         )
         {
-            Faults = "{id: release, at: 10s, inject: rollout, component: shop.web}, " + DrainAll,
+            Faults =
+                "{id: release, optional: true, at: 10s, inject: rollout, component: shop.web}, " + DrainAll,
         };
 
         PlatformRun.AssertHeld(scenario.Text, $"shop.evictions == {evictions}", "shop.violations == 0");
@@ -106,7 +109,7 @@ public sealed class DisruptionBudgetTests
         var scenario = new ClusterScenario($"replicas: 6, budget: {{maxUnavailable: {unavailable}}}")
         {
             Faults =
-                "{id: drain, at: 20s, inject: node-drain, nodes: [eu-1]}, "
+                "{id: drain, optional: true, at: 20s, inject: node-drain, nodes: [eu-1]}, "
                 + "{id: failover, at: 60s, for: 5s, inject: crash, roles: [control-plane]}",
         };
 
@@ -127,7 +130,7 @@ public sealed class DisruptionBudgetTests
             Cluster = "node-autoscaler: {max: 4, provision: 5s, unneeded-for: 30s, after-add: 30s},",
             Faults =
                 "{id: cordon, at: 10s, for: 50s, inject: node-drain, regions: [eu]}, "
-                + "{id: release, at: 11s, inject: rollout, component: shop.web}",
+                + "{id: release, optional: true, at: 11s, inject: rollout, component: shop.web}",
         };
 
         RunResult run = PlatformRun.AssertHeld(

@@ -6,7 +6,8 @@ namespace Simulation.Platform.Tests.Clusters;
 /// <summary>Tests readiness, liveness and startup probes.</summary>
 public sealed class ProbeTests
 {
-    private const string Release = "{id: release, at: 10s, inject: rollout, component: shop.web}";
+    private const string Release =
+        "{id: release, optional: true, at: 10s, inject: rollout, component: shop.web}";
 
     [Fact]
     public void Initial_pods_are_ready_and_serve_from_the_start() =>

@@ -124,7 +124,7 @@ public sealed class MeshTests
     public void Duplicated_packets_do_not_duplicate_mesh_calls(string mesh) =>
         Expect(
             mesh,
-            "{id: f, at: 10s, for: 20s, inject: duplicate, share: 50%}",
+            "{id: f, at: 10s, for: 20s, optional: true, inject: duplicate, share: 50%}",
             "api.arrivals / net.attempts <= 1"
         );
 

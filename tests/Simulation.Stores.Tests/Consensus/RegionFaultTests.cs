@@ -86,7 +86,7 @@ public sealed class RegionFaultTests
         new RegionCase(
             Cockroach + ", kind: database, isolation: off",
             "reads: {max-staleness: 4s}",
-            "at: 15s, inject: add-shard, component: db"
+            "at: 15s, optional: true, inject: add-shard, component: db"
         )
         {
             Clients = "clients: {asia: 3}, rate: 200/s, keys: {count: 100}",

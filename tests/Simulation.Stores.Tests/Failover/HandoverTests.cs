@@ -68,7 +68,12 @@ public sealed class HandoverTests
     [Fact]
     public void Without_a_successor_the_primary_keeps_serving() =>
         Assert.Empty(
-            new FailoverCase(Lease) { Faults = "{at: 5s, for: 15s, inject: crash, nodes: [n2]}, " + Move }
+            new FailoverCase(Lease)
+            {
+                Faults =
+                    "{at: 5s, for: 15s, inject: crash, nodes: [n2]}, "
+                    + Move.MustReplace("inject:", "optional: true, inject:"),
+            }
                 .Expect("availability == 100%")
                 .NodesOf("handed-over")
         );
@@ -77,7 +82,9 @@ public sealed class HandoverTests
     public void The_primary_resumes_if_its_successor_cannot_reach_the_arbiter() =>
         new FailoverCase("witnesses: [n3], arbiter: {by: monitors, runs-on: [n3]}, " + Timers, Nodes: 3)
         {
-            Faults = "{at: 5s, inject: partition, groups: [[n2], [n3]]}, " + Move,
+            Faults =
+                "{at: 5s, inject: partition, groups: [[n2], [n3]]}, "
+                + Move.MustReplace("inject:", "optional: true, inject:"),
         }.Expect("availability == 100% @ 16s..44s", "lost_writes == 0");
 
     [Fact]

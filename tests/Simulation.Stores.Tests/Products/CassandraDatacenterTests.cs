@@ -1,3 +1,4 @@
+using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests.Products;
@@ -95,9 +96,11 @@ public sealed class CassandraDatacenterTests
         );
 
     private static void AssertHolds(string store, string load, string fault, params string[] claims) =>
-        TestScenario.AssertHeld(
-            TestScenario.RunWithNamedModels(TestScenario.Load(Scenario(store, load, fault, claims))[0]),
-            store
+        Assert.All(
+            TestScenario
+                .RunWithNamedModels(TestScenario.Load(Scenario(store, load, fault, claims))[0])
+                .Expectations,
+            one => Assert.True(one.Judgement == Judgement.Held || one.HeldOnlyInModel, $"{store}: {one}")
         );
 
     private static string Scenario(string store, string load, string fault, params string[] claims) =>

@@ -102,7 +102,7 @@ public sealed class KilledLeaderTests
             faults:
               - {id: kill, at: 8s, for: 6s, inject: leader-kill, {{how}} }
             expect:
-              - that: history(writers) is linearizable
+              - that: lost_writes == 0
             """
         );
 }

@@ -29,7 +29,7 @@ public sealed class LossAttributionTests
         new RecoveryScenario(
             $"db: {{kind: kv-store, protocol: multi-leader, runs-on: [{replicas}]}}",
             "{id: lag, at: 10s, for: 20s, inject: replication-lag, add: 8s}, "
-                + "{id: other, at: 9s, for: 30s, inject: crash, regions: [z]}"
+                + "{id: other, at: 9s, for: 30s, optional: true, inject: crash, regions: [z]}"
         )
         {
             Regions = "a: {nodes: 1}, g: {nodes: 1}, z: {nodes: 1}",

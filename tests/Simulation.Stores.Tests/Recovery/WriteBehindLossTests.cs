@@ -6,14 +6,14 @@ public sealed class WriteBehindLossTests
 {
     [Theory]
     [InlineData("")]
-    [InlineData("{id: early, at: 1s, for: 1s, inject: crash, nodes: [idle]}")]
-    [InlineData("{id: late, at: 24s, inject: crash, nodes: [idle]}")]
+    [InlineData("{id: early, at: 1s, for: 1s, optional: true, inject: crash, nodes: [idle]}")]
+    [InlineData("{id: late, at: 24s, optional: true, inject: crash, nodes: [idle]}")]
     [InlineData("{id: frozen, at: 24s, for: 900ms, inject: pause, nodes: [b]}")]
     [InlineData("{id: away, at: 24s, inject: crash, nodes: [a], restart-after: 1h}")]
     public void Writes_in_a_healthy_buffer_are_kept(string fault) => Cached(fault).Expect("lost_writes == 0");
 
     [Theory]
-    [InlineData("inject: crash, nodes: [idle]")]
+    [InlineData("optional: true, inject: crash, nodes: [idle]")]
     [InlineData("inject: crash, nodes: [a]")]
     [InlineData("inject: pause, nodes: [b]")]
     public void Buffered_writes_are_attributed_to_the_crash_of_their_cache(string other) =>

@@ -12,7 +12,7 @@ components:
 workload:
   - {name: w, kind: messages, target: log, clients: {lab: 1}, rate: 20/s, starts: 5s, drain: 5s}
 faults:
-  - {id: cancelled, inject: restart, nodes: [n1, c1], at: 10s, for: 4s, drain: 10s}
+  - {id: cancelled, optional: true, inject: restart, nodes: [n1, c1], at: 10s, for: 4s, drain: 10s}
 expect:
   - {that: group.done == 0, during: 11s..14s}
   - {that: messages_sent < 500, during: 11s..14s}
