@@ -6,7 +6,7 @@ using Simulation.Applications.Servers;
 using Simulation.Applications.Servers.Native;
 using Simulation.Applications.Sockets;
 using Simulation.Applications.Threading;
-using Simulation.Components.Products;
+using Simulation.Components;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;

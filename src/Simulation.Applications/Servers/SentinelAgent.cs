@@ -1,6 +1,5 @@
 using Simulation.Applications.Servers.Native;
 using Simulation.Components;
-using Simulation.Components.Products;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Applications.Servers;

@@ -1,4 +1,3 @@
-using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -65,11 +64,16 @@ internal sealed record ComponentRun
     public required IEnumerable<Happening> Events { get; init; }
 }
 
-/// <summary>A workload, with a function that counts the keys that were written in its data.</summary>
+/// <summary>What a workload asked of a component.</summary>
+/// <param name="ReadLevel">Its own consistency level for reads, or null.</param>
+/// <param name="WriteAck">Its own acknowledgement level for writes, or null.</param>
+/// <param name="HasUnlockedUpdates">Whether it committed writing transactions without <c>for-update</c>.</param>
+/// <param name="CountPreloadedBytes">Returns the size of the preloaded values that it never overwrote.</param>
 internal sealed record WorkloadRun(
-    WorkloadOptions Options,
-    bool HasWritingTransactions,
-    Func<int> CountWrittenKeys
+    string? ReadLevel,
+    string? WriteAck,
+    bool HasUnlockedUpdates,
+    Func<double> CountPreloadedBytes
 );
 
 /// <summary>A period in which a replica was down or paused.</summary>

@@ -36,7 +36,6 @@ internal static class PreloadGap
         };
 
     private static bool HasUnwrittenData(WorkloadRun workload) =>
-        workload.Options.Keys is { Preload: true, Count: var count }
-        && (double)(count - workload.CountWrittenKeys()) * (workload.Options.Value?.Bytes ?? sizeof(long))
+        workload.CountPreloadedBytes()
             > NegligibleBytes;
 }

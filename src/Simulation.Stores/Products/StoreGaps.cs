@@ -127,11 +127,11 @@ internal static class StoreGaps
     private static bool HasWriteConcernOne(ComponentRun run) =>
         run.Setting("w") == "1"
         || (run.Setting("replication.mode") ?? run.Setting("primary-backup.mode")) == "async"
-        || run.Workloads.Any(one => one.Options.Writes.Ack == "1");
+        || run.Workloads.Any(one => one.WriteAck == "1");
 
     private static bool ReadsAtEachQuorum(ComponentRun run, WorkloadRun workload) =>
         "EACH_QUORUM".Equals(
-            workload.Options.Reads.Level
+            workload.ReadLevel
                 ?? run.Setting("read_consistency_level")
                 ?? run.Setting("consistency_level"),
             StringComparison.OrdinalIgnoreCase
@@ -145,7 +145,7 @@ internal static class StoreGaps
     private static SimTime? PlainReadsUnderLocks(ComponentRun run) =>
         run.Setting("product") is not null
         && run.Setting("isolation") == "repeatable-read"
-        && run.Workloads.Any(one => one is { HasWritingTransactions: true, Options.ForUpdate: not true })
+        && run.Workloads.Any(one => one.HasUnlockedUpdates)
             ? SimTime.Zero
             : null;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Simulation.Components.Products;
 using Simulation.Components.Queues.State;
 using Simulation.Histories;
 using Simulation.Kernel;

@@ -1,7 +1,7 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Products;
+namespace Simulation.Components;
 
 /// <summary>Reports the power failures in which simlab keeps writes that the real product had not synced.</summary>
 internal static class UnsyncedWrites
