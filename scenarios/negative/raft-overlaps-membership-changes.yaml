@@ -33,7 +33,8 @@ workload:
 
 faults:
   - {id: cut, at: 5s, for: 4s, inject: partition, groups: [[n1, n4], [n2, n3]]}
-  - {id: replace, at: 5s, for: 4s, inject: membership-change, component: store, leaves: n2, joins: n4}
+  # A correct leader cannot complete this change during the partition.
+  - {id: replace, optional: true, at: 5s, for: 4s, inject: membership-change, component: store, leaves: n2, joins: n4}
 
 expect:
   - that: history(writers) is linearizable

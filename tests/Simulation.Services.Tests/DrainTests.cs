@@ -91,7 +91,8 @@ public sealed class DrainTests
                         mix: {read: 100%}
                         timeout: 900ms
                     faults:
-                      - {id: upgrade, optional: true, at: 10s, for: 90s, inject: rolling-restart, regions: [a], {{restart}} }
+                      - {id: upgrade, optional: true, at: 10s, for: 90s, inject: rolling-restart,
+                         regions: [a], {{restart}} }
                     expect:
                     {{string.Join("\n", expected.Select(that => $"  - that: {that}"))}}
                     """

@@ -33,7 +33,8 @@ public sealed class ReleasedResultsTests : IDisposable
     [InlineData("compare 69ebda 69ebda --out ROOT", 0, "4 seeds")]
     [InlineData("replay 480bee --allow-changed --out ROOT", 0, "seeded")]
     [InlineData("export 480bee --to jepsen --file - --out ROOT", 0, ":type :invoke")]
-    [InlineData("check RUN/history.jsonl --model linearizable", 0, "linearizable")]
+    [InlineData("check RUN/../../seeded/69ebda/runs/a9b8e7-seeded-seed-3/history.jsonl --model linearizable", 0, "linearizable")]
+    [InlineData("check RUN/history.jsonl --model linearizable", 2, "6 ok, 0 fail, 7 info")]
     public void Every_command_opens_released_results(string line, int expected, string text)
     {
         (int exit, string output, string error) = Simlab(line);
@@ -63,6 +64,8 @@ public sealed class ReleasedResultsTests : IDisposable
     [SlowFact]
     public void Check_reports_a_verdict_that_contradicts_the_stored_one()
     {
+        // The stored history reads no written key, so it would get no verdict.
+        Edit("history.jsonl", "\"k9\",\"value\":null", "\"k0\",\"value\":1");
         Edit("result.json", "\"judgement\": \"held\"", "\"judgement\": \"failed\"");
         Edit("meta.json", "\"host\"", "\"version\": \"0.9\", \"host\"");
 

@@ -143,7 +143,7 @@ public sealed class PrimaryStandbyDatabaseTests
                         Enumerable
                             .Range(3, 4)
                             .Select(at =>
-                                $"{{id: force-{at}, at: {at}s, for: 1s, inject: forced-split-brain}}"
+                                $"{{id: force-{at}, at: {at}s, for: 1s, optional: true, inject: forced-split-brain}}"
                             )
                     ),
                 "lost_writes > 0",

@@ -20,7 +20,7 @@ public sealed class StopTests
           - {name: people, clients: {lab: 2}, target: store, rate: 50/s, timeout: 2s}
         faults:
           - {id: outage, at: 20s, for: 30s, inject: crash, nodes: [n1, n2]}
-          - {id: later, at: 55s, for: 1s, inject: pause, nodes: [n1]}
+          - {id: later, optional: true, at: 55s, for: 1s, inject: pause, nodes: [n1]}
         stop:
           - when: CONDITION
         expect:
