@@ -103,6 +103,7 @@ designs:
     workload: [{name: users, clients: {eu: 2, asia: 2}}]
   dynamodb-strong:
     components: {db: {product: dynamodb-global-tables, MultiRegionConsistency: STRONG, ConsistentRead: true}}
+    faults: [{id: isolated, optional: true}]   # one replica per region, so the zones of us have nothing to separate
     topology: *three-regions
     workload: [{name: users, clients: {eu: 2, asia: 2}}]
     params: {guarantee: "history(users) is linearizable"}

@@ -72,6 +72,7 @@ internal sealed record ComponentRun
 internal sealed record WorkloadRun(
     string? ReadLevel,
     string? WriteAck,
+    bool HasWrites,
     bool HasUnlockedUpdates,
     Func<double> CountPreloadedBytes
 );

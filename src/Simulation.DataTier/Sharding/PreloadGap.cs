@@ -36,6 +36,5 @@ internal static class PreloadGap
         };
 
     private static bool HasUnwrittenData(WorkloadRun workload) =>
-        workload.CountPreloadedBytes()
-            > NegligibleBytes;
+        workload.CountPreloadedBytes() > NegligibleBytes;
 }

@@ -64,7 +64,7 @@ internal static class TargetSelection
             context.Activation.Miss(
                 $"no {candidate} {condition} at {context.World.Loop.Now}",
                 target.Roles.Count > 0
-                    ? "select a role that is held at that time, or change the start with 'at' or 'upon'"
+                    ? "add a role that this design has at that time, or change the start with 'at' or 'upon'"
                     : "change the selection or the start time"
             );
         }

@@ -11,7 +11,7 @@ internal static class UnknownReasons
 
     public const string NoRequestsAtFault =
         "No client was sending requests when the fault struck, so the RTO is unknown. "
-        + "Place clients outside the fault, or set 'clients: spared' on it.";
+        + "Let the load run longer, place clients outside the fault, or set 'clients: spared' on it.";
 
     public const string EventsNotRecorded = "Component events are recorded only in simulated runs.";
 

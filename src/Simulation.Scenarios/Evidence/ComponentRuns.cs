@@ -24,8 +24,16 @@ internal static class ComponentRuns
                 from record in facts.Records
                 let options = cell.Workloads.First(one => one.Name == record.History.Name)
                 where facts.ReachableFrom(options.Target).Contains(name, StringComparer.Ordinal)
-                select new WorkloadRun(options.Reads.Level, options.Writes.Ack, options.ForUpdate is not true && record.History.Lend().Any(IsWritingTransaction),
-() => options.Keys is { Preload: true, Count: var count } ? (double)(count - record.Evidence.Written.Count) * (options.Value?.Bytes ?? sizeof(long)) : 0
+                select new WorkloadRun(
+                    options.Reads.Level,
+                    options.Writes.Ack,
+                    record.History.Lend().Any(one => !one.OnlyReads),
+                    options.ForUpdate is not true && record.History.Lend().Any(IsWritingTransaction),
+                    () =>
+                        options.Keys is { Preload: true, Count: var count }
+                            ? (double)(count - record.Evidence.Written.Count)
+                                * (options.Value?.Bytes ?? sizeof(long))
+                            : 0
                 ),
             // Every record has the stores and outages of the whole run.
             Outages =

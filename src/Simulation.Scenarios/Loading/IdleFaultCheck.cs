@@ -69,6 +69,7 @@ internal sealed class IdleFaultCheck(ScenarioCell cell, YamlMap root, ProblemLis
         ?? CheckWorkload(entry)
         ?? CheckLeavingMember(fault, entry)
         ?? CheckSpareNode(fault, entry)
+        ?? CheckHealing(fault, entry)
         ?? CheckWarmup(fault, entry);
 
     private Obstacle? CheckShards(YamlMap entry) =>
@@ -107,7 +108,7 @@ internal sealed class IdleFaultCheck(ScenarioCell cell, YamlMap root, ProblemLis
                 entry["roles"] ?? entry,
                 $"because no process{(service is null ? "" : $" of '{service}'")} can have the role "
                     + string.Join(" or ", target.Roles.Select(role => $"'{role}'")),
-                roles.Length == 0 ? "remove 'roles'" : "use " + string.Join(" or ", roles)
+                roles.Length == 0 ? "remove 'roles'" : $"add {string.Join(" or ", roles)} to 'roles'"
             );
     }
 
@@ -218,6 +219,15 @@ internal sealed class IdleFaultCheck(ScenarioCell cell, YamlMap root, ProblemLis
                 "use more nodes than 'replication.factor'"
             );
     }
+
+    private Obstacle? CheckHealing(PlannedFault fault, YamlMap entry) =>
+        cell.Options.Liveness is { HealAt: var healAt } && fault.At > SimTime.Zero + healAt
+            ? new(
+                entry["at"] ?? entry,
+                $"because no fault starts after 'liveness.heal-at' of {healAt}",
+                "start it earlier"
+            )
+            : null;
 
     private Obstacle? CheckWarmup(PlannedFault fault, YamlMap entry)
     {

@@ -24,8 +24,10 @@ internal sealed class RequestProgress(string name, Window allowed)
     /// <summary>The number of requests that failed, of those sent before the first one that got a response.</summary>
     public int Failures { get; private set; }
 
-    /// <summary>Whether no request got a response, but too few failed to show that none would.</summary>
-    public bool LacksEvidence => FirstAnswer is null && Failures is > 0 and < FailuresMin;
+    /// <summary>Whether requests never succeeded, or failed until the deadline, but were too few to decide.</summary>
+    public bool LacksEvidence =>
+        Failures is > 0 and < FailuresMin
+        && (FirstAnswer is null || (FirstAnswer > allowed.End && _lastFailure >= allowed.End));
 
     /// <summary>The verdict. Failures that end well before the deadline do not show that it was missed.</summary>
     public Judgement Judgement =>

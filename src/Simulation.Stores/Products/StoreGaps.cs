@@ -124,16 +124,19 @@ internal static class StoreGaps
             run => run.Workloads.Any(one => ReadsAtEachQuorum(run, one)) ? FirstUnplannedOutage(run) : null
         );
 
-    private static bool HasWriteConcernOne(ComponentRun run) =>
-        run.Setting("w") == "1"
-        || (run.Setting("replication.mode") ?? run.Setting("primary-backup.mode")) == "async"
-        || run.Workloads.Any(one => one.WriteAck == "1");
+    private static bool HasWriteConcernOne(ComponentRun run)
+    {
+        bool isDefault =
+            run.Setting("w") == "1"
+            || (run.Setting("replication.mode") ?? run.Setting("primary-backup.mode")) == "async";
+        return run.Workloads.Any(one =>
+            one.HasWrites && (one.WriteAck is null ? isDefault : one.WriteAck == "1")
+        );
+    }
 
     private static bool ReadsAtEachQuorum(ComponentRun run, WorkloadRun workload) =>
         "EACH_QUORUM".Equals(
-            workload.ReadLevel
-                ?? run.Setting("read_consistency_level")
-                ?? run.Setting("consistency_level"),
+            workload.ReadLevel ?? run.Setting("read_consistency_level") ?? run.Setting("consistency_level"),
             StringComparison.OrdinalIgnoreCase
         );
 

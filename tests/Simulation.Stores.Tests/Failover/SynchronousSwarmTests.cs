@@ -55,7 +55,7 @@ public sealed class SynchronousSwarmTests
                 .Range(0, 20)
                 .Select(_ =>
                     $"{{at: {1000 + random.NextBelow(28_000)}ms, for: {200 + random.NextBelow(4000)}ms, "
-                    + $"inject: {Faults[random.NextBelow(Faults.Length)]}}}"
+                    + $"optional: true, inject: {Faults[random.NextBelow(Faults.Length)]}}}"
                 );
             var store = new FailoverCase(Fast + settings, nodes)
             {

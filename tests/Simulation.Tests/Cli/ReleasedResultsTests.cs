@@ -33,7 +33,11 @@ public sealed class ReleasedResultsTests : IDisposable
     [InlineData("compare 69ebda 69ebda --out ROOT", 0, "4 seeds")]
     [InlineData("replay 480bee --allow-changed --out ROOT", 0, "seeded")]
     [InlineData("export 480bee --to jepsen --file - --out ROOT", 0, ":type :invoke")]
-    [InlineData("check RUN/../../seeded/69ebda/runs/a9b8e7-seeded-seed-3/history.jsonl --model linearizable", 0, "linearizable")]
+    [InlineData(
+        "check RUN/../../seeded/69ebda/runs/a9b8e7-seeded-seed-3/history.jsonl --model linearizable",
+        0,
+        "linearizable"
+    )]
     [InlineData("check RUN/history.jsonl --model linearizable", 2, "6 ok, 0 fail, 7 info")]
     public void Every_command_opens_released_results(string line, int expected, string text)
     {

@@ -138,5 +138,6 @@ internal static class OptionEffects
         new BoundedRun(length).Run(cell) is { } run
             ? $"{run.Fingerprint} {string.Join(' ', run.Metrics)} {string.Join(' ', run.Notes)} "
                 + JsonSerializer.Serialize(run.Tables)
+                + run.UnmetPreconditions.Count
             : "aborted";
 }

@@ -92,6 +92,7 @@ public sealed class KnownGapTests
     [InlineData("sentinel", NoLoss, "availability > 50%")]
     [InlineData("journal", "w: 1", "w: majority")]
     [InlineData("journal", "w: 1", "w: 1, j: true")]
+    [InlineData("journal", "lasts: 4s", "lasts: 4s, writes: {ack: majority}")]
     [InlineData("arbiter", ", arbiterOnly: [n3]", "")]
     [InlineData("buffer", "true", "false")]
     [InlineData("each quorum", "EACH_", "")]

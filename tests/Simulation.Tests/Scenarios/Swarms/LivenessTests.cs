@@ -77,6 +77,7 @@ public sealed class LivenessTests
     [InlineData("xx  +", Judgement.Held)]
     [InlineData("xxx         +", Judgement.Held)]
     [InlineData("xxxxxxxxx+xxx", Judgement.Held)]
+    [InlineData("  x        x +", Judgement.Unknown)]
     [InlineData("xxx      ?", Judgement.Unknown)]
     [InlineData("xxxxxxxxxx", Judgement.Failed)]
     [InlineData("xxxxxxxxxxxx+", Judgement.Failed)]
