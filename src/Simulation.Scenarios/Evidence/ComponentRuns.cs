@@ -2,6 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Histories;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Names;
@@ -39,13 +40,16 @@ internal static class ComponentRuns
             Outages =
                 from record in facts.Records.Take(1)
                 from store in record.Stores.Where(one => one.Name == name)
-                from outage in record.Outages.Where(one => store.Replicas.Contains(one.Node))
-                select new ReplicaOutage(
-                    outage.Start,
-                    outage.End,
-                    KindOf(outage.Fault),
-                    IsOfReturningPrimary(outage, store.LeaderChanges)
-                ),
+                from outage in record
+                    .Outages.Where(one => store.Replicas.Contains(one.Node))
+                    .Select(one => new ReplicaOutage(
+                        one.Start,
+                        one.End,
+                        KindOf(one.Fault),
+                        IsOfReturningPrimary(one.Node, one.Start, one.End, store.LeaderChanges)
+                    ))
+                    .Concat(ProcessCrashes(cell, facts, store))
+                select outage,
             Faults =
                 from fault in facts.Faults
                 let kind = KindOf(fault.Id)
@@ -58,6 +62,25 @@ internal static class ComponentRuns
         };
     }
 
+    /// <summary>Returns the crashes of a store's processes on nodes that stayed up.</summary>
+    private static IEnumerable<ReplicaOutage> ProcessCrashes(
+        ScenarioCell cell,
+        RunFacts facts,
+        StoreRecord store
+    ) =>
+        from planned in cell.Faults
+        let crash = planned.Options as CrashOptions
+        where crash is not null && crash.Service == store.Name
+        from fault in facts.Faults.Where(one => one.Id == planned.Id && !one.TouchedNothing)
+        from active in fault.Activations
+        let end = new[] { active.End, active.Start + crash.RestartAfter }.Min()
+        select new ReplicaOutage(
+            active.Start,
+            end,
+            planned.Kind,
+            IsOfReturningPrimary(node: null, active.Start, end, store.LeaderChanges)
+        );
+
     private static bool IsWritingTransaction(Operation operation) =>
         operation is { Function: Functions.Transaction, Outcome: Outcome.Succeeded, OnlyReads: false };
 
@@ -66,12 +89,17 @@ internal static class ComponentRuns
         label.StartsWith(component, StringComparison.Ordinal)
         && label.AsSpan(component.Length) is [] or ['.' or '@' or ',', ..];
 
-    private static bool IsOfReturningPrimary(NodeOutage outage, IReadOnlyList<LeaderChange> changes) =>
-        outage.End is { } end
+    private static bool IsOfReturningPrimary(
+        int? node,
+        SimTime start,
+        SimTime? end,
+        IReadOnlyList<LeaderChange> changes
+    ) =>
+        end is not null
         && changes.Any(lost =>
             !lost.Leads
-            && lost.Time == outage.Start
-            && lost.Process.Node.Index == outage.Node
+            && lost.Time == start
+            && (node is null || lost.Process.Node.Index == node)
             && !changes.Any(next =>
                 next.Leads
                 && next.Time >= lost.Time

@@ -126,9 +126,10 @@ internal static class StoreGaps
 
     private static bool HasWriteConcernOne(ComponentRun run)
     {
+        // The product leaves the mode at its default of async only for w: 1, which an arbiter implies.
         bool isDefault =
-            run.Setting("w") == "1"
-            || (run.Setting("replication.mode") ?? run.Setting("primary-backup.mode")) == "async";
+            (run.Setting("protocol") ?? run.Setting("replication.protocol")) == "primary-backup"
+            && (run.Setting("replication.mode") ?? run.Setting("primary-backup.mode")) is null or "async";
         return run.Workloads.Any(one =>
             one.HasWrites && (one.WriteAck is null ? isDefault : one.WriteAck == "1")
         );

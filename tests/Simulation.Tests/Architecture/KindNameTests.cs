@@ -38,6 +38,7 @@ public sealed partial class KindNameTests
         "Simulation.Experiments/Surveys/SingleFault.cs: crash",
         "Simulation.Experiments/Surveys/SingleFault.cs: pause",
         "Simulation.Experiments/Surveys/SurveyRuleReader.cs: latency",
+        "Simulation.Results/Running/MetricDoubt.cs: latency",
         "Simulation.Kernel/Topologies/Topology.cs: bandwidth",
         "Simulation.Cli/Importing/ImportText.cs: service",
         "Simulation.Cli/Levels/Level.cs: quorum",

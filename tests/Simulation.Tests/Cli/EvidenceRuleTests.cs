@@ -174,8 +174,8 @@ public sealed class EvidenceRuleTests
     [InlineData(Idle, 2, "0 held, 0 failed, 16 unknown")]
     [InlineData("swarm: {chance: 0.0001%}", 2, "no trial shows that the swarm applies a fault")]
     [InlineData(
-        "params: {on: any-event}\nmatrix: {on: [any-event, node-restarted]}\n"
-            + "faults: [{id: f, upon: '${on}', for: 10ms, inject: pause, nodes: [a]}]",
+        "params: {cue: any-event}\nmatrix: {cue: [any-event, node-restarted]}\n"
+            + "faults: [{id: f, upon: '${cue}', for: 10ms, inject: pause, nodes: [a]}]",
         2,
         "16 held, 0 failed, 16 unknown"
     )]
