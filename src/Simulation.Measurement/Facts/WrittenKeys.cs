@@ -93,13 +93,15 @@ internal sealed class WrittenKeys
         : operation is { Outcome: Outcome.Succeeded, Result.IsList: true } ? operation.Result.Items
         : operation.Argument.Items;
 
+    /// <summary>An aborted update counts, because an abort is how a database prevents an anomaly.</summary>
     private bool IsInformativeRefusal(Operation operation) =>
         operation.Outcome == Outcome.Refused
-        && (
-            operation.Function == Functions.Cas
-                ? _failedCas == FailedCas.ObservedDifference
-                : operation.Error == Functions.QueueEmpty
-        );
+        && operation.Function switch
+        {
+            Functions.Cas => _failedCas == FailedCas.ObservedDifference,
+            Functions.Transaction => operation is { IsAnswered: true, OnlyReads: false },
+            _ => operation.Error == Functions.QueueEmpty,
+        };
 
     private void Add(Value key, Operation write)
     {
