@@ -65,7 +65,6 @@ public sealed class FaultStatusTests
             + "at: 2s, inject: remove-shard, component: db, shard: 1",
         "nothing that it could move"
     )]
-    [InlineData(Raft, "at: 2s, inject: move-leaders, component: db, to: [n4]", "no other replica")]
     [InlineData("product: patroni", "at: 2s, inject: fail-back, component: db", "no primary moved")]
     [InlineData(
         Quorum,
@@ -77,6 +76,14 @@ public sealed class FaultStatusTests
         string fault,
         string reason
     ) => AssertStatus(FaultStatus.NotApplied, reason, Run(store, fault)[^1]);
+
+    [Fact]
+    public void A_handover_that_no_replica_takes_is_unfinished() =>
+        AssertStatus(
+            FaultStatus.Unfinished,
+            "no other replica",
+            Run(Raft, "at: 2s, inject: move-leaders, component: db, to: [n4]")[0]
+        );
 
     [Theory]
     [InlineData("packet-loss, loss: 0.0001%")]
