@@ -48,8 +48,8 @@ stage_test() {
 stage_landing-test() {
     export SIMLAB_TESTS=landing SIMLAB_SCENARIOS=''
     run_tests
-    tests/Simulation.Tests/bin/Release/net10.0/Simulation.Tests --list-tests \
-        --filter-query '/*/*/FingerprintTests/*[tier=slow]' | grep -c FingerprintTests >/dev/null ||
+    tests/Simulation.Tests/bin/Release/net10.0/Simulation.Tests --list-tests --filter-trait tier=slow |
+        grep FingerprintTests >/dev/null ||
         fail "the tests that have [Landing] were not discovered"
 }
 
