@@ -24,7 +24,7 @@ internal static class EventsPage
             "Events",
             "The events that each component and protocol emits. `reached: [leader-elected]` requires "
                 + "an event, and `never leader-elected` under `expect:` forbids it.",
-            "If no component of a design emits a leadership event, its name stands for the equivalent event. "
+            "If no component of a design emits a leadership event, its name refers to the equivalent event. "
                 + "`leader-elected` then matches the election of a new primary. `primary-elected` matches the "
                 + "replacement of a leader, which is `handed-over` and `leadership-transferred` if it was planned, and "
                 + "otherwise a `failover`. `stepped-down` and `leader-stepped-down` match each other. "

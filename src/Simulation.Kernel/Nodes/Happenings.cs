@@ -18,7 +18,7 @@ public sealed class Happenings
     /// <summary>All events, in order.</summary>
     public IReadOnlyList<Happening> All => _events;
 
-    /// <summary>The occurrences of synonyms, in order. Each stands for an entry of <see cref="All"/>.</summary>
+    /// <summary>The occurrences of synonyms, in order. Each refers to an entry of <see cref="All"/>.</summary>
     internal IReadOnlyList<Happening> SynonymEvents => _synonymEvents;
 
     /// <summary>The synonyms of the design's events, or null if the world has no scenario.</summary>

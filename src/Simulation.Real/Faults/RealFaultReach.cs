@@ -18,7 +18,7 @@ internal sealed class RealFaultReach(
     /// <summary>Returns why a fault does not take place in the real run, or null if it does.</summary>
     public FaultShortfall? FindShortfall(ScheduledFault fault)
     {
-        // The script has no workloads, so it cannot judge the faults of clients.
+        // The script has no workloads, so it cannot check faults on clients.
         if (fault.Activations.Count > 0 && fault.Plan.Kind.Class == FaultClass.Client)
         {
             return ClientFaults.Kinds.Contains(fault.Plan.Kind) || ChangesLoad(fault)

@@ -166,7 +166,7 @@ public sealed class OptionValueTests
                 ? [.. OptionEffects.VocabularyOf(site) ?? OptionEffects.ValuesOf(site)]
                 : [];
 
-        // OptionEffectTests already tells two values apart, except in the top-level options.
+        // OptionEffectTests already distinguishes two values, except in the top-level options.
         if (values.Length <= (site.Block.Length > 0 ? 2 : 0))
         {
             return [];

@@ -21,7 +21,7 @@ internal sealed class ValueComparison(OptionSite site, string[] values, IEnumera
         .. PairsOf(values).Except(exempt.SelectMany(PairsOf)),
     ];
 
-    /// <summary>Returns the pairs that some host accepts without a diagnostic, and that no host tells apart.</summary>
+    /// <summary>Returns the pairs that some host accepts without a diagnostic and no host distinguishes.</summary>
     public IEnumerable<string> FindAlike(IEnumerable<Func<JsonNode, string>> hosts)
     {
         List<Dictionary<string, ScenarioCell>> loaded = [];

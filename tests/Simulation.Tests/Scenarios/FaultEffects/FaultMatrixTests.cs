@@ -68,7 +68,7 @@ public sealed class FaultMatrixTests
         Assert.True(plain.Runs.Count > 0, $"{host.Name}: {plain.Problems(false)}");
         var quiet = new ObservedRun(plain);
 
-        // A worker's machines cannot be inspected, so a model that uses its disk in the same way stands in for them.
+        // A worker's machines cannot be inspected, so the test inspects a model with the same use of its disk.
         FaultHost inspected = plain.Runs[0].Scenario!.HasPrograms
             ? FaultHost.OfKind(quiet.HasSynced ? "kv-store" : "service")[0]
             : host;
