@@ -58,3 +58,14 @@ update-results() {
     rm -r results/reports results/reference
     mv "$scratch/reports" "$scratch/reference" results
 }
+
+# Measures the given products, or all of them, and compares the model with every recorded measurement.
+# SIMLAB may name another executable than the release build.
+update-throughput-validation() {
+    local only=
+    [[ ${1:-} != --@(measure|simulate)-only ]] || { only=$1 && shift; }
+    [ "$only" = --simulate-only ] || PATH="$PATH:$conda_path" python3 -B tests/Throughput/measure.py "$@"
+    [ "$only" != --measure-only ] || return 0
+    [ -n "${SIMLAB:-}" ] || require src/Simulation.Cli
+    python3 -B tests/Throughput/report.py "${SIMLAB:-src/Simulation.Cli/bin/Release/net10.0/simlab}"
+}

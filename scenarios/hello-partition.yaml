@@ -31,7 +31,7 @@ topology:
 
 components:
   store:
-    kind: kv-store
+    kind: kv-store      # to limit its throughput, add cpu: {read: 140us, write: 260us, threads: 8}
     protocol: ${protocol}
 
 workload:

@@ -3,8 +3,8 @@ scenario: v1
 name: database-forget-ownership
 title: "Planted bug: a restarted server forgets that slots have moved to another shard"
 description: >
-  A shard is added, and later a server restarts with the initial shard map. This is harmless while its replicas are
-  followers. After a failover it leads a shard and serves slots that the shard has given away, so the linearizability
+  A shard is added, and later a server restarts with the initial shard map. The shards trust its routing
+  and serve slots that they have given away, so the linearizability
   check must fail. In valkey-io/valkey#2724, a source shard's new primary likewise claims a slot that has been
   migrated.
 tags: [negative, planted, sharding]

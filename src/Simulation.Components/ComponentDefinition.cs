@@ -2,6 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
 using Simulation.Components.Scrapes;
+using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Workloads;
@@ -219,6 +220,12 @@ public abstract class ComponentDefinition<TOptions>
     /// <inheritdoc cref="ComponentKind.AbilitiesOf"/>
     internal virtual StoreAbilities? Abilities(TOptions options) => null;
 
+    /// <inheritdoc cref="ComponentKind.ShardsOf"/>
+    internal virtual ShardRoster? Shards(TOptions options, IReadOnlyList<NodeSite> nodes) => null;
+
+    /// <inheritdoc cref="ComponentKind.ReshardingRefusalOf"/>
+    internal virtual FaultShortfall? ReshardingRefusal(TOptions options) => null;
+
     /// <inheritdoc cref="ComponentKind.IgnoredOptionsOf"/>
     internal virtual IEnumerable<IgnoredOption> IgnoredOptions(TOptions options) => [];
 
@@ -280,6 +287,8 @@ public abstract class ComponentDefinition<TOptions>
             EndpointsOf = own => own is TOptions typed ? EndpointOutlines(typed) : [],
             AbsentNamesOf = own => own is TOptions typed ? AbsentNames(typed) : [],
             AbilitiesOf = own => own is TOptions typed ? Abilities(typed) : null,
+            ShardsOf = (own, nodes) => own is TOptions typed ? Shards(typed, nodes) : null,
+            ReshardingRefusalOf = own => ReshardingRefusal(Typed(own)),
             IgnoredOptionsOf = own => IgnoredOptions(Typed(own)),
             OfferOf = (own, nodes) => Offer(Typed(own), nodes),
         };

@@ -2,6 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
 using Simulation.Components.Scrapes;
+using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Workloads;
@@ -143,6 +144,12 @@ public sealed partial record ComponentKind(
 
     /// <summary>Returns what a component can do with the given options, or null if its kind does not say.</summary>
     internal Func<object, StoreAbilities?> AbilitiesOf { get; init; } = _ => null;
+
+    /// <summary>Returns the initial shards, given the options and all servers. Null if they cannot change.</summary>
+    internal Func<object, IReadOnlyList<NodeSite>, ShardRoster?> ShardsOf { get; init; } = (_, _) => null;
+
+    /// <summary>Returns why the component's product cannot be resharded, or null if no reason is known.</summary>
+    internal Func<object, FaultShortfall?> ReshardingRefusalOf { get; init; } = _ => null;
 
     /// <summary>Returns the values that a component accepts but does not honour.</summary>
     internal Func<object, IEnumerable<IgnoredOption>> IgnoredOptionsOf { get; init; } = _ => [];
@@ -295,6 +302,9 @@ public sealed record ComponentDeployment(
 
     /// <summary>The names of the component's endpoints that forward client operations to a store.</summary>
     internal IReadOnlyList<string> EndpointsWithStore { get; init; } = [];
+
+    /// <summary>The changes of its shards that faults may request, in order. New nodes must exist beforehand.</summary>
+    internal IReadOnlyList<ShardCommand> PlannedChanges { get; init; } = [];
 
     /// <summary>The workloads that reach the component. Empty unless it models its storage engine.</summary>
     internal IReadOnlyList<TableLoad> TableLoads { get; init; } = [];

@@ -17,7 +17,7 @@ internal static class FaultTargets
                     .Where(process => !process.Node.IsClient)
                     .Except(component.Applications),
             ],
-            process => component.IsService ? component.ShouldBeRunning(process) : process.IsOccupied
+            process => (component.IsService || process.IsOccupied) && component.ShouldBeRunning(process)
         )
         {
             Applications = component.Applications,

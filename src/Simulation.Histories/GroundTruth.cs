@@ -74,6 +74,9 @@ public sealed class GroundTruth
     /// </summary>
     public Func<string, IReadOnlyList<int>>? HomesOf { get; set; }
 
+    /// <summary>Like <see cref="HomesOf"/> but never frozen. Null unless former owners keep their copies.</summary>
+    public Func<string, IReadOnlyList<int>>? CurrentOwnersOf { get; set; }
+
     /// <summary>Returns the name of the shard that owns a client's key. Null if the store has no shards.</summary>
     public Func<string, string>? ShardOf { get; set; }
 

@@ -143,6 +143,7 @@ public sealed record Operation
             is not (
                 $"{Functions.Aborted}: shard-unreachable"
                 or $"{Functions.Aborted}: shard-overloaded"
+                or $"{Functions.Aborted}: shard-moved"
                 or $"{Functions.Aborted}: no-eligible-replica"
             );
 

@@ -51,6 +51,9 @@ internal sealed class RealNode(string node, string region, StartedServer? server
     /// <summary>Whether simlab started the server.</summary>
     public bool IsStartedBySimlab => server is not null;
 
+    /// <summary>The CPU time of the server, which simlab must have started.</summary>
+    public TimeSpan CpuTime => server!.CpuTime;
+
     /// <summary>The port under which Sentinels know this node.</summary>
     public int AnnouncedPort => server?.Proxy?.Port ?? setting.Address.Port;
 

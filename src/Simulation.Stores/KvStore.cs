@@ -1,10 +1,12 @@
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
+using Simulation.Components.Sharding;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Stores.MultiLeader;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Stores.Products;
 using Simulation.Components.Stores.Protocols;
+using Simulation.Components.Stores.Quorum;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
@@ -25,12 +27,14 @@ public static class KvStore
         plan.AssertKnownProtocol();
         (StoreProtocol protocol, KvStoreOptions options) = (plan.Protocol, plan.Settings);
         Node[] nodes = ChooseNodes(deployment.World, plan);
-        foreach (Node node in nodes)
+        RingResharder? ring = RingPlan.Prepare(deployment, plan, nodes);
+        IReadOnlyList<Node> withSpares = ring?.Pool.Nodes ?? nodes;
+        foreach (Node node in withSpares)
         {
             options.Disk.ApplyTo(node.Device);
         }
 
-        var store = new StoreDeployment(deployment.World, deployment.Name, nodes, deployment.Truth)
+        var store = new StoreDeployment(deployment.World, deployment.Name, withSpares, deployment.Truth)
         {
             Placement = options.Placement,
             Changes = plan.Changes,
@@ -46,7 +50,7 @@ public static class KvStore
             };
         }
 
-        return new Component(
+        var component = new Component(
             deployment.Name,
             $"{protocol.Name} on {string.Join(" ", nodes.Select(node => node.Name))}",
             replicas,
@@ -61,6 +65,7 @@ public static class KvStore
                 ?? [],
             RepliesFromAnyReplica = protocol.RepliesFromAnyReplica,
         };
+        return ring?.Expose(component) ?? component;
     }
 
     /// <summary>Returns what <c>placement</c> applies to in a store.</summary>
@@ -159,6 +164,7 @@ internal sealed class KvStoreDefinition : ComponentDefinition<KvStoreOptions>
         [
             .. StoreProtocol
                 .All.SelectMany(protocol => protocol.Happenings)
+                .Concat(NodeResharder.Events)
                 .Distinct()
                 .Order(StringComparer.Ordinal),
         ];
@@ -181,7 +187,8 @@ internal sealed class KvStoreDefinition : ComponentDefinition<KvStoreOptions>
 
     internal override bool NeedsCaller => true;
 
-    public override IReadOnlyList<ComponentMetric> Metrics => CatchUpMeters.Descriptions;
+    public override IReadOnlyList<ComponentMetric> Metrics =>
+        [.. CatchUpMeters.Descriptions, .. RingResharder.Metrics];
 
     public override IReadOnlyList<Headline> Headlines =>
         [
@@ -223,11 +230,28 @@ internal sealed class KvStoreDefinition : ComponentDefinition<KvStoreOptions>
         KvStore.OfferOf(StorePlan.Resolve(options), nodes, nodes, shards: null);
 
     internal override IEnumerable<string> AbsentNames(KvStoreOptions options) =>
-        StorePlan.Resolve(options).AbsentNames;
+        StorePlan.Resolve(options).AbsentNames.Concat(IsRing(options) ? [] : NodeResharder.Events);
 
     internal override StoreAbilities? Abilities(KvStoreOptions options) =>
-        StorePlan.Resolve(options).Abilities;
+        StorePlan.Resolve(options).Abilities
+        | (IsRing(options) ? StoreAbilities.Resharding : StoreAbilities.None);
+
+    internal override ShardRoster? Shards(KvStoreOptions options, IReadOnlyList<NodeSite> nodes) =>
+        IsRing(options) ? RingPlan.RosterOf(options, nodes) : null;
+
+    internal override FaultShortfall? ReshardingRefusal(KvStoreOptions options) =>
+        options.Product?.Model?.Features.ReshardingRefusal
+        ?? (
+            options.Product?.Model?.Features.Moves is null
+                ? null
+                : new(
+                    "a kv-store is a single replica group",
+                    "add 'kind: database', which can start with one shard"
+                )
+        );
 
     internal override IEnumerable<IgnoredOption> IgnoredOptions(KvStoreOptions options) =>
         StorePlan.Resolve(options).FindIgnoredFactor();
+
+    private static bool IsRing(KvStoreOptions options) => RingPlan.IsRing(StorePlan.Resolve(options));
 }

@@ -7,6 +7,7 @@ using Simulation.Components.Stores.Failover;
 using Simulation.Components.Stores.FollowerReads;
 using Simulation.Components.Stores.MultiLeader;
 using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Components.Stores.Products;
 using Simulation.Components.Stores.Quorum;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Options;
@@ -22,6 +23,7 @@ public sealed partial record KvStoreOptions
         IProductOptions,
         IFencingOptions,
         IKeyStoreOptions,
+        ICpuOptions,
         IPrimaryBackupSettings,
         IConditionalOptions
 {
@@ -77,6 +79,9 @@ public sealed partial record KvStoreOptions
     [Option(IFencingOptions.Summary)]
     public bool Fencing { get; init; }
 
+    [Option(CpuOptions.Summary)]
+    public CpuOptions? Cpu { get; init; }
+
     [Option("The disk settings of the replica nodes.")]
     public DiskOptions Disk { get; init; } = new();
 
@@ -119,6 +124,10 @@ public sealed partial record KvStoreOptions
     internal ChosenProduct? Product { get; init; }
 
     /// <inheritdoc/>
+    CpuPlan? ICpuOptions.CpuPlan =>
+        Cpu is null ? null : new(Cpu, TypicalCpu.Of(Product?.Name ?? Failover), RunsOn);
+
+    /// <inheritdoc/>
     KeyRules IKeyStoreOptions.KeyRules => KeyRules.Of(Product);
 
     /// <inheritdoc/>
@@ -139,7 +148,8 @@ public sealed partial record KvStoreOptions
         StoreConditions.Of(StorePlan.Resolve(this));
 
     /// <inheritdoc/>
-    public IEnumerable<(string Key, string Message)> Validate() => StorePlan.Resolve(this).Validate();
+    public IEnumerable<(string Key, string Message)> Validate() =>
+        StorePlan.Resolve(this).Validate().Concat(CpuPlan.Validate(this));
 }
 
 /// <summary>Options for <c>staleness:</c>.</summary>

@@ -130,6 +130,9 @@ public sealed record StoreProtocol(
         KvStoreOptions options
     )
     {
+        stores = RingResharder.Of(deployment.World, deployment.Name) is { } ring
+            ? [ring.Pool.MemberNodes]
+            : stores;
         bool isRing = GroupsOf(stores[0], options).Skip(1).Any();
         var arbiter = Arbiter.Of(deployment.World, deployment.Name);
         PlacedReplicas.Record(

@@ -19,7 +19,7 @@ public sealed class CalibrationTests
             duration: 4s
             topology: {regions: {here: {nodes: [n1]}, there: {nodes: [n2]}}}
             components: {store: {kind: kv-store, protocol: primary-backup, runs-on: [n1]}}
-            workload: [{name: users, target: store, clients: {here: 1, there: 1}, rate: 50/s}]
+            workload: [{name: users, target: store, clients: {here: 1, there: 1}, rate: 50/s, mix: {write: 100%}}]
             real: {store: {speaks: postgres, nodes: {n1: {start: postgres}}}}
             """
         )[0];
@@ -36,6 +36,22 @@ public sealed class CalibrationTests
         Assert.Equal(["here", "there"], copy.Options.Topology.Links[1].Between);
         Assert.Contains("resumes-after:", calibrated.Text);
         Assert.Single(copy.Options.Real);
+    }
+
+    /// <summary>PostgreSQL works only in child processes, so its first process alone would show no CPU time.</summary>
+    [SlowFact]
+    public async Task Cpu_time_includes_child_processes()
+    {
+        Server.Program(RealLanguage.Postgres);
+        ScenarioCell cell = TestScenario.LoadFile("real/real-postgres.yaml")[0];
+        RealWishes options = new() { Guard = Server.GuardProcess };
+
+        Calibrated calibrated = await Calibrator.Run(cell, options, findsLimit: false, measuresCpu: true);
+
+        var store = (Components.Stores.KvStoreOptions)
+            TestScenario.Load(calibrated.Text!)[0].Components[0].Options;
+        Assert.True(store.Cpu!.Read > 3.Microseconds && store.Cpu.Write > store.Cpu.Read, calibrated.Text);
+        Assert.Equal(Environment.ProcessorCount, store.Cpu.Threads);
     }
 
     [Fact]

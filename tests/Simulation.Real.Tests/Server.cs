@@ -92,5 +92,14 @@ internal sealed class Server : IAsyncDisposable
 
     public static ProcessStartInfo GuardProcess() => new(SimlabProgram.Executable, ["guard"]);
 
+    public Task Kill() => _server.Kill();
+
+    /// <summary>Starts a killed server again, on its files and its port.</summary>
+    public async Task Restart()
+    {
+        await _server.Start();
+        await _server.AwaitListening();
+    }
+
     public ValueTask DisposeAsync() => _guard.DisposeAsync();
 }

@@ -184,6 +184,7 @@ public sealed class WriteFates(
 
     private bool IsOnSurvivor(Shown shown) =>
         shown.Write != Applied.Nothing
+        && truth.CurrentOwnersOf?.Invoke(shown.Key).Contains(shown.Replica) != false
         && (
             _survivingReplicas?.Contains(shown.Replica) != false
             || truth.SurvivingStorage.Contains(shown.Replica)

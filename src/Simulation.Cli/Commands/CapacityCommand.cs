@@ -10,8 +10,10 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
 using Simulation.Reports.Capacity;
+using Simulation.Reports.Documents;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Problems;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Commands;
 
@@ -21,12 +23,13 @@ internal sealed class CapacityCommand : Command
     private const string HelpText = """
         Find the highest load that each design of a scenario sustains, and name the bottleneck.
         All workloads are scaled together. A sustained load meets the scenario's SLOs, has at most 1% errors and
-        builds no backlog.
+        builds no backlog. With --load, say which designs carry that load instead.
 
         Examples:
           simlab capacity shop-in-two-clouds
           simlab capacity consistency-ladder --max-p99 100ms --html capacity.html
           simlab capacity shop-in-two-clouds --fault clouds-apart -o json
+          simlab capacity hot-shard --load 300/s --survive node --for 3s
         """;
 
     /// <summary>The usual number of runs in the search of one design, for the progress bar.</summary>
@@ -39,6 +42,25 @@ internal sealed class CapacityCommand : Command
             "Measure while this fault is active, after the failover. Takes the id of a fault in the scenario, or of "
             + "one that 'simlab survey' tries, such as store:slow. Default: no faults.",
         HelpName = "ID",
+    };
+    private readonly Option<double?> _load = CommonOptions.QuantityOption(
+        "--load",
+        "RATE",
+        "Say which designs carry this total load, such as 20000/s. The exit code is 0 if any does. Default: search "
+            + "for the highest load.",
+        "a rate above zero and up to 1000000/s, such as 20000/s",
+        text =>
+            QuantityText.TryRate(text, out Rate rate, out _) && rate.PerSecond is > 0 and <= 1_000_000
+                ? rate.PerSecond
+                : null
+    );
+    private readonly Option<string[]> _survive = new("--survive")
+    {
+        Description =
+            "With --load, also require that load while any one node, zone or region is down. Can be repeated. "
+            + "Default: no outage.",
+        HelpName = "DOMAIN",
+        DefaultValueFactory = _ => [],
     };
     private readonly Option<Ratio?> _errorsMax = PercentOption(
         "--max-errors",
@@ -87,9 +109,10 @@ internal sealed class CapacityCommand : Command
     {
         _shell = shell;
         _laboratory = laboratory;
+        _survive.AcceptOnly([.. Outage.Domains]);
         Add(_file.WithScenarioNames());
         Array.ForEach<Option>(
-            [_fault, _errorsMax, _abortsMax, _p99Max, _measured, _stall, .. _batch.All],
+            [_load, _survive, _fault, _errorsMax, _abortsMax, _p99Max, _measured, _stall, .. _batch.All],
             Add
         );
         Array.ForEach<Option>([_seed, _seeds.Option, .. _scenario.All, _quiet, .. _output.All], Add);
@@ -155,10 +178,31 @@ internal sealed class CapacityCommand : Command
             }
         );
         DerivedRuns runs = new(runner, _laboratory, source);
-        List<DesignSearch> searches =
-        [
-            .. designs.Zip(faults, (design, fault) => new DesignSearch(design, options, fault)),
-        ];
+        return options.Load is null
+            ? FindLimits(
+                parsed,
+                scenario.Name,
+                designs,
+                [.. designs.Zip(faults, (design, fault) => new DesignSearch(design, options, fault))],
+                runs
+            )
+            : TestLoad(
+                parsed,
+                scenario.Name,
+                designs,
+                [.. designs.Zip(faults, (design, fault) => new SizingSearch(design, options, fault))],
+                runs
+            );
+    }
+
+    private ExitCode FindLimits(
+        ParseResult parsed,
+        string name,
+        List<PlannedRun> designs,
+        List<DesignSearch> searches,
+        DerivedRuns runs
+    )
+    {
         int started = Search([.. searches], runs, 0);
         Search(
             [.. searches.Select(search => search.StartRecoverySearch()).OfType<ILoadSearch>()],
@@ -166,29 +210,66 @@ internal sealed class CapacityCommand : Command
             started
         );
         DeterminismLayer.Release();
+        bool showsSeed = _seeds.Read(parsed)?.Count > 1;
+        CapacityReport report = new(
+            name,
+            parsed.GetValue(_fault),
+            searches.ConvertAll(search => search.Result(runs.StopReason) with { ShowsSeed = showsSeed })
+        )
+        {
+            Command = CommandOf(parsed),
+            Assumptions = AssumptionsOf(designs),
+        };
         return Print(
             parsed,
-            new CapacityReport(
-                scenario.Name,
-                options.Fault,
-                searches.ConvertAll(search =>
-                    search.Result(runs.StopReason) with
-                    {
-                        ShowsSeed = seeds?.Count > 1,
-                    }
-                )
-            )
-            {
-                Command = CommandText.Without(parsed, [.. _output.Names, "--jobs", "--time-limit"]),
-                Assumptions =
-                [
-                    .. designs
-                        .SelectMany(design => Assumptions.OutcomesOf(design.Scenario!))
-                        .DistinctBy(one => (one.Id, one.Path, one.Reason)),
-                ],
-            }
+            report.Exit,
+            CapacityDocument.Of(report, showsPoints: !parsed.GetValue(_quiet)),
+            CapacityDocument.Tests(report),
+            exit => CapacityJson.Write(report, exit)
         );
     }
+
+    private ExitCode TestLoad(
+        ParseResult parsed,
+        string name,
+        List<PlannedRun> designs,
+        List<SizingSearch> searches,
+        DerivedRuns runs
+    )
+    {
+        Search([.. searches], runs, 0);
+        DeterminismLayer.Release();
+        CapacityOptions options = ReadOptions(parsed);
+        SizingReport report = new(
+            name,
+            options.Load!.Value,
+            searches.ConvertAll(search => search.Result(runs.StopReason))
+        )
+        {
+            P99Max = options.P99Max,
+            Survives = options.Survives,
+            Fault = options.Fault,
+            Command = CommandOf(parsed),
+            Assumptions = AssumptionsOf(designs),
+        };
+        return Print(
+            parsed,
+            report.Exit,
+            SizingDocument.Of(report),
+            SizingDocument.Tests(report),
+            exit => CapacityJson.Write(report, exit)
+        );
+    }
+
+    private string CommandOf(ParseResult parsed) =>
+        CommandText.Without(parsed, [.. _output.Names, "--jobs", "--time-limit"]);
+
+    private static AssumptionOutcome[] AssumptionsOf(List<PlannedRun> designs) =>
+        [
+            .. designs
+                .SelectMany(design => Assumptions.OutcomesOf(design.Scenario!))
+                .DistinctBy(one => (one.Id, one.Path, one.Reason)),
+        ];
 
     private ScenarioSource CreateSource(ParseResult parsed, string path) =>
         _scenario.SourceOf(parsed, path, new ScenarioInput(_shell)) with
@@ -199,6 +280,15 @@ internal sealed class CapacityCommand : Command
 
     private CapacityOptions ReadOptions(ParseResult parsed)
     {
+        if (parsed.GetValue(_load) is null)
+        {
+            IgnoredOptions.Reject(parsed, "needs --load", "--survive");
+        }
+        else
+        {
+            IgnoredOptions.Reject(parsed, "cannot be combined with --load", "--stall");
+        }
+
         if (parsed.GetValue(_stall) is { TotalSeconds: < 0 or > 3_600 } stall)
         {
             throw new CommandFailure(ExitCode.WrongCommand, $"--stall is from 0s to 1h, not {stall}");
@@ -218,6 +308,8 @@ internal sealed class CapacityCommand : Command
             {
                 AbortsMax = parsed.GetValue(_abortsMax),
                 Stall = parsed.GetValue(_stall),
+                Load = parsed.GetValue(_load),
+                Survives = [.. Outage.Domains.Intersect(parsed.GetValue(_survive)!, StringComparer.Ordinal)],
             };
     }
 
@@ -262,18 +354,21 @@ internal sealed class CapacityCommand : Command
         return started;
     }
 
-    private ExitCode Print(ParseResult parsed, CapacityReport report)
+    private ExitCode Print(
+        ParseResult parsed,
+        ExitCode verdict,
+        Document document,
+        TestReport tests,
+        Func<ExitCode, string> json
+    )
     {
-        ExitCode exit = _shell.IsInterrupted ? ExitCode.Interrupted : report.Exit;
+        ExitCode exit = _shell.IsInterrupted ? ExitCode.Interrupted : verdict;
         _output
             .Read(parsed, _shell)
             .Print(
-                new CommandReport(
-                    CapacityDocument.Of(report, showsPoints: !parsed.GetValue(_quiet)),
-                    () => CapacityJson.Write(report, exit)
-                )
+                new CommandReport(document, () => json(exit))
                 {
-                    Tests = CapacityDocument.Tests(report),
+                    Tests = tests,
                     IsPartial = _shell.Stop.IsStopped,
                 }
             );

@@ -56,7 +56,7 @@ internal sealed class ImportCommand : Command
             "Read facts from this file. Default: NAME.facts.yaml, which is created if it is missing.",
         HelpName = "FILE",
     };
-    private readonly Option<double?> _sampled = QuantityOption(
+    private readonly Option<double?> _sampled = CommonOptions.QuantityOption(
         "--sampled",
         "PERCENT",
         "The percentage of requests that were traced. Default: what the traces record, or else 100%.",
@@ -66,7 +66,7 @@ internal sealed class ImportCommand : Command
                 ? ratio.Value
                 : null
     );
-    private readonly Option<double?> _rate = QuantityOption(
+    private readonly Option<double?> _rate = CommonOptions.QuantityOption(
         "--rate",
         "RATE",
         "The total request rate, such as 200/s. Required for under 30 traces. Default: the traced rate, "
@@ -176,29 +176,6 @@ internal sealed class ImportCommand : Command
 
     private static Option<string[]> ListOption(string name, string placeholder, string description) =>
         new(name) { Description = description, HelpName = placeholder };
-
-    private static Option<double?> QuantityOption(
-        string name,
-        string placeholder,
-        string description,
-        string expected,
-        Func<string, double?> parse
-    ) =>
-        new(name)
-        {
-            Description = description,
-            HelpName = placeholder,
-            CustomParser = result =>
-            {
-                double? value = parse(result.Tokens[0].Value);
-                if (value is null)
-                {
-                    result.AddError($"{name} takes {expected}, not '{result.Tokens[0].Value}'");
-                }
-
-                return value;
-            },
-        };
 
     private int RunAspire(ParseResult parsed, Shell shell, ILaboratory laboratory)
     {

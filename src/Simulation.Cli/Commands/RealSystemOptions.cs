@@ -28,12 +28,9 @@ internal sealed class RealSystemOptions
         "Skip and report the faults that cannot be injected into a real system."
     );
 
-    public void AddTo(Command command)
-    {
-        command.Add(_realSystemFile);
-        command.Add(_allowedHosts);
-        command.Add(_skipImpossible);
-    }
+    public Option[] All => [_realSystemFile, _allowedHosts, _skipImpossible];
+
+    public void AddTo(Command command) => Array.ForEach(All, command.Add);
 
     /// <summary>Prepares a source for real systems, with the <c>real</c> section from <c>--on</c> if given.</summary>
     public ScenarioSource ApplyTo(ScenarioSource source, ParseResult parsed) =>

@@ -153,4 +153,28 @@ internal static class CommonOptions
                 return null;
             },
         };
+
+    /// <summary>Creates an option whose parser returns null for a value that is not as expected.</summary>
+    public static Option<double?> QuantityOption(
+        string name,
+        string placeholder,
+        string description,
+        string expected,
+        Func<string, double?> parse
+    ) =>
+        new(name)
+        {
+            Description = description,
+            HelpName = placeholder,
+            CustomParser = result =>
+            {
+                double? value = parse(result.Tokens[0].Value);
+                if (value is null)
+                {
+                    result.AddError($"{name} takes {expected}, not '{result.Tokens[0].Value}'");
+                }
+
+                return value;
+            },
+        };
 }

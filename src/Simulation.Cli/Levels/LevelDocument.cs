@@ -22,21 +22,28 @@ internal static class LevelDocument
         $"For the costs, each location sends {LevelCost.RatePerSite} operations/s for {LevelCost.Seconds} s to "
             + $"{LevelCost.KeyCount} keys with 1 KiB values, half of them reads. A disk sync takes 1 ms. Raft has "
             + "etcd's timers and sends each write at once. Traffic includes heartbeats and repairs.",
-        "For capacity, a node handles one message at a time and takes 1 ms for it, whatever its size. For a "
-            + "processor ten times faster, multiply by about ten. Raft batches, and every node has four clients. "
-            + "A shard has 1,000 keys, and a transaction has one to three steps.",
-        $"A rate is sustained if at most {ThroughputSearch.QueueMax} messages wait at any node or link near the end of "
+        "For capacity, the store has the setting 'cpu'. A replica pays 30% of an operation's cost to receive it and "
+            + "10% to send it. The costs are about 15 times PostgreSQL's, so compare the ratios. Raft batches, and "
+            + "every node has four clients. A shard has 1,000 keys, and a transaction has one to three steps.",
+        "Each further column differs from '95% reads' in one setting, and each shard adds its own nodes. With one "
+            + "replica down, the last replica is lost before the load starts, and the others share the clients "
+            + "evenly. Writes that need all replicas then fail at any load.",
+        $"A rate is sustained if at most {ThroughputSearch.QueueMax} jobs wait at any node or link near the end of "
             + $"the run, 99% of the operations get a reply, and p99 latency is at most {ThroughputSearch.LatencyMax}. "
             + "The rates that are tried are 4.4% apart.",
         "A replica has one read index request in flight, as in etcd, so a linearizable read may first wait for the "
-            + "previous request. Only messages cost CPU time, which favors these reads: etcd publishes 76% of the "
+            + "previous request. That request costs no CPU time, which favors these reads: etcd publishes 76% of the "
             + "local read rate for them. 'simlab validate-real real-etcd-reads' measures that ratio.",
         "A quorum store's clients do not know where a key is, so with shards its coordinators forward more requests. "
             + "The clients of the other consistency levels go directly to the key's shard.",
+        "Across shards, strict-serializable, serializable and repeatable-read also prepare the shards that a "
+            + "transaction only read. A prepare record is assumed to cost a"
+            + " write, so a second shard gains them nothing.",
         "Lost writes include concurrent overwrites, which need no fault ('simlab explain lost-writes').",
         "Costs are means over the seeds, and capacities are medians with the largest deviation of any seed. Values "
             + "within 5% count as tied. costs.csv and capacity.csv have each seed's values. points.csv has the first "
-            + "seed's runs without shards, including one at half load in which three replicas fail in turn.",
+            + "seed's runs without shards, including one at half load in which three replicas fail in turn. "
+            + "bottlenecks.csv adds the runs with a replica down, the scaling, the formulas and the bottlenecks.",
     ];
 
     /// <summary>Returns the report.</summary>
@@ -60,6 +67,8 @@ internal static class LevelDocument
                 .. results
                     .GroupBy(result => result.Setup.Level.Family, StringComparer.Ordinal)
                     .Select(Capacity),
+                CapacityTables.Scaling(results),
+                CapacityTables.Check(results),
                 new Section("Method", [BulletList.Of(Method), .. ByTopology(results).Select(Links)])
                 {
                     In = Formats.Files,
@@ -118,14 +127,12 @@ internal static class LevelDocument
         new(
             $"Capacity of each {family.Key} level",
             [
-                new Paragraph("Sustained operations per second, if a node takes 1 ms per message."),
-                family.All(result => result.Capacities.All(one => one.Setup.IsUsual))
-                    ? null
-                    : new Paragraph(
-                        "Each column differs from the first in one setting, and each shard adds its own nodes. With "
-                            + "100% reads, all levels that read locally tie, because a read is then a single message."
-                    ),
-                .. ByTopology(family).SelectMany(CapacityTable),
+                new Paragraph(
+                    "Sustained operations per second, if each node has one core, a read takes "
+                        + $"{CapacityFormula.ReadMilliseconds} ms of it "
+                        + $"and a write {CapacityFormula.WriteMilliseconds} ms."
+                ),
+                .. ByTopology(family).SelectMany(CapacityTables.Of),
                 LevelFiles.ChartedCurves(family).Length == 0
                     ? null
                     : new ImageFile(
@@ -134,58 +141,6 @@ internal static class LevelDocument
                     ),
             ]
         );
-
-    private static Block[] CapacityTable(LevelResult[] rows)
-    {
-        string[] headings =
-        [
-            .. rows.SelectMany(row => row.Capacities).Select(HeadingOf).Distinct(StringComparer.Ordinal),
-        ];
-        static int[] Rates(LevelResult row, string heading) =>
-            [.. row.Capacities.Where(one => HeadingOf(one) == heading).Select(one => one.Rate).Order()];
-        return
-        [
-            new Caption(rows[0].Setup.Topology.Name + ":"),
-            new ReportTable([
-                Names(rows),
-                .. headings.Select(heading =>
-                    Column.Numbers(heading, rows, row => Format(Rates(row, heading)))
-                ),
-            ]),
-            BulletList.Of(
-                LevelTies.Explain(
-                    rows,
-                    "capacity at " + headings[0],
-                    row => [Median(Rates(row, headings[0]))]
-                )
-            ),
-        ];
-    }
-
-    private static string HeadingOf(LevelCapacity capacity) =>
-        capacity.Setup switch
-        {
-            { Shards: > 1 and int shards } => $"{shards} shards",
-            var setup when setup.Replicas != new LevelSetup(setup.Topology, setup.Level).Replicas =>
-                $"{setup.Replicas} replicas",
-            var setup => $"{setup.ReadPercent}% reads",
-        };
-
-    private static int Median(int[] sorted) => sorted[(sorted.Length - 1) / 2];
-
-    private static string Format(int[] sorted)
-    {
-        if (sorted.Length == 0)
-        {
-            return Figures.Nothing;
-        }
-
-        int median = Median(sorted);
-        int deviation = sorted.Max(rate => Math.Abs(rate - median));
-        return median == 0
-            ? $"under {ThroughputSearch.RateMin}"
-            : Figures.Count(median) + (deviation == 0 ? "" : $" ±{100 * deviation / median}%");
-    }
 
     private static Details Links(LevelResult[] rows) =>
         new(

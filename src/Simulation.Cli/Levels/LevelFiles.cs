@@ -10,7 +10,8 @@ internal static class LevelFiles
     /// <summary>Writes all files to a folder.</summary>
     public static void Write(string folder, string page, IReadOnlyList<LevelResult> results)
     {
-        LevelCapacity[] capacities = [.. results.SelectMany(result => result.Capacities)];
+        LevelCapacity[] all = [.. results.SelectMany(result => result.Capacities)];
+        LevelCapacity[] capacities = [.. all.Where(one => one.Setup.IsHealthyLevel)];
         IEnumerable<LevelCapacity> firstSeed = capacities.DistinctBy(one => one.Setup);
         AtomicFiles.WriteInto(
             folder,
@@ -23,6 +24,7 @@ internal static class LevelFiles
                     ])
                 ),
                 ("capacity.csv", CapacityCsv(capacities)),
+                ("bottlenecks.csv", BottleneckCsv(all)),
                 ("costs.csv", CostCsv(results.SelectMany(result => result.Costs))),
                 ("README.md", page),
             ]
@@ -54,6 +56,16 @@ internal static class LevelFiles
         + string.Concat(
             capacities.Select(one =>
                 $"{KeyOf(one.Setup)},{one.Setup.ReadPercent},{one.Setup.Shards},{one.Seed},{one.Rate}\n"
+            )
+        );
+
+    private static string BottleneckCsv(IEnumerable<LevelCapacity> capacities) =>
+        "family,model,regions,replicas,read_percent,shards,replicas_down,scaling_workload,seed,sustained_per_second,"
+        + "formula_per_second,bottleneck\n"
+        + string.Concat(
+            capacities.Select(one =>
+                $"{KeyOf(one.Setup)},{one.Setup.ReadPercent},{one.Setup.Shards},{(one.Setup.HasReplicaDown ? 1 : 0)},"
+                + $"{ShardScaling.NameOf(one.Setup.Pattern)},{one.Seed},{one.Rate},{one.Calculated},{one.Bottleneck}\n"
             )
         );
 

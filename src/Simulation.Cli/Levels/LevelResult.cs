@@ -20,9 +20,15 @@ internal sealed record LevelResult(
             ? []
             : [.. runners.Select(runner => LevelCost.Measure(usual, runner))];
         List<LevelCapacity> capacities = [];
-        foreach (LevelSetup setup in hasVariants ? VariantsOf(usual).Prepend(usual) : [usual])
+        IEnumerable<LevelSetup> variants = hasVariants
+            ? VariantsOf(usual).Concat(ShardScaling.VariantsOf(usual))
+            : [];
+        foreach (LevelSetup setup in variants.Prepend(usual with { HasReplicaDown = true }).Prepend(usual))
         {
-            int? estimate = capacities.FirstOrDefault()?.Rate * setup.Shards;
+            // The search goes both ways from the estimate, so a wrong formula only costs time.
+            int? estimate = setup.IsUsual
+                ? null
+                : (int?)CapacityFormula.RateOf(setup) ?? (capacities[0].Rate * setup.Shards);
             foreach (LevelRunner runner in runners)
             {
                 capacities.Add(

@@ -24,6 +24,18 @@ internal sealed record LevelSetup(LevelTopology Topology, Level Level)
     /// <summary>The number of shards. Each adds as many nodes as it has replicas.</summary>
     public int Shards { get; init; } = 1;
 
+    /// <summary>Whether the last replica is down throughout. Its node then has no clients.</summary>
+    public bool HasReplicaDown { get; init; }
+
+    /// <summary>The workload of a scaling measurement, or null for the level's own workload.</summary>
+    public KeyPattern? Pattern { get; init; }
+
+    /// <summary>Whether the level's own workload runs on all replicas.</summary>
+    public bool IsHealthyLevel => !HasReplicaDown && Pattern is null;
+
+    /// <summary>The name of the node that is down, or null.</summary>
+    public string? LostNode => HasReplicaDown ? NodeName(Replicas - 1) : null;
+
     /// <summary>Whether the replicas, the reads and the shards have their default values.</summary>
     public bool IsUsual => this == new LevelSetup(Topology, Level);
 
@@ -47,7 +59,7 @@ internal sealed record LevelSetup(LevelTopology Topology, Level Level)
                   store: { {{StoreKeys()}} }
                 workload:
                   - { name: load, target: store, starts: {{StartSecond}}s, rate: {{rate}}/s, timeout: 3s,
-                      clients: {{ClientsIn(Topology.Hosts, site => ClientsPerNode * NodesAt(site).Count())}},
+                      clients: {{ClientsIn(Topology.Hosts.Where(site => ClientsAt(site) > 0), ClientsAt)}},
                       keys: {count: {{1000 * Shards}} }, mix: {read: {{ReadPercent}}%, write: {{100
                     - ReadPercent}}%},
                       {{kind}}, {{Requests}} }
@@ -70,6 +82,8 @@ internal sealed record LevelSetup(LevelTopology Topology, Level Level)
         Topology.RegionCount == 1
             ? Level.Requests?.Replace("local-", "", StringComparison.Ordinal)
             : Level.Requests;
+
+    private int ClientsAt(Site site) => ClientsPerNode * NodesAt(site).Count(node => node != LostNode);
 
     private IEnumerable<string> NodesAt(Site site) =>
         Enumerable

@@ -26,8 +26,9 @@ internal static class LevelTies
             "A read takes the same round trips whether the client or its replica contacts the leader."
         ),
         (
-            ["leader-reads", "quorum"],
-            "A read costs one message at a single leader, or three messages that three replicas share."
+            ["linearizable", "sequential", "bounded-staleness", "consistent-prefix"],
+            "The same replicas serve the reads, and a read index costs no CPU time in the model. On real etcd, "
+                + "linearizable reads reach 76% to 90% of the rate of local reads."
         ),
         (["quorum", "local-quorum"], "In one region, the local majority is the majority."),
         (
@@ -46,8 +47,8 @@ internal static class LevelTies
                 "read-one-write-all",
                 "read-one-write-one",
             ],
-            "Most operations are reads, which cost one replica about one message. Under load, many reads share a "
-                + "read index, and many writes share a batch."
+            "A read costs CPU time on one replica, and every replica applies every write. Waiting for more "
+                + "acknowledgements takes time, but no CPU."
         ),
         (
             ["strict-serializable", "repeatable-read"],
@@ -55,8 +56,9 @@ internal static class LevelTies
         ),
         (
             [.. Database.IsolationNames],
-            "Each step of a transaction is a request to the shard's leader at every level. Conflicts are rare on "
-                + "this many keys, so these requests decide the capacity."
+            "Each step of a transaction costs the shard's leader the same at every level. Locks and validation cost "
+                + "no CPU time in the model, and conflicts are rare on this many keys, "
+                + "so the steps decide the capacity."
         ),
     ];
 

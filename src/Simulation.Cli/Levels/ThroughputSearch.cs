@@ -1,3 +1,5 @@
+using Simulation.Cli.Capacity;
+using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Throughput;
 using Simulation.Scenarios.Running;
@@ -6,10 +8,14 @@ using Simulation.Scenarios.Yaml;
 namespace Simulation.Cli.Levels;
 
 /// <summary>The capacity of a setup with one seed.</summary>
-internal sealed record LevelCapacity(LevelSetup Setup, ulong Seed, ThroughputCurve Curve)
+/// <param name="Bottleneck">What limits the lowest rate that is not sustained, in a few words.</param>
+internal sealed record LevelCapacity(LevelSetup Setup, ulong Seed, ThroughputCurve Curve, string Bottleneck)
 {
     /// <summary>The highest sustained rate, or 0 if even the lowest rate is not sustained.</summary>
     public int Rate => Curve.Best?.Asked ?? 0;
+
+    /// <summary>The rate that the setup's formula gives, or null if it has none.</summary>
+    public int? Calculated => CapacityFormula.RateOf(Setup) is { } rate ? (int)Math.Round(rate) : null;
 }
 
 /// <summary>
@@ -25,7 +31,11 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
     private const int StepsPerDoubling = 16;
     private const double AvailabilityMin = 0.99;
 
+    /// <summary>The utilization of the least busy replica from which all count as saturated.</summary>
+    private const double EvenUtilization = 0.85;
+
     private readonly SortedDictionary<int, ThroughputPoint> _pointByStep = [];
+    private readonly Dictionary<int, string> _bottleneckByStep = [];
 
     public static SimDuration LatencyMax => 2.Seconds;
 
@@ -34,7 +44,8 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
     /// <param name="addsFaults">Whether to also measure half of the capacity under faults.</param>
     public LevelCapacity Measure(int? estimate, bool addsFaults)
     {
-        int step = 0;
+        // Below 100/s, a short run has too few operations for a p99. Transactions saturate too early to skip that.
+        int step = estimate is null && !setup.Level.IsIsolation ? 2 * StepsPerDoubling : 0;
         while (RateAt(step + 1) <= estimate)
         {
             step++;
@@ -69,7 +80,8 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
                 [.. _pointByStep.Values],
                 best,
                 best is not null && addsFaults ? MeasureUnderFaults(best.Asked / 2) : null
-            )
+            ),
+            _bottleneckByStep[low + 1]
         );
     }
 
@@ -81,9 +93,28 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
         int rate = RateAt(step);
         RunResult run = runner.Run(CreateScenario(rate, setup.Level.IsIsolation ? 4 : 2), measuresLoad: true);
         ThroughputPoint point = _pointByStep[step] = PointOf(rate, run);
+        _bottleneckByStep[step] = BottleneckOf(run, point);
         return point.Availability >= AvailabilityMin
             && point.LatencyP99 <= LatencyMax
             && run.Load!.Resources.All(resource => resource.Queue.Last <= QueueMax);
+    }
+
+    private static string BottleneckOf(RunResult run, ThroughputPoint point)
+    {
+        if (BottleneckFinder.Find(run.Load!)?.Resource is not { } resource)
+        {
+            return point.Availability < AvailabilityMin ? "failed operations" : "the latency limit";
+        }
+
+        bool leads = run.Happened.Any(one =>
+            one.Name == RaftStore.LeaderElected
+            && one.Process.EndsWith($"@{resource.Location}", StringComparison.Ordinal)
+        );
+        return !LoadBracket.IsStoreCpu(resource) ? resource.Kind
+            : leads ? "a leader's CPU"
+            : run.Load!.Resources.Where(LoadBracket.IsStoreCpu).All(one => one.Utilization >= EvenUtilization)
+                ? "every replica's CPU"
+            : "the busiest replica's CPU";
     }
 
     /// <summary>Three replicas in turn crash or are cut off, so that the leader is affected too.</summary>
@@ -100,21 +131,40 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
 
     private ScenarioDocument CreateScenario(int rate, int seconds)
     {
-        ScenarioDocument scenario = setup.CreateScenario(rate, seconds).With("topology.message-cost", "1ms");
+        ScenarioDocument scenario = setup
+            .CreateScenario(rate, seconds)
+            .With(
+                "components.store.cpu",
+                $"{{read: {CapacityFormula.ReadMilliseconds}ms, write: {CapacityFormula.WriteMilliseconds}ms}}"
+            );
+        scenario = setup.Topology.Hosts.Aggregate(
+            scenario,
+            (sized, site) => sized.With($"topology.regions.{site.Name}.cores", "1")
+        );
+        if (setup.LostNode is { } lost)
+        {
+            // The node refuses connections, so that no client has to find the loss through a timeout.
+            scenario = scenario.With(
+                "faults",
+                $"[{{id: down, at: 1ms, inject: crash, service: store, nodes: [{lost}]}}]"
+            );
+        }
+
+        scenario = setup.Pattern is null ? scenario : ShardScaling.Apply(scenario, setup, rate);
         return setup.Level.UsesRaft ? scenario.With("components.store.raft.batching", "true") : scenario;
     }
 
     private static ThroughputPoint PointOf(int rate, RunResult run)
     {
-        WorkloadLoad load = run.Load!.Workloads[0];
+        IReadOnlyList<WorkloadLoad> loads = run.Load!.Workloads;
         double PerOperation(string metric) =>
-            run.Metrics.First(one => one.Name == metric).Value / load.Requests;
+            run.Metrics.First(one => one.Name == metric).Value / loads.Sum(load => load.Requests);
         return new ThroughputPoint(
             rate,
-            (load.Requests - load.Errors - load.Aborted) / run.Load.Length.TotalSeconds,
-            1 - load.ErrorRate,
-            load.P50,
-            load.P99,
+            loads.Sum(load => load.Requests - load.Errors - load.Aborted) / run.Load.Length.TotalSeconds,
+            1 - loads.Max(load => load.ErrorRate),
+            loads.Max(load => load.P50),
+            loads.Max(load => load.P99),
             PerOperation("network.sent"),
             PerOperation("network.sent-bytes")
         );

@@ -78,7 +78,12 @@ internal sealed class ReplicaSelector(CallContext callContext, int number, Proce
         }
 
         ReplicaChoice group = GroupOf(call);
-        group.ForgetLeader(call.IsRead, source);
+        call.HasLeftGroup |= hint?.Cause == RedirectCause.KeyMoved;
+        if (!call.HasLeftGroup)
+        {
+            group.ForgetLeader(call.IsRead, source);
+        }
+
         switch (hint?.Cause ?? RedirectCause.NotLeader)
         {
             case RedirectCause.NotLeader:
@@ -100,7 +105,10 @@ internal sealed class ReplicaSelector(CallContext callContext, int number, Proce
     public void OnServed(RoutedCall call, ProcessRef replica)
     {
         callContext.Hosts.OnServed(replica, call.IsRead);
-        GroupOf(call).OnServed(call.IsRead, replica, call.NeedsLeader);
+        if (!call.HasLeftGroup)
+        {
+            GroupOf(call).OnServed(call.IsRead, replica, call.NeedsLeader);
+        }
     }
 
     /// <summary>Records that the latest attempt of a call timed out.</summary>
@@ -125,7 +133,7 @@ internal sealed class ReplicaSelector(CallContext callContext, int number, Proce
 
     private void Begin(RoutedCall call)
     {
-        call.NeedsLeader = false;
+        call.NeedsLeader = call.HasLeftGroup = false;
         call.Shard = _shards is { Directory.IsCachedByClients: true } ? ShardOf(call) : null;
     }
 

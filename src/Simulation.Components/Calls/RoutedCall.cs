@@ -24,6 +24,9 @@ internal abstract class RoutedCall : OpenCall<ProcessRef>
     /// <summary>Whether a replica has redirected the call because it needs the leader.</summary>
     public bool NeedsLeader { get; set; }
 
+    /// <summary>Whether the call has followed its key to a replica outside its group.</summary>
+    public bool HasLeftGroup { get; set; }
+
     /// <summary>
     /// The random number that picked the replica of the latest attempt, if each attempt opens a new connection to a
     /// virtual address. Null if the client chooses the replica.

@@ -34,6 +34,13 @@ public sealed record PlacementOptions : IValidatedOptions
     )]
     public FailureDomain? Across { get; init; }
 
+    /// <summary>Whether spread groups also avoid each other's nodes, because their CPUs are limited.</summary>
+    internal bool SeparatesGroups
+    {
+        get => field && Rule == PlacementRule.Spread;
+        init;
+    }
+
     /// <inheritdoc/>
     public IEnumerable<(string Key, string Message)> Validate()
     {

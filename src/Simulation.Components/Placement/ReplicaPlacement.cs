@@ -18,6 +18,7 @@ internal sealed class ReplicaPlacement
     private readonly int _nodeCount;
     private readonly DomainCounts _emptyCounts;
     private readonly bool _isInOrder;
+    private readonly bool _separatesGroups;
 
     /// <summary>The levels at which a group is spread, most important first.</summary>
     private readonly FailureDomain[] _levels;
@@ -26,6 +27,7 @@ internal sealed class ReplicaPlacement
     public ReplicaPlacement(IReadOnlyList<Node> nodes, PlacementOptions options)
     {
         _nodeCount = nodes.Count;
+        _separatesGroups = options.SeparatesGroups;
         _emptyCounts = DomainCounts.Of(nodes);
         _isInOrder = options.Rule == PlacementRule.InOrder || _emptyCounts.IsSingleZone;
         _levels = [.. FailureDomains.Shared.OrderBy(level => level == options.Across ? 0 : 1)];
@@ -114,7 +116,7 @@ internal sealed class ReplicaPlacement
         [
             .. Enumerable.Range(placed.Count, groups).Select(group => RotatedNodes(group, count)),
         ];
-        if (_isInOrder)
+        if (_isInOrder && !_separatesGroups)
         {
             return inOrder;
         }
@@ -133,7 +135,7 @@ internal sealed class ReplicaPlacement
             [.. CountColocatedPairs(inOrder), .. new Load(_emptyCounts, [.. placed, .. inOrder]).Imbalance()],
             [.. CountColocatedPairs(spread), .. load.Imbalance()]
         );
-        return isAsGood ? inOrder : spread;
+        return isAsGood && !_separatesGroups ? inOrder : spread;
     }
 
     /// <summary>Returns the candidate that best extends a group, or -1 if there is no candidate.</summary>

@@ -61,13 +61,7 @@ internal sealed record ComponentRun
 /// <summary>What a workload asked of a component.</summary>
 /// <param name="ReadLevel">Its own consistency level for reads, or null.</param>
 /// <param name="WriteAck">Its own acknowledgement level for writes, or null.</param>
-/// <param name="CountPreloadedBytes">Returns the size of the preloaded values that it never overwrote.</param>
-internal sealed record WorkloadRun(
-    string? ReadLevel,
-    string? WriteAck,
-    bool HasWrites,
-    Func<double> CountPreloadedBytes
-);
+internal sealed record WorkloadRun(string? ReadLevel, string? WriteAck, bool HasWrites);
 
 /// <summary>A period in which a replica was down or paused.</summary>
 /// <param name="End">When it ran again, or null if it did not.</param>

@@ -25,6 +25,14 @@ internal sealed record ProductFeatures(string Source)
     /// <summary>Whether a consumer's position is kept apart from the log, so that a failover can lose it.</summary>
     public bool HasReplicationSlots { get; init; }
 
+    /// <summary>How the product moves keys between shards, or null if it has no rules of its own.</summary>
+    public MoveRules? Moves { get; init; }
+
+    /// <summary>Why an operator cannot reshard the product, and what to do instead, or null.</summary>
+    public FaultShortfall? ReshardingRefusal { get; init; }
+
+    public ManagedSplits Splits { get; init; }
+
     /// <summary>The abilities that the product's protocol may have, but the product does not.</summary>
     public StoreAbilities Missing =>
         (ChangeLog.IsPresent ? StoreAbilities.None : StoreAbilities.ChangeCapture)
@@ -39,6 +47,15 @@ internal sealed record ProductFeatures(string Source)
             ("change-log", ChangeLog),
             ("storage", Storage),
         ];
+}
+
+/// <summary>What makes a managed service split a partition.</summary>
+internal enum ManagedSplits
+{
+    /// <summary>The product is not such a service.</summary>
+    None,
+    Size,
+    SizeAndLoad,
 }
 
 /// <summary>Whether a product has a feature, and whether it is modelled.</summary>

@@ -27,6 +27,9 @@ internal sealed record ProductModel(string Name, string Title, string Summary)
     /// <summary>Whether the product's <c>database</c> is one group on the same nodes as its kv-store.</summary>
     public bool IsOneGroup { get; init; }
 
+    /// <summary>The provider's throughput limit for one partition in words, or null if it has none.</summary>
+    public string? PartitionLimit { get; init; }
+
     /// <summary>How the product runs operations on single keys.</summary>
     public KeyRules KeyRules { get; init; } = new();
 

@@ -181,7 +181,7 @@ public sealed class WorkStation<TJob>(
 
         if (Cpu is null)
         {
-            node.Processor?.End(timer);
+            node.EndWork(timer);
         }
         else
         {
@@ -241,13 +241,9 @@ public sealed class WorkStation<TJob>(
         {
             Cpu.Begin(worker.Timer, worker.UncontendedTime);
         }
-        else if (node.Processor is { } shared)
-        {
-            shared.Begin(worker.Timer, worker.UncontendedTime);
-        }
         else
         {
-            worker.Timer.Set(worker.UncontendedTime);
+            node.BeginWork(worker.Timer, worker.UncontendedTime);
         }
     }
 

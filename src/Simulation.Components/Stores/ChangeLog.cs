@@ -25,6 +25,9 @@ internal interface IChangeSource
 
     /// <summary>Each key with its latest value and the operation that wrote it.</summary>
     IEnumerable<(string Key, Value Value, int Operation)> Rows { get; }
+
+    /// <summary>The moves that the shard has taken part in.</summary>
+    ShardFences Fences { get; }
 }
 
 /// <summary>
@@ -36,6 +39,7 @@ internal sealed class ChangeLog(ChangeRetention retention)
     /// <summary>The retained changes, after some older ones that are removed in batches.</summary>
     private readonly List<Change> _changes = [];
     private long _indexedEnd;
+    private ChangeOrigin? _origin;
 
     public ChangeRetention Retention => retention;
 
@@ -50,6 +54,9 @@ internal sealed class ChangeLog(ChangeRetention retention)
 
     /// <summary>The <see cref="Change.Record"/> of new changes. Only a log that can roll back sets it.</summary>
     public long CurrentRecord { get; set; }
+
+    /// <summary>What the next owner of a key must follow.</summary>
+    public (ChangeOrigin? Origin, long End) Tail => (_origin, EndPosition);
 
     private long FirstRetained => Math.Min(FirstPosition, IndexedEnd);
 
@@ -69,6 +76,7 @@ internal sealed class ChangeLog(ChangeRetention retention)
                 Replaced = before.Operation,
                 Version = version,
                 Record = CurrentRecord,
+                Origin = _origin,
             }
         );
         int obsolete = OffsetOf(FirstRetained);
@@ -76,6 +84,21 @@ internal sealed class ChangeLog(ChangeRetention retention)
         {
             _changes.RemoveRange(0, obsolete);
         }
+    }
+
+    /// <summary>Orders later changes after those of an import's source. The import itself is no change.</summary>
+    public void Apply(MoveStep step)
+    {
+        if (step is not { Action: MoveAction.Import, Rows: { Changes: var (source, end) } rows })
+        {
+            return;
+        }
+
+        (int Shard, long End)[] ends = [(rows.Shard, end), .. source?.Ends ?? [], .. _origin?.Ends ?? []];
+        _origin = new(
+            Math.Max(_origin?.Generation ?? 0, (source?.Generation ?? 0) + 1),
+            [.. ends.OrderDescending().DistinctBy(one => one.Shard)]
+        );
     }
 
     /// <summary>Records that the index has all changes before a number.</summary>
@@ -94,12 +117,20 @@ internal sealed class ChangeLog(ChangeRetention retention)
     {
         long end = visibleEnd ?? EndPosition;
         bool isSnapshot = request.From < FirstPosition;
+        if (isSnapshot && source.Fences.IsUndecided)
+        {
+            return request.Decline();
+        }
+
         Change[] changes = isSnapshot
             ? RowsAt(end, source)
             : ReadFrom(request.From, (int)Math.Clamp(end - request.From, 0, request.Limit));
         long next = isSnapshot ? end : request.From + changes.Length;
         Change[] sent = Array.ConvertAll(changes, change => change with { Before = Value.Nil });
-        return new ChangesReply(request.Call, sent, next, EndPosition, isSnapshot);
+        return new ChangesReply(request.Call, sent, next, EndPosition, isSnapshot)
+        {
+            HasMoves = !ReferenceEquals(source.Fences, ShardFences.None),
+        };
     }
 
     /// <summary>Counts the changes of the log records before a position, or returns 0 if none is retained.</summary>
@@ -109,12 +140,14 @@ internal sealed class ChangeLog(ChangeRetention retention)
             : 0;
 
     /// <summary>Returns a snapshot of the log.</summary>
-    public ChangeLogImage ToImage() => new(EndPosition, IndexedEnd, ReadFrom(FirstRetained, int.MaxValue));
+    public ChangeLogImage ToImage() =>
+        new(EndPosition, IndexedEnd, ReadFrom(FirstRetained, int.MaxValue)) { Origin = _origin };
 
     /// <summary>Replaces the log with a snapshot.</summary>
     public void Restore(ChangeLogImage image)
     {
         (EndPosition, _indexedEnd) = (image.End, image.IndexedEnd);
+        _origin = image.Origin;
         _changes.Clear();
         _changes.AddRange(image.Changes.Span);
     }
@@ -137,6 +170,7 @@ internal sealed class ChangeLog(ChangeRetention retention)
             select new Change(end - 1, row.Key, ExpiringRow.Visible(row.Value), row.Operation)
             {
                 Record = record,
+                Origin = _origin,
             },
         ];
     }
@@ -150,6 +184,8 @@ internal sealed class ChangeLog(ChangeRetention retention)
 /// <param name="Changes">The retained changes, oldest first.</param>
 internal readonly record struct ChangeLogImage(long End, long IndexedEnd, ReadOnlyMemory<Change> Changes)
 {
+    internal ChangeOrigin? Origin { get; init; }
+
     /// <summary>The changes that an index still needs.</summary>
     public ReadOnlySpan<Change> Unindexed => Changes.Span[^(int)(End - IndexedEnd)..];
 }

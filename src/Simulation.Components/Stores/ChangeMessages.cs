@@ -28,8 +28,11 @@ internal readonly record struct Change(long Number, string Key, Value Value, int
     /// <summary>The epoch of that record. It is set only in replies.</summary>
     internal long Epoch { get; init; }
 
-    /// <summary>Orders changes by epoch and then by number, because a rollback reuses numbers.</summary>
-    internal long Order => (Epoch << 40) + Number;
+    /// <summary>The imports that precede the change, or null if its shard has had none.</summary>
+    internal ChangeOrigin? Origin { get; init; }
+
+    /// <summary>Orders a key's changes by owner, epoch and number. A move or a rollback reuses numbers.</summary>
+    internal long Order => ((Origin?.Generation ?? 0) << 52) + (Epoch << 40) + Number;
 
     /// <summary>Encodes the change as a value, for sending to an index.</summary>
     public Value Pack() =>
@@ -43,6 +46,11 @@ internal readonly record struct Change(long Number, string Key, Value Value, int
             Version = packed.Items[4].AsNumber,
         };
 }
+
+/// <summary>The changes of other shards that a consumer must deliver first, because their keys have moved.</summary>
+/// <param name="Generation">A number that is higher than that of every former owner's changes.</param>
+/// <param name="Ends">The end of each former owner's change log when it gave up the keys.</param>
+internal sealed record ChangeOrigin(long Generation, IReadOnlyList<(int Shard, long End)> Ends);
 
 /// <summary>Identifies the history in which a consumer read a log that can roll back.</summary>
 internal abstract record ChangeTimeline;
@@ -96,6 +104,9 @@ internal sealed record ChangesReply(
 {
     /// <summary>The timeline of <see cref="Next"/>, or null if the log never rolls back.</summary>
     internal ChangeTimeline? Timeline { get; init; }
+
+    /// <summary>Whether the shard has taken part in resharding.</summary>
+    internal bool HasMoves { get; init; }
 
     /// <summary>The size on the wire.</summary>
     public long PayloadBytes =>

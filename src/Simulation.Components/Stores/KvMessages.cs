@@ -193,6 +193,9 @@ public sealed record KvRequest(
     /// <summary>What the leader logged with the update, or null if its effect depends on none of that.</summary>
     internal LeaderStamp? Stamp { get; init; }
 
+    /// <summary>The shard map that routed the request, or null for the initial one.</summary>
+    internal MapStamp? Route { get; init; }
+
     /// <summary>Whether the request involves more than one key.</summary>
     public bool IsOfManyKeys => OfState?.IsOfManyKeys ?? KvFunctions.IsOfManyKeys(Function);
 

@@ -40,6 +40,8 @@ internal sealed class PreloadedData(
     /// <summary>The resolution at which keys count as equally popular, in reads per second.</summary>
     private const double PopularityStep = 1e-9;
 
+    private readonly Dictionary<int, Func<string, bool>> _keysByReplica = [];
+
     /// <summary>Returns the world's preloaded data, or null if it has none.</summary>
     public static PreloadedData? In(World world) => world.Installed<PreloadedData>(PartName);
 
@@ -54,8 +56,28 @@ internal sealed class PreloadedData(
     /// <summary>Returns whether a key existed in a replica's component before the run.</summary>
     public static bool Contains(ProcessRef replica, string key) => !Read(replica, key, Value.Nil).IsAbsent;
 
+    /// <summary>Makes a replica answer only for some of its component's keys.</summary>
+    public void Restrict(ProcessRef replica, Func<string, bool> keys) => _keysByReplica[replica.Index] = keys;
+
     /// <summary>Registers this data so that <see cref="In"/> finds it.</summary>
     public void Install(World world) => world.Install(PartName, this);
+
+    /// <summary>Returns the number of a component's keys, and their size with their values.</summary>
+    public (long Keys, long Bytes) SizeOf(string component)
+    {
+        PreloadedKeys[] distinct = [.. KeysOf(component)];
+        return (
+            distinct.Sum(one => (long)one.Keys.Count),
+            distinct.Sum(one => one.Keys.Count * Payload.Of(one.Keys.NameOf(one.Keys.Count / 2), one.Value))
+        );
+    }
+
+    /// <summary>Returns a component's key spaces, without those that a larger one contains.</summary>
+    public IEnumerable<PreloadedKeys> KeysOf(string component) =>
+        workloads
+            .Where(one => one.Components.Contains(component))
+            .OrderByDescending(one => one.Keys.Count)
+            .DistinctBy(one => one.Keys.Stem, StringComparer.Ordinal);
 
     /// <summary>Enumerates a component's keys, the most read first. Shared keys repeat.</summary>
     public IEnumerable<(string Key, Value Value)> ByPopularity(string component)
@@ -101,7 +123,9 @@ internal sealed class PreloadedData(
                 && workloads[index].IsRoutedElsewhere?.Invoke(component, key) != true
             )
             {
-                return workloads[index].Value;
+                return _keysByReplica.GetValueOrDefault(replica.Index)?.Invoke(key) == false
+                    ? Value.Nil
+                    : workloads[index].Value;
             }
         }
 

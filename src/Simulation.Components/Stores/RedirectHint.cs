@@ -18,6 +18,9 @@ internal enum RedirectCause
 
     /// <summary>The host refused the connection.</summary>
     Unreachable,
+
+    /// <summary>The key has left its shard, as with Redis's ASK. Later requests keep their route.</summary>
+    KeyMoved,
 }
 
 /// <summary>The routing information that comes with a redirect.</summary>
@@ -26,6 +29,8 @@ internal enum RedirectCause
 internal sealed record RedirectHint(RedirectCause Cause, IShardDirectory? Directory = null)
 {
     public static RedirectHint Temporary { get; } = new(RedirectCause.Temporary);
+
+    public static RedirectHint KeyMoved { get; } = new(RedirectCause.KeyMoved);
 
     public static RedirectHint Unreachable { get; } = new(RedirectCause.Unreachable);
 }

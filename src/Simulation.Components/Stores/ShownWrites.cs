@@ -36,11 +36,19 @@ public sealed class ShownWrites(StoreDeployment deployment, Node node)
 
         if (!isKnown)
         {
+            if (_keys.Count == 0)
+            {
+                deployment.Ownership?.Subscribe(OnTransfer);
+            }
+
             _keys.Add(key);
         }
 
         _writeByKey[key] = write;
-        _truth.Apply(Time, node.Index, key, write, followed ?? replaced, isAcceptance);
+        if (Owns(key))
+        {
+            _truth.Apply(Time, node.Index, key, write, followed ?? replaced, isAcceptance);
+        }
     }
 
     /// <summary>
@@ -49,7 +57,7 @@ public sealed class ShownWrites(StoreDeployment deployment, Node node)
     /// </summary>
     public void Precede(string key, int write, int later)
     {
-        if (_writeByKey.TryGetValue(key, out int shown) && shown == later)
+        if (_writeByKey.TryGetValue(key, out int shown) && shown == later && Owns(key))
         {
             _truth.Apply(Time, node.Index, key, later, write, isAcceptance: true);
         }
@@ -60,14 +68,15 @@ public sealed class ShownWrites(StoreDeployment deployment, Node node)
         GroundTruth.CounterShardKey(key, owner, incarnation);
 
     /// <summary>Returns a tracker for a second state of the replica, which stays out of the ground truth.</summary>
-    internal ShownWrites Detached() => new(deployment with { Truth = new GroundTruth() }, node);
+    internal ShownWrites Detached() =>
+        new(deployment with { Truth = new GroundTruth(), Ownership = null }, node);
 
     /// <summary>Adds a copy on shared storage, which has reported elsewhere so far, to a store's survivors.</summary>
     internal void SurviveIn(GroundTruth store)
     {
         _truth = store;
         store.SurvivingStorage = [.. store.SurvivingStorage, node.Index];
-        foreach (string key in _keys)
+        foreach (string key in _keys.Where(Owns))
         {
             store.Apply(Time, node.Index, key, _writeByKey[key], Applied.Nothing, isAcceptance: false);
         }
@@ -103,6 +112,22 @@ public sealed class ShownWrites(StoreDeployment deployment, Node node)
             {
                 Show(key, writeOf(key), isAcceptance: false);
             }
+        }
+    }
+
+    private bool Owns(string key) => deployment.Ownership?.Owns(key) != false;
+
+    private void OnTransfer(KeySelector keys, bool isGained)
+    {
+        foreach (
+            string key in keys(_keys)
+                .Where(key => _writeByKey.GetValueOrDefault(key, Applied.Nothing) != Applied.Nothing)
+        )
+        {
+            (int write, int replaced) = isGained
+                ? (_writeByKey[key], Applied.Nothing)
+                : (Applied.Nothing, _writeByKey[key]);
+            _truth.Apply(Time, node.Index, key, write, replaced, isAcceptance: false);
         }
     }
 }

@@ -21,6 +21,9 @@ public sealed record StoreDeployment(World World, string Name, IReadOnlyList<Nod
     /// <summary>The changes that the replicas keep.</summary>
     internal ChangeRetention Changes { get; init; }
 
+    /// <summary>The keys that the group owns, or null if they never change.</summary>
+    internal KeyOwnership? Ownership { get; init; }
+
     /// <summary>The name of the component if this is one of its shards, and null otherwise.</summary>
     internal string? Component { get; init; }
 

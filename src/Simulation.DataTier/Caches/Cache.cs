@@ -1,6 +1,8 @@
 using Simulation.Components.Placement;
+using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 
@@ -44,7 +46,8 @@ internal sealed class CacheDefinition : ComponentDefinition<CacheOptions>
         "A cache on one or more nodes in front of a store or database, with a choice of caching "
         + "patterns.";
 
-    public override IReadOnlyList<string> Events => [Cache.Stampede, Cache.DirtyLost, Cache.StaleSetRefused];
+    public override IReadOnlyList<string> Events =>
+        [Cache.Stampede, Cache.DirtyLost, Cache.StaleSetRefused, .. NodeResharder.Events];
 
     public override IReadOnlyList<string> Roles => ["cache", "application"];
 
@@ -109,6 +112,36 @@ internal sealed class CacheDefinition : ComponentDefinition<CacheOptions>
             || function is KvFunction.Read or KvFunction.Write or KvFunction.Delete
         );
 
+    internal override StoreAbilities? Abilities(CacheOptions options) => StoreAbilities.Resharding;
+
+    internal override ShardRoster Shards(CacheOptions options, IReadOnlyList<NodeSite> nodes) =>
+        CacheResharder.RosterOf(
+            nodes
+                .Where(node => options.RunsOn.Count == 0 || options.RunsOn.Any(node.IsIn))
+                .Take(options.Nodes ?? int.MaxValue)
+                .Select(node => node.Place)
+        );
+
+    private static void DeployCacheNodes(ComponentDeployment deployment, CacheLayout layout, Node[] initial)
+    {
+        World world = deployment.World;
+        var pool = new NodePool(initial, CacheResharder.RosterOf(initial.Select(node => node.Place)));
+        pool.Reserve(world, deployment.Name, deployment.PlannedChanges, layout.Options.RunsOn);
+        foreach (Node node in pool.Nodes)
+        {
+            layout.AddCacheNode(
+                world.Deploy(node, $"{deployment.Name}.cache@{node.Name}", () => new CacheNode(layout))
+            );
+        }
+
+        if (deployment.PlannedChanges.Count > 0)
+        {
+            layout.Map = new CacheKeyMap(layout.Options, [.. layout.Nodes.Take(initial.Length)]);
+            layout.Resharder = new CacheResharder(world, layout, pool) { Processes = layout.Nodes };
+            IReshardable.Install(world, deployment.Name, layout.Resharder);
+        }
+    }
+
     private static ConnectionProblem? FindUnreadable(CalledComponent store) =>
         store.ServesReads
             ? null
@@ -147,13 +180,7 @@ internal sealed class CacheDefinition : ComponentDefinition<CacheOptions>
                     ? null
                     : new NearMetrics(world.Metrics, deployment.Name),
         };
-        foreach (Node node in nodes)
-        {
-            layout.AddCacheNode(
-                world.Deploy(node, $"{deployment.Name}.cache@{node.Name}", () => new CacheNode(layout))
-            );
-        }
-
+        DeployCacheNodes(deployment, layout, nodes);
         ProcessRef[] applications =
         [
             .. nodes.Select(node =>
@@ -165,8 +192,8 @@ internal sealed class CacheDefinition : ComponentDefinition<CacheOptions>
             layout.AddApplication(application);
         }
 
-        string unit = layout.IsSharded ? PlacedReplicas.KeyRange : PlacedReplicas.SingleGroup;
-        PlacedReplicas.Record(world, deployment.Name, unit, layout.ReplicaGroups);
+        string unit = layout.Map.IsSharded ? PlacedReplicas.KeyRange : PlacedReplicas.SingleGroup;
+        PlacedReplicas.Record(world, deployment.Name, unit, layout.Map.ReplicaGroups);
         world.Install(deployment.Name, new CacheControl(layout));
         string nodeNames = string.Join(" ", nodes.Select(node => node.Name));
         return new Component(
@@ -177,6 +204,8 @@ internal sealed class CacheDefinition : ComponentDefinition<CacheOptions>
         )
         {
             Applications = applications,
+            ShouldBeRunning = process =>
+                layout.Resharder?.IsActive(process.Node) != false || !layout.IsCacheNode(process),
             Holders = store.Holders,
             CachedStore = store.Name,
             CountLookup = layout.Metrics.CountLookup,

@@ -253,6 +253,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         }
 
         _pendingByOperation.Add(pending.Request.Operation, pending);
+        pending.Target = owner;
         pending.ForwardedAt = World.Loop.Now;
         pending.Timer = _timers.Start(pending, _options.NodeTimeoutFor(pending.Request));
         pending.Wait = pending.Request.Waits.BeginAttempt(Address, owner);
@@ -392,8 +393,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         else if (_pendingByOperation.Remove(pending.Request.Operation))
         {
             pending.IsUnanswered = true;
-            ProcessRef owner = layout.OwnerOf(pending.Request.Key);
-            _nodeSelector.RecordTimeout(owner, _options.NodeTimeoutFor(pending.Request));
+            _nodeSelector.RecordTimeout(pending.Target!, _options.NodeTimeoutFor(pending.Request));
             Bypass(pending);
         }
         else if (pending.CallId == 0 && Now < pending.Deadline + _options.LeaseTime)

@@ -1,6 +1,4 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Placement;
-using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
@@ -23,15 +21,22 @@ internal sealed class CacheLayout(CacheOptions options, CacheMetrics metrics, Co
     /// The gauges of each node. They are cached because a node updates them on every message.
     /// </summary>
     private readonly Dictionary<Node, (LevelSeries Entries, LevelSeries Dirty)> _gaugesByNode = [];
-    private readonly Dictionary<int, ProcessRef[]> _replicasByRingPoint = [];
-    private ConsistentHashRing? _ring;
-    private ReplicaPlacement? _placement;
 
     /// <summary>The cache's name in the scenario.</summary>
     public string Name { get; init; } = "";
 
-    private ConsistentHashRing Ring =>
-        _ring ??= new ConsistentHashRing([.. _nodes.Select(node => node.Name)], options.VirtualNodes);
+    /// <summary>All cache nodes, including those that have not joined yet or have left.</summary>
+    public IReadOnlyList<ProcessRef> Nodes => _nodes;
+
+    /// <summary>The current assignment of keys. By default, it uses all nodes.</summary>
+    public CacheKeyMap Map
+    {
+        get => field ??= new CacheKeyMap(options, _nodes);
+        set;
+    }
+
+    /// <summary>Adds and removes nodes. Null if no fault does that.</summary>
+    public CacheResharder? Resharder { get; set; }
 
     public CacheOptions Options => options;
 
@@ -52,7 +57,7 @@ internal sealed class CacheLayout(CacheOptions options, CacheMetrics metrics, Co
     public WarmEntries? WarmEntries =>
         field ??=
             options.Warm && PreloadedData.In(_nodes[0].World) is { } data
-                ? new WarmEntries(this, _nodes, data)
+                ? new WarmEntries(this, Map.Nodes, data)
                 : null;
 
     /// <summary>The latest <see cref="CacheMessage.Copy.Order"/>.</summary>
@@ -75,35 +80,14 @@ internal sealed class CacheLayout(CacheOptions options, CacheMetrics metrics, Co
     public IEnumerable<(Node Node, CacheTable Table)> Tables =>
         _instances.OrderBy(entry => entry.Node.Index).Select(entry => (entry.Node, entry.Living.Table));
 
-    /// <summary>The copies of each key range of the ring, or one group if every node holds every key.</summary>
-    public IEnumerable<ReplicaGroup> ReplicaGroups =>
-        Enumerable
-            .Range(0, IsSharded ? _nodes.Count * options.VirtualNodes : 1)
-            .Select(point => new ReplicaGroup([.. ReplicasAt(point).Select(holder => holder.Node)]));
+    /// <inheritdoc cref="CacheKeyMap.OwnerOf"/>
+    public ProcessRef OwnerOf(string key) => Map.OwnerOf(key);
 
-    /// <summary>Whether each cache node holds only some of the keys.</summary>
-    public bool IsSharded => options.Replicas < _nodes.Count;
+    /// <inheritdoc cref="CacheKeyMap.ReplicasOf"/>
+    public IReadOnlyList<ProcessRef> ReplicasOf(string key) => Map.ReplicasOf(key);
 
-    /// <summary>Returns the cache node that owns a key.</summary>
-    public ProcessRef OwnerOf(string key) => _nodes[Ring.PlaceOf(KeyHash.Of(key))];
-
-    /// <summary>The cache nodes that hold a key, its owner first.</summary>
-    public IReadOnlyList<ProcessRef> ReplicasOf(string key) =>
-        options.Replicas == 1 ? [OwnerOf(key)] : ReplicasAt(Ring.FindPointIndex(KeyHash.Of(key)));
-
-    /// <summary>Returns the cache nodes that hold the keys at a point of the ring, their owner first.</summary>
-    private ProcessRef[] ReplicasAt(int point)
-    {
-        if (!_replicasByRingPoint.TryGetValue(point, out ProcessRef[]? holders))
-        {
-            _placement ??= new ReplicaPlacement([.. _nodes.Select(node => node.Node)], options.Placement);
-            IReadOnlyList<int> walk = Ring.OwnersFrom(point, options.Replicas == 1 ? 1 : _nodes.Count);
-            holders = [.. _placement.ChooseGroup(walk, options.Replicas).Select(place => _nodes[place])];
-            _replicasByRingPoint.Add(point, holders);
-        }
-
-        return holders;
-    }
+    /// <summary>Counts a request to a cache node for the report on resharding.</summary>
+    public void CountRequest(ProcessRef node) => Resharder?.CountRequest(_nodes.IndexOf(node));
 
     public bool IsCacheNode(ProcessRef process) => _nodes.Contains(process);
 

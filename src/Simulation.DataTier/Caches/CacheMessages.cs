@@ -13,13 +13,16 @@ internal abstract record CacheMessage
     private CacheMessage() { }
 
     /// <summary>Looks up a key on a cache node.</summary>
-    public sealed record Get(int Call, string Key) : CacheMessage, ISized
+    public sealed record Get(int Call, string Key) : CacheMessage, ISized, ICarriesOperations
     {
         /// <summary>Records where the client's request waits, for reports.</summary>
         internal RequestWaits Waits { get; init; }
 
         /// <inheritdoc/>
         public long PayloadBytes => Key.Length;
+
+        void ICarriesOperations.Count(OperationCounter counter) =>
+            counter.SetExecuted(isWrite: false, CpuPriority.Request, mayRefuse: true);
     }
 
     /// <summary>The reply to a <see cref="Get"/>.</summary>
@@ -44,30 +47,45 @@ internal abstract record CacheMessage
     /// <param name="Value">The value, or nil if the store has none.</param>
     /// <param name="LoadNanoseconds">The duration of the load.</param>
     /// <param name="Lease">The lease that permits the fill, or 0 if leases are not used.</param>
-    public sealed record Set(string Key, Value Value, long LoadNanoseconds, long Lease) : CacheMessage, ISized
+    public sealed record Set(string Key, Value Value, long LoadNanoseconds, long Lease)
+        : CacheMessage,
+            ISized,
+            ICarriesOperations
     {
         /// <inheritdoc cref="CacheEntry.Write"/>
         internal int? Write { get; init; }
 
         /// <inheritdoc/>
         public long PayloadBytes => Payload.Of(Key, Value);
+
+        void ICarriesOperations.Count(OperationCounter counter) =>
+            counter.SetExecuted(isWrite: true, CpuPriority.Request, mayRefuse: true);
     }
 
     /// <summary>Removes an entry after an application has written its key to the store.</summary>
-    public sealed record Delete(string Key) : CacheMessage, ISized
+    public sealed record Delete(string Key) : CacheMessage, ISized, ICarriesOperations
     {
         /// <inheritdoc/>
         public long PayloadBytes => Key.Length;
+
+        void ICarriesOperations.Count(OperationCounter counter) =>
+            counter.SetExecuted(isWrite: true, CpuPriority.Request);
     }
 
     /// <summary>Notifies a cache that its copy of a key is stale.</summary>
     /// <param name="Number">An id that is unique within the run.</param>
     /// <param name="Key">The key, or null for all keys.</param>
     /// <param name="WantsAnswer">Whether the sender resends the message until it is acknowledged.</param>
-    public sealed record Invalidate(int Number, string? Key, bool WantsAnswer) : CacheMessage, ISized
+    public sealed record Invalidate(int Number, string? Key, bool WantsAnswer)
+        : CacheMessage,
+            ISized,
+            ICarriesOperations
     {
         /// <inheritdoc/>
         public long PayloadBytes => Key?.Length ?? 0;
+
+        void ICarriesOperations.Count(OperationCounter counter) =>
+            counter.SetExecuted(isWrite: true, CpuPriority.Request);
     }
 
     /// <summary>Passes the result of a direct write to another node that holds the key.</summary>
@@ -81,10 +99,13 @@ internal abstract record CacheMessage
         long Order,
         ProcessRef Application,
         KvReply Reply
-    ) : CacheMessage, ISized
+    ) : CacheMessage, ISized, ICarriesOperations
     {
         /// <inheritdoc/>
         public long PayloadBytes => Payload.Of(Key, Value);
+
+        void ICarriesOperations.Count(OperationCounter counter) =>
+            counter.SetExecuted(isWrite: true, CpuPriority.Request);
     }
 
     /// <summary>Acknowledges an <see cref="Invalidate"/>.</summary>

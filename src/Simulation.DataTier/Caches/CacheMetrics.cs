@@ -41,6 +41,11 @@ internal sealed class CacheMetrics(MetricRegistry metrics, string component)
             MetricUnit.Count,
             "Acknowledged writes lost when a cache node crashed."
         ),
+        ComponentMetric.Count(
+            "keys-moved",
+            MetricUnit.Count,
+            "Entries whose node lost their key when a node was added or removed."
+        ),
         ComponentMetric.Level("entries", MetricUnit.Count, "Entries in a cache node.", "node"),
         ComponentMetric.Backlog("dirty", "Acknowledged writes not in the store yet.", "node"),
         ComponentMetric.Samples("load-time", MetricUnit.Duration, "The duration of a load from the store."),

@@ -13,7 +13,7 @@ namespace Simulation.Components.Caches;
 /// A cache server. It holds entries in memory and loses them in a crash. With read-through patterns it also
 /// accesses the backing store.
 /// </summary>
-internal sealed class CacheNode(CacheLayout layout) : Process
+internal sealed class CacheNode(CacheLayout layout) : Process, IExecutesOperations
 {
     private readonly CacheOptions _options = layout.Options;
     private readonly CacheMetrics _metrics = layout.Metrics;
@@ -53,7 +53,11 @@ internal sealed class CacheNode(CacheLayout layout) : Process
     /// <inheritdoc/>
     protected override void OnStart()
     {
-        TakeRole("cache");
+        if (layout.Resharder?.IsActive(Address.Node) != false)
+        {
+            TakeRole("cache");
+        }
+
         var callContext = new CallContext((target, message) => Send(target, message), CreateTimer, Address);
         _table = new CacheTable(_options, Random.Split("table"));
         layout.WarmEntries?.Fill(Address, _table, Now);
@@ -132,6 +136,11 @@ internal sealed class CacheNode(CacheLayout layout) : Process
 
     private void Handle(ProcessRef source, object message)
     {
+        if (message is CacheMessage.Get or KvRequest)
+        {
+            layout.CountRequest(Address);
+        }
+
         switch (message)
         {
             case CacheMessage.Get get:

@@ -74,7 +74,7 @@ public enum PlantedCacheBug
 }
 
 /// <summary>The options of a <c>cache</c> component.</summary>
-public sealed record CacheOptions : IValidatedOptions, IConditionalOptions, ICacheOptions
+public sealed record CacheOptions : IValidatedOptions, IConditionalOptions, ICacheOptions, ICpuOptions
 {
     private readonly SimDuration? _timeout;
     private readonly SimDuration? _storeTimeout;
@@ -179,6 +179,9 @@ public sealed record CacheOptions : IValidatedOptions, IConditionalOptions, ICac
     )]
     public SimDuration FlushAfter { get; init; } = 1.Seconds;
 
+    [Option("How keys are partitioned across the cache nodes.")]
+    public CachePartitionOptions Partition { get; init; } = new();
+
     [Option(
         "The number of virtual nodes per cache node on the consistent hash ring.",
         Min = "1",
@@ -214,6 +217,18 @@ public sealed record CacheOptions : IValidatedOptions, IConditionalOptions, ICac
             + "combined with 'service-time'."
     )]
     public Distribution? Latency { get; init; }
+
+    [Option(CpuOptions.Summary)]
+    public CpuOptions? Cpu { get; init; }
+
+    CpuPlan? ICpuOptions.CpuPlan =>
+        Cpu is null
+            ? null
+            : new(Cpu, new ProductCpu(), RunsOn)
+            {
+                Limits = new(Timeout / 2 < CpuPlan.DefaultMaxWait ? Timeout / 2 : CpuPlan.DefaultMaxWait),
+                ConflictingKey = ServiceTime is null ? null : "service-time",
+            };
 
     [Option(
         "How long the application waits for a cache node before it falls back to the store, or fails a "
@@ -256,6 +271,11 @@ public sealed record CacheOptions : IValidatedOptions, IConditionalOptions, ICac
     IEnumerable<OptionCondition> IConditionalOptions.Conditions =>
         [
             OptionCondition.Requires("'memory'", Memory is not null, "entry-size"),
+            OptionCondition.Requires(
+                "'partition: {by: hash}'",
+                Partition.By == CachePartitionRule.Hash,
+                "virtual-nodes"
+            ),
             OptionCondition.Requires(
                 "'defence: stale-while-revalidate'",
                 Defence == CacheDefence.StaleWhileRevalidate,
@@ -356,7 +376,7 @@ public sealed record CacheOptions : IValidatedOptions, IConditionalOptions, ICac
             yield return ("latency", "'latency' and 'service-time' cannot be combined: remove one of them");
         }
 
-        foreach ((string, string) problem in ValidateCopies())
+        foreach ((string, string) problem in ValidateCopies().Concat(CpuPlan.Validate(this)))
         {
             yield return problem;
         }

@@ -31,6 +31,8 @@ internal sealed class CacheTable(CacheOptions options, RandomStream random)
     public static long SizeOf(CacheOptions options, string key, Value value) =>
         key.Length + (options.EntrySize?.Bytes ?? (IsSized(value) ? Payload.Of(value) : DefaultEntryBytes));
 
+    public int CountKeys(Func<string, bool> matches) => _byKey.Keys.Count(matches);
+
     /// <summary>Adds an entry that was loaded before the run, so that a random part of its TTL has passed.</summary>
     public void Warm(string key, Value value, SimTime now)
     {

@@ -31,7 +31,8 @@ internal sealed class ChangeFeed : IEventFeed
     private readonly Disk _disk;
     private readonly DiskCell<IReadOnlyList<(long Position, ChangeTimeline? Timeline)>> _checkpoint;
     private readonly ProcessTimer _pollTimer;
-    private readonly ShardCursor[] _cursors;
+    private readonly ProcessRef _self;
+    private readonly List<ShardCursor> _cursors = [];
     private readonly Action<IReadOnlyList<SourceEvent>> _deliver;
     private SimTime _checkpointedAt;
     private bool _isPolling;
@@ -64,17 +65,8 @@ internal sealed class ChangeFeed : IEventFeed
             "positions",
             new (long, ChangeTimeline?)[layout.Source.ChangeLogs.Count]
         );
-        _cursors =
-        [
-            .. layout.Source.ChangeLogs.Select(
-                (replicas, index) =>
-                    new ShardCursor(layout.ChangeLogReplicas(self, replicas))
-                    {
-                        Position = _checkpoint.Value[index].Position,
-                        Timeline = _checkpoint.Value[index].Timeline,
-                    }
-            ),
-        ];
+        _self = self;
+        AddNewShards();
         LostMessages.Subscribe(self, OnLost);
     }
 
@@ -119,9 +111,7 @@ internal sealed class ChangeFeed : IEventFeed
         }
 
         // A reply from any other replica belongs to an earlier incarnation that used the same call numbers.
-        Array
-            .Find(_cursors, shard => ReferenceEquals(shard.Replica, source))
-            ?.Reply = TruncateToReadable(reply);
+        _cursors.Find(shard => ReferenceEquals(shard.Replica, source))?.Reply = TruncateToReadable(reply);
         if (_cursors.All(shard => shard.Reply is not null))
         {
             ProcessReplies();
@@ -140,7 +130,7 @@ internal sealed class ChangeFeed : IEventFeed
         {
             Poll();
         }
-        else if (++_checkCount < ChecksPerTimeout && Array.Exists(_cursors, IsInProgress))
+        else if (++_checkCount < ChecksPerTimeout && _cursors.Exists(IsInProgress))
         {
             _pollTimer.Set(_layout.Options.StoreTimeout / ChecksPerTimeout);
         }
@@ -196,12 +186,59 @@ internal sealed class ChangeFeed : IEventFeed
         SaveCheckpoint();
     }
 
+    private void AddNewShards()
+    {
+        while (_cursors.Count < _layout.Source.ChangeLogs.Count)
+        {
+            (long position, ChangeTimeline? timeline) = _checkpoint.Value.ElementAtOrDefault(_cursors.Count);
+            _cursors.Add(
+                new ShardCursor(_layout.ChangeLogReplicas(_self, _layout.Source.ChangeLogs[_cursors.Count]))
+                {
+                    Position = position,
+                    Timeline = timeline,
+                }
+            );
+        }
+    }
+
+    /// <summary>Keeps each key's changes in order across shards, by withholding those that come too early.</summary>
+    private void FollowMoves()
+    {
+        if (!_cursors.Exists(shard => shard.Reply is { HasMoves: true }))
+        {
+            return;
+        }
+
+        // The changes that one log has discarded may be of keys that any other shard now has.
+        bool needsSnapshots =
+            _cursors.Exists(shard => shard.Reply is { IsWhole: true })
+            && !_cursors.TrueForAll(shard => shard.Reply is { IsWhole: true });
+        foreach (ShardCursor shard in _cursors)
+        {
+            if (needsSnapshots)
+            {
+                (shard.Position, shard.Reply) = (-1, null);
+            }
+            else if (shard.Reply is { IsWhole: false } reply && !reply.Changes.All(IsInOrder))
+            {
+                Change[] ready = [.. reply.Changes.TakeWhile(IsInOrder)];
+                shard.Reply = reply with { Changes = ready, Next = reply.Changes[ready.Length].Number };
+            }
+        }
+    }
+
+    private bool IsInOrder(Change change) =>
+        change.Origin?.Ends.All(former =>
+            _cursors.ElementAtOrDefault(former.Shard)?.HasDelivered(former.End) == true
+        ) != false;
+
     private void Poll()
     {
+        AddNewShards();
         if (_isRewinding)
         {
             _isRewinding = false;
-            Array.ForEach(_cursors, shard => shard.Position = 0);
+            _cursors.ForEach(shard => shard.Position = 0);
         }
 
         _isPolling = true;
@@ -235,10 +272,7 @@ internal sealed class ChangeFeed : IEventFeed
             || (message as ChangesReply)?.Call == _lastCallId
         )
         {
-            Array.ForEach(
-                _cursors,
-                shard => shard.Copies.Remove(message is ChangesRequest ? target : source)
-            );
+            _cursors.ForEach(shard => shard.Copies.Remove(message is ChangesRequest ? target : source));
         }
     }
 
@@ -249,11 +283,12 @@ internal sealed class ChangeFeed : IEventFeed
         _pollTimer.Cancel();
         var events = new List<SourceEvent>();
         long backlog = 0;
+        SwitchSilentReplicas();
+        FollowMoves();
         foreach (ShardCursor shard in _cursors)
         {
-            if (shard.Reply is not { } answer || (answer.Timeline is null && answer.End < shard.Position))
+            if (shard.Reply is not { } answer)
             {
-                shard.SwitchReplica();
                 continue;
             }
 
@@ -293,7 +328,7 @@ internal sealed class ChangeFeed : IEventFeed
         }
 
         // The replies may have had only index rows.
-        if (Array.Exists(_cursors, shard => shard.Reply is { Changes.Count: > 0 }))
+        if (_cursors.Exists(shard => shard.Reply is { Changes.Count: > 0 }))
         {
             Advance();
         }
@@ -303,10 +338,24 @@ internal sealed class ChangeFeed : IEventFeed
         ReportCaughtUp();
     }
 
+    private void SwitchSilentReplicas()
+    {
+        foreach (ShardCursor shard in _cursors)
+        {
+            if (
+                shard.Reply is not { } answer
+                || (answer.Timeline is null && answer.End < Math.Max(0, shard.Position))
+            )
+            {
+                shard.SwitchReplica();
+            }
+        }
+    }
+
     private void SaveCheckpoint()
     {
         bool hasAdvanced = _cursors
-            .Where((shard, index) => shard.Position != _checkpoint.Value[index].Position)
+            .Where((shard, index) => shard.Position != _checkpoint.Value.ElementAtOrDefault(index).Position)
             .Any();
         if (hasAdvanced && _callContext.Now >= _checkpointedAt + _layout.Options.Checkpoint)
         {
@@ -332,6 +381,10 @@ internal sealed class ChangeFeed : IEventFeed
         public ChangeTimeline? Timeline { get; set; }
 
         public ChangesReply? Reply { get; set; }
+
+        /// <summary>Returns whether the sink has the changes before a number, unless a failover lost them.</summary>
+        public bool HasDelivered(long end) =>
+            Position >= end || (Reply is { Timeline: not null } reply && reply.End <= Position);
 
         public void SwitchReplica()
         {

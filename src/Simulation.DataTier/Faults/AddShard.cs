@@ -16,13 +16,16 @@ public sealed record ShardMoveOptions
 }
 
 /// <summary>The options of <c>inject: add-shard</c>.</summary>
-public sealed record AddShardOptions
+public sealed record AddShardOptions : IReshardingOptions
 {
     [Option("The sharded database to add a shard to.", Names = NameKind.Component)]
     public required string Component { get; init; }
 
     [Option("How data moves to the new shard.")]
     public ShardMoveOptions Move { get; init; } = new();
+
+    /// <inheritdoc/>
+    ShardCommand IReshardingOptions.Command => new(ShardOperation.Add);
 }
 
 /// <summary>
@@ -36,7 +39,7 @@ public sealed class AddShard(AddShardOptions options) : Fault
     public static FaultKind Kind { get; } =
         FaultKind.Define<AddShardOptions>(
             "add-shard",
-            "Permanently adds a shard to a running Raft database and rebalances keys onto it.",
+            "Permanently adds a shard to a database, or a node to a ring or cache, and rebalances keys onto it.",
             options => new AddShard(options)
         ) with
         {
@@ -56,11 +59,11 @@ public sealed class AddShard(AddShardOptions options) : Fault
     /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
-        if (ShardAction.FindStore(context, options.Component) is { } store)
+        if (ShardAction.FindTarget(context, options) is { } store)
         {
             int shard = store.AddShard(options.Move.Rate);
             _targetLabel = string.Create(CultureInfo.InvariantCulture, $"{options.Component}, shard {shard}");
-            ShardAction.Track(context, store, "shard added", "shards added");
+            store.LatestProgress.Track(context, "shard added", "shards added");
         }
     }
 
@@ -72,5 +75,5 @@ public sealed class AddShard(AddShardOptions options) : Fault
 
     /// <inheritdoc/>
     internal override bool IsFinished(World world) =>
-        world.Installed<ShardedStore>(options.Component) is not { IsResharding: true };
+        IReshardable.Of(world, options.Component) is not { IsResharding: true };
 }

@@ -92,7 +92,7 @@ public sealed class MoveReplica(MoveReplicaOptions options) : Fault
             CultureInfo.InvariantCulture,
             $"{options.Component}, shard {shard}: {ServerName(store, leaves)} to {ServerName(store, joins)}"
         );
-        ShardAction.Track(context, store, "replica moved", "replicas moved");
+        store.Resharder!.LatestProgress.Track(context, "replica moved", "replicas moved");
     }
 
     /// <inheritdoc/>
@@ -103,7 +103,7 @@ public sealed class MoveReplica(MoveReplicaOptions options) : Fault
 
     /// <inheritdoc/>
     internal override bool IsFinished(World world) =>
-        world.Installed<ShardedStore>(options.Component) is not { IsResharding: true };
+        IReshardable.Of(world, options.Component) is not { IsResharding: true };
 
     private static string ServerName(ShardedStore store, int serverIndex) =>
         store.Servers[serverIndex].Node.Name;

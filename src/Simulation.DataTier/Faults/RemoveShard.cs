@@ -8,7 +8,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: remove-shard</c>.</summary>
-public sealed record RemoveShardOptions
+public sealed record RemoveShardOptions : IReshardingOptions
 {
     [Option("The sharded database to remove a shard from.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -18,6 +18,9 @@ public sealed record RemoveShardOptions
 
     [Option("How the shard's data moves to the remaining shards.")]
     public ShardMoveOptions Move { get; init; } = new();
+
+    /// <inheritdoc/>
+    ShardCommand IReshardingOptions.Command => new(ShardOperation.Remove, Shard);
 }
 
 /// <summary>
@@ -30,7 +33,7 @@ public sealed class RemoveShard(RemoveShardOptions options) : Fault
     public static FaultKind Kind { get; } =
         FaultKind.Define<RemoveShardOptions>(
             "remove-shard",
-            "Drains a shard of a running Raft database by moving its keys to the other shards.",
+            "Removes a shard of a database, or a node of a ring or cache. The others take over its keys.",
             options => new RemoveShard(options)
         ) with
         {
@@ -50,10 +53,10 @@ public sealed class RemoveShard(RemoveShardOptions options) : Fault
     /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
-        if (ShardAction.FindStore(context, options.Component, options.Shard) is { } store)
+        if (ShardAction.FindTarget(context, options) is { } store)
         {
             store.RemoveShard(options.Shard, options.Move.Rate);
-            ShardAction.Track(context, store, "shard removed", "shards removed");
+            store.LatestProgress.Track(context, "shard removed", "shards removed");
         }
     }
 
@@ -65,5 +68,5 @@ public sealed class RemoveShard(RemoveShardOptions options) : Fault
 
     /// <inheritdoc/>
     internal override bool IsFinished(World world) =>
-        world.Installed<ShardedStore>(options.Component) is not { IsResharding: true };
+        IReshardable.Of(world, options.Component) is not { IsResharding: true };
 }

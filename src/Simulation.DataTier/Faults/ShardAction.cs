@@ -34,19 +34,28 @@ internal static class ShardAction
         return store;
     }
 
-    /// <summary>Tracks the store's latest request, and counts it under the labels when it completes.</summary>
-    public static void Track(FaultContext context, ShardedStore store, string one, string many)
+    /// <summary>Returns the component to reshard, or records why the change is impossible and returns null.</summary>
+    public static IReshardable? FindTarget(FaultContext context, IReshardingOptions options)
     {
-        ReshardingProgress progress = store.LatestProgress;
-        context.Effect.Of("change requested", "changes requested").Add();
-        progress.Completed += () => context.Effect.Of(one, many).Add();
-        context.Activation.TrackAction(_ =>
-            !progress.HasEnded ? FaultShortfall.Unfinished("resharding")
-            : progress.HasMoves ? null
-            : new(
-                "the database found nothing that it could move",
-                "select a shard that has keys and a destination for them"
-            )
-        );
+        var target = IReshardable.Of(context.World, options.Component);
+        FaultShortfall? obstacle =
+            target is null
+                ? new(
+                    $"the model of '{options.Component}' cannot move data between shards or nodes",
+                    "use a sharded database, a quorum ring or a cache, and write the fault under 'faults'"
+                )
+            : options.Command.Shard >= target.ShardCount
+                ? new(
+                    $"'{options.Component}' has no shard {options.Command.Shard}",
+                    $"set 'shard' to at most {target.ShardCount - 1}"
+                )
+            : target.FindObstacle(options.Command);
+        if (obstacle is null)
+        {
+            return target;
+        }
+
+        context.Activation.Miss(obstacle.Reason, obstacle.Remedy);
+        return null;
     }
 }

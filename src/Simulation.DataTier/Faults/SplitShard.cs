@@ -8,7 +8,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: split-shard</c>.</summary>
-public sealed record SplitShardOptions
+public sealed record SplitShardOptions : IReshardingOptions
 {
     [Option("The sharded database.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -22,6 +22,9 @@ public sealed record SplitShardOptions
 
     [Option("How data moves to the new shard.")]
     public ShardMoveOptions Move { get; init; } = new();
+
+    /// <inheritdoc/>
+    ShardCommand IReshardingOptions.Command => new(ShardOperation.Split, Shard);
 }
 
 /// <summary>
@@ -36,7 +39,7 @@ public sealed class SplitShard(SplitShardOptions options) : Fault
     public static FaultKind Kind { get; } =
         FaultKind.Define<SplitShardOptions>(
             "split-shard",
-            "Permanently splits a shard of a running Raft database. A new shard takes half of its load.",
+            "Permanently splits a shard of a running database. A new shard takes half of its load.",
             options => new SplitShard(options)
         ) with
         {
@@ -56,14 +59,14 @@ public sealed class SplitShard(SplitShardOptions options) : Fault
     /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
-        if (ShardAction.FindStore(context, options.Component, options.Shard) is { } store)
+        if (ShardAction.FindTarget(context, options) is { } store)
         {
             int half = store.SplitShard(options.Shard ?? -1, options.Move.Rate);
             _targetLabel = string.Create(
                 CultureInfo.InvariantCulture,
                 $"{options.Component}, into shard {half}"
             );
-            ShardAction.Track(context, store, "shard split", "shards split");
+            store.LatestProgress.Track(context, "shard split", "shards split");
         }
     }
 
@@ -75,5 +78,5 @@ public sealed class SplitShard(SplitShardOptions options) : Fault
 
     /// <inheritdoc/>
     internal override bool IsFinished(World world) =>
-        world.Installed<ShardedStore>(options.Component) is not { IsResharding: true };
+        IReshardable.Of(world, options.Component) is not { IsResharding: true };
 }

@@ -5,12 +5,12 @@ namespace Simulation.Components.Sharding;
 
 /// <summary>Collects the request counts per partition and key from all servers.</summary>
 /// <param name="context">The map controller's process.</param>
-/// <param name="store">The sharded store.</param>
+/// <param name="routers">The servers.</param>
 /// <param name="mapStore">Provides the current shard map.</param>
 /// <param name="timeout">How long to wait for unresponsive servers.</param>
 internal sealed class LoadSurvey(
     IProcessContext context,
-    ShardedStore store,
+    IReadOnlyList<ProcessRef> routers,
     ShardMapStore mapStore,
     SimDuration timeout
 )
@@ -70,7 +70,7 @@ internal sealed class LoadSurvey(
             return;
         }
 
-        foreach (ProcessRef server in store.Servers)
+        foreach (ProcessRef server in routers)
         {
             if (!_respondedServers.Contains(server.Index))
             {
@@ -90,7 +90,7 @@ internal sealed class LoadSurvey(
         )
         {
             _reports.Add(report);
-            if (_reports.Count == store.Servers.Count)
+            if (_reports.Count == routers.Count)
             {
                 End();
             }

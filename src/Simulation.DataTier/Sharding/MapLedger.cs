@@ -10,29 +10,24 @@ namespace Simulation.Components.Sharding;
 /// <param name="ChangesStarted">The number of requested changes that have started.</param>
 /// <param name="Targets">The owner of each partition once the change completes. Empty between
 /// changes.</param>
-/// <param name="Moving">The partition being migrated, or -1 for none.</param>
 internal sealed record MapLedger(
     ShardMap Map,
     IReadOnlyList<int> Members,
     int ChangesStarted,
-    IReadOnlyList<int> Targets,
-    int Moving
+    IReadOnlyList<int> Targets
 ) : ISized
 {
     /// <summary>The time at which the latest change began.</summary>
     public SimTime ChangeBegun { get; init; }
 
-    /// <summary>The map and the frozen part, as servers store them.</summary>
-    public MapState State => new(Map, Moving);
-
     /// <inheritdoc/>
     public long PayloadBytes => Map.SizeBytes + (Payload.Number * Targets.Count);
 
+    /// <summary>The batch that is being moved or cleaned up, or null for none.</summary>
+    public MoveBatch? Batch { get; init; }
+
     /// <summary>The replica move in progress, or null for none.</summary>
     public Relocation? Relocation { get; init; }
-
-    /// <summary>The epoch in which the migrating partition is served again.</summary>
-    public long ThawEpoch => Map.Epoch + 1;
 
     /// <summary>Returns the next partition that is not on its target shard, or -1 if there is none.</summary>
     public int NextPartitionToMove()

@@ -7,29 +7,24 @@ namespace Simulation.Components.Sharding;
 /// Fetches the shard map for a wiped server. The controller answers with a linearizable read. If the map's
 /// Raft group has no quorum, the other servers supply their copies.
 /// </summary>
-/// <remarks>
-/// The server may have confirmed a freeze before the wipe. The controller counts a confirmation only for
-/// <see cref="PartitionMigration.FreezeTimeout"/>. After that time, either the hand-over was abandoned or all other
-/// servers of the shard have the freeze too, so a copy from any of them is safe.
-/// </remarks>
 internal sealed class MapRecovery
 {
     private static readonly SimDuration ControllerPollInterval = 200.Milliseconds;
-    private static readonly SimDuration PeerPollInterval = PartitionMigration.FreezeTimeout + 1.Seconds;
+    private static readonly SimDuration PeerPollInterval = 4.Seconds;
 
     private readonly IProcessContext _context;
     private readonly ShardedStore _store;
-    private readonly Action<MapState> _adopt;
+    private readonly Action<ShardMap> _adopt;
     private readonly ProcessTimer _controllerPollTimer;
     private readonly ProcessTimer _peerPollTimer;
     private readonly List<ProcessRef> _respondedPeers = [];
-    private MapState? _newestState;
+    private ShardMap? _newestMap;
 
     /// <summary>Starts requesting the map.</summary>
     /// <param name="context">The server.</param>
     /// <param name="store">The sharded store.</param>
-    /// <param name="adopt">Called with each state that is safe to serve from.</param>
-    public MapRecovery(IProcessContext context, ShardedStore store, Action<MapState> adopt)
+    /// <param name="adopt">Called with each map to serve from.</param>
+    public MapRecovery(IProcessContext context, ShardedStore store, Action<ShardMap> adopt)
     {
         _context = context;
         _store = store;
@@ -40,34 +35,38 @@ internal sealed class MapRecovery
         RequestFromController();
     }
 
-    /// <summary>Asks the other servers for a state that is newer than <paramref name="knownVersion"/>.</summary>
-    public static void RequestFromPeers(IProcessContext context, ShardedStore store, long knownVersion)
+    /// <summary>Asks the other servers for a map that is newer than <paramref name="knownVersion"/>.</summary>
+    public static void RequestFromPeers(
+        IProcessContext context,
+        IEnumerable<ProcessRef> peers,
+        long knownVersion
+    )
     {
         var ask = new ShardingMessage.AskMap(context.Address.Incarnation, knownVersion);
-        foreach (ProcessRef peer in store.Servers.Where(peer => !ReferenceEquals(peer, context.Address)))
+        foreach (ProcessRef peer in peers.Where(peer => !ReferenceEquals(peer, context.Address)))
         {
             context.Send(peer, ask);
         }
     }
 
     /// <summary>Handles an answer from the controller or from another server.</summary>
-    public void OnReply(ProcessRef source, MapState state)
+    public void OnReply(ProcessRef source, ShardMap map)
     {
         if (!_store.IsServer(source))
         {
             _controllerPollTimer.Cancel();
             _peerPollTimer.Cancel();
-            _adopt(state);
+            _adopt(map);
             return;
         }
 
         _respondedPeers.Add(source);
-        _newestState = _newestState?.Version > state.Version ? _newestState : state;
-        if (HasPeerOfEveryLocalShard(_newestState.Map))
+        _newestMap = _newestMap?.Epoch > map.Epoch ? _newestMap : map;
+        if (HasPeerOfEveryLocalShard(_newestMap))
         {
             // The server keeps asking the controller, whose map may be newer.
             _peerPollTimer.Cancel();
-            _adopt(_newestState);
+            _adopt(_newestMap);
         }
     }
 
@@ -82,7 +81,7 @@ internal sealed class MapRecovery
     private void RequestFromController()
     {
         var ask = new ShardingMessage.AskMap(_context.Address.Incarnation, KnownVersion: 0);
-        foreach (ProcessRef replica in _store.MapReplicas)
+        foreach (ProcessRef replica in _store.Resharder!.MapReplicas)
         {
             _context.Send(replica, ask);
         }
@@ -93,7 +92,7 @@ internal sealed class MapRecovery
     private void ResendToPeers()
     {
         _respondedPeers.Clear();
-        RequestFromPeers(_context, _store, knownVersion: 0);
+        RequestFromPeers(_context, _store.Servers, knownVersion: 0);
         _peerPollTimer.Set(PeerPollInterval);
     }
 }

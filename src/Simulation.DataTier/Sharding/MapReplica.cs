@@ -12,14 +12,15 @@ namespace Simulation.Components.Sharding;
 /// </summary>
 /// <param name="place">The replica's index in the group.</param>
 /// <param name="replicas">All replicas of the group.</param>
-/// <param name="store">The sharded store.</param>
+/// <param name="resharder">The database.</param>
 /// <param name="initial">The ledger before the first log entry.</param>
 internal sealed class MapReplica(
     int place,
     IReadOnlyList<ProcessRef> replicas,
-    ShardedStore store,
-    MapLedger initial
-) : ReplicatedProcess(place, replicas.Count, replicas, OptionsFor(store.Plan.Store.Raft))
+    Resharder resharder,
+    MapLedger initial,
+    RaftOptions shardOptions
+) : ReplicatedProcess(place, replicas.Count, replicas, OptionsFor(shardOptions))
 {
     /// <summary>The role of the group's leader.</summary>
     public const string KeeperRole = "map-keeper";
@@ -38,7 +39,7 @@ internal sealed class MapReplica(
     public override string Describe() =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{Core.State.Role} term {Term} epoch {_ledger.Map.Epoch} part {_ledger.Moving}"
+            $"{Core.State.Role} term {Term} epoch {_ledger.Map.Epoch} part {_ledger.Batch?.Transfers[0].Parts[0] ?? -1}"
         );
 
     /// <inheritdoc/>
@@ -68,7 +69,7 @@ internal sealed class MapReplica(
     protected override void Apply(ISized command, long term)
     {
         _ledger = (MapLedger)command;
-        store.OnCommitted(_ledger);
+        resharder.OnCommitted(_ledger);
         if (Core.IsLeader)
         {
             _controller?.OnCommitted();
@@ -84,9 +85,9 @@ internal sealed class MapReplica(
     /// <inheritdoc/>
     protected override void OnLeaderReady()
     {
-        store.OnCommitted(_ledger);
+        resharder.OnCommitted(_ledger);
         _term = new ShardMapControllerTerm(this, ledger => Propose(ledger), IsLeadershipConfirmed);
-        _controller = new ShardMapController(_term, store, _ledger);
+        _controller = new ShardMapController(_term, resharder, _ledger);
         _controller.Start();
     }
 
@@ -112,7 +113,7 @@ internal sealed class MapReplica(
         while (reads.TryTakeServed(LastApplied, out WaitingRead read))
         {
             var ask = (ShardingMessage.AskMap)read.Request;
-            Send((ProcessRef)read.Client, new ShardingMessage.TellMap(ask.Incarnation, _ledger.State));
+            Send((ProcessRef)read.Client, new ShardingMessage.TellMap(ask.Incarnation, _ledger.Map));
         }
     }
 

@@ -1,46 +1,18 @@
+using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Histories;
 
 namespace Simulation.Components.Sharding;
 
-/// <summary>The state machine functions that the map controller uses to migrate partitions.</summary>
+/// <summary>The state machine functions that the map controller uses to measure ranges.</summary>
 internal static class PartitionFunctions
 {
-    /// <summary>Exports a partition, packed as <see cref="PartitionData"/>.</summary>
-    public static StateFunction Export { get; } = new ExportPart();
-
-    /// <summary>Imports a partition that another shard exported.</summary>
-    public static StateFunction Import { get; } = new ImportPart();
-
     /// <summary>
     /// Returns the key count and median key of a partition, or of the whole shard if the argument is nil. The
     /// median is nil with fewer than two keys.
     /// </summary>
     public static StateFunction Measure { get; } = new MeasurePart();
-
-    private sealed class ExportPart : StateFunction
-    {
-        public override bool IsRead => true;
-
-        public override Value Answer(KvStateMachine state, KvRequest request) =>
-            PartitionData.Pack(
-                state.Registers.Where(register => PartitionData.Contains(request.Argument, register.Key)),
-                state.CopySessions().Span
-            );
-    }
-
-    private sealed class ImportPart : StateFunction
-    {
-        public override bool IsRead => false;
-
-        public override ApplyResult Apply(KvStateMachine state, KvRequest request) =>
-            state.Import(
-                request,
-                PartitionData.RegistersOf(request.Argument),
-                PartitionData.SessionsOf(request.Argument)
-            );
-    }
 
     private sealed class MeasurePart : StateFunction
     {
@@ -53,7 +25,10 @@ internal static class PartitionFunctions
             [
                 .. state
                     .Registers.Select(register => register.Key)
-                    .Where(key => part.IsNil || PartitionData.Contains(part, key))
+                    .Where(key =>
+                        part.IsNil
+                        || new KeyRange(part.Items[0].AsText!, part.Items[1].AsText, 0).Contains(key)
+                    )
                     .Order(StringComparer.Ordinal),
             ];
             return Value.Of(
@@ -72,6 +47,9 @@ internal sealed class PartitionQuery(PartitionSet parts) : StateFunction
 {
     /// <inheritdoc/>
     public override string? Name => null;
+
+    /// <inheritdoc/>
+    public override bool IsRouted => true;
 
     /// <inheritdoc/>
     public override bool IsRead => true;

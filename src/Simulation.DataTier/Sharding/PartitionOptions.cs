@@ -19,7 +19,12 @@ public sealed record PartitionOptions
     )]
     public int VirtualNodes { get; init; } = 64;
 
-    [Option("The number of hash slots. A slot is the unit of data migration.", Min = "1", Max = "16384")]
+    [Option(
+        "The number of hash slots. A slot is the unit of data migration. With 1024, Redis Cluster "
+            + "moves each as 16 of its 16,384 slots.",
+        Min = "1",
+        Max = "16384"
+    )]
     public int Slots { get; init; } = 1_024;
 
     [Option(
@@ -28,10 +33,7 @@ public sealed record PartitionOptions
     )]
     public IReadOnlyList<string> SplitAt { get; init; } = [];
 
-    [Option(
-        "The thresholds for splitting and merging ranges automatically. Requires 'by: range' and no "
-            + "'isolation'."
-    )]
+    [Option("The thresholds for splitting and merging ranges automatically. Requires 'by: range' .")]
     public AutomaticRanges? Automatic { get; init; }
 
     /// <summary>Whether ranges are split or merged automatically.</summary>

@@ -42,4 +42,13 @@ public enum PlantedDatabaseBug
 
     /// <summary>A restarted server uses the initial shard map until the controller announces another.</summary>
     ForgetOwnership,
+
+    /// <summary>The source of a move keeps serving its keys to routers that have an older map.</summary>
+    MoveWithoutFence,
+
+    /// <summary>A move does not wait for the open and prepared transactions that hold its keys.</summary>
+    MoveWithoutWaiting,
+
+    /// <summary>A move leaves the client sessions behind, so the new owner applies a retry again.</summary>
+    MoveWithoutSessions,
 }

@@ -1,27 +1,26 @@
 using Simulation.Components.Sharding.Partitioning;
-using Simulation.Histories;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Sharding;
 
 /// <summary>Periodically checks the load and size of ranges, and requests splits and merges.</summary>
 /// <param name="context">The map controller's process.</param>
-/// <param name="store">The sharded store.</param>
+/// <param name="resharder">The database.</param>
 /// <param name="mapStore">Provides the current shard map.</param>
 /// <param name="survey">Collects the request count of each key.</param>
-/// <param name="logs">Reads the key count of each range.</param>
+/// <param name="measure">Reads the key count and the median key of a range.</param>
 /// <param name="done">Called when a check completes.</param>
 internal sealed class RangeMonitor(
     IProcessContext context,
-    ShardedStore store,
+    Resharder resharder,
     ShardMapStore mapStore,
     LoadSurvey survey,
-    ShardLogClient logs,
+    Action<int, Action<long, string?>> measure,
     Action done
 )
 {
-    private readonly AutomaticRanges? _options = store.Plan.Partition.IsAutomatic
-        ? store.Plan.Partition.Automatic
+    private readonly AutomaticRanges? _options = resharder.Plan.Partition.IsAutomatic
+        ? resharder.Plan.Partition.Automatic
         : null;
     private readonly Dictionary<string, long> _previousLoadByKey = new(StringComparer.Ordinal);
     private readonly List<(long Count, string? Median)> _rangeSizes = [];
@@ -94,18 +93,12 @@ internal sealed class RangeMonitor(
             return;
         }
 
-        logs.Call(
-            Map.OwnerOf(part),
-            PartitionFunctions.Measure,
-            Map.DescribePartition(part),
-            mapStore.Ledger.ThawEpoch,
-            OnSizeMeasured
-        );
+        measure(part, OnSizeMeasured);
     }
 
-    private void OnSizeMeasured(Value size)
+    private void OnSizeMeasured(long count, string? median)
     {
-        _rangeSizes.Add((size.Items[0].AsNumber, size.Items[1].AsText));
+        _rangeSizes.Add((count, median));
         MeasureNext();
     }
 
@@ -128,7 +121,7 @@ internal sealed class RangeMonitor(
         RangeDecision? decision = RangeBalancer.Decide(
             ranges,
             _currentLoads,
-            mapStore.Ledger.Members,
+            resharder.Plan.Rules.SplitsInPlace ? [resharder.ShardCount] : mapStore.Ledger.Members,
             interval,
             _options!
         );
@@ -144,18 +137,25 @@ internal sealed class RangeMonitor(
         {
             case RangeDecision.Split split:
                 context.Announce(ShardMapController.RangeSplit, split.Key);
-                store.ReshardingMetrics.Splits.Add();
-                store.RequestChange(
+                resharder.Metrics.Splits.Add();
+                bool isInPlace = resharder.Plan.Rules.SplitsInPlace;
+                if (isInPlace)
+                {
+                    resharder.Shards.DeployShard(beside: Map.OwnerOf(split.Key));
+                }
+
+                resharder.RequestChange(
                     new ReshardingRequest(ShardChange.Halve, -1, split.Target, _options!.Rate)
                     {
                         Key = split.Key,
+                        IsInPlace = isInPlace,
                     }
                 );
                 break;
             case RangeDecision.Join join:
                 context.Announce(ShardMapController.RangesJoined, join.Key);
-                store.ReshardingMetrics.Joins.Add();
-                store.RequestChange(
+                resharder.Metrics.Joins.Add();
+                resharder.RequestChange(
                     new ReshardingRequest(ShardChange.Join, -1, -1, _options!.Rate) { Key = join.Key }
                 );
                 break;

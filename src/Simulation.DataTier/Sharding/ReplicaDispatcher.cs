@@ -1,11 +1,9 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Levels;
 using Simulation.Components.Waits;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
-using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Sharding;
 
@@ -22,7 +20,6 @@ internal sealed class ReplicaDispatcher
     private readonly ShardStations _stations;
     private readonly ReadCoalescer _readCoalescer;
     private readonly Dictionary<int, ShardRequest> _pendingRequests = [];
-    private (long Epoch, SimTime Time)? _mapSeen;
 
     /// <summary>Creates the dispatcher.</summary>
     /// <param name="context">The server.</param>
@@ -48,19 +45,34 @@ internal sealed class ReplicaDispatcher
         LostMessages.Subscribe(context.Address, OnLost);
     }
 
+    /// <summary>Keeps a request that a fence has rejected until the server has a newer map.</summary>
+    public required Action<ProcessRef, KvRequest> Hold { get; init; }
+
+    /// <summary>The router that overrides the shard map if keys move one by one, and otherwise null.</summary>
+    public SlotRouter? Slots { get; init; }
+
     /// <summary>The number of requests in flight to the replicas.</summary>
     public int PendingCount => _pendingRequests.Count;
 
     /// <summary>
-    /// Returns whether the planted trust-stale-maps bug lets this read skip the ownership check.
+    /// Returns whether a planted bug lets this request skip the ownership check.
     /// </summary>
     public bool SkipsOwnershipCheck(KvRequest request) =>
-        _store.Plan.PlantedBug == PlantedDatabaseBug.TrustStaleMaps
-        && request is { Function: KvFunction.Read, OfState: null };
+        ReferenceEquals(request.Route, MapStamp.Unchecked)
+        || (
+            _store.Plan.PlantedBug == PlantedDatabaseBug.TrustStaleMaps
+            && request is { Function: KvFunction.Read, OfState: null }
+        );
 
     /// <summary>Admits a request to the shard that owns its key.</summary>
     public void Enqueue(in ShardRequest request)
     {
+        if (_store.Plan.Throttle?.TryAdmit(_context.Address, request.Request) == false)
+        {
+            Refuse(request, ManagedPartitions.Throttled);
+            return;
+        }
+
         if (_store.Plan.Limits.IsUnlimited)
         {
             Forward(request);
@@ -95,13 +107,24 @@ internal sealed class ReplicaDispatcher
     }
 
     /// <summary>
-    /// Forwards a replica's reply to the waiting clients. Returns false if the request is no longer pending.
+    /// Forwards a replica's reply to the waiting clients.
     /// </summary>
-    public bool TryReply(KvReply reply)
+    public void Reply(KvReply reply)
     {
         if (!_pendingRequests.Remove(reply.Operation, out ShardRequest pending))
         {
-            return false;
+            return;
+        }
+
+        if (reply is { Status: KvStatus.Redirect, Reason: ShardFences.Moved })
+        {
+            pending.Wait.End(OpenWait.Redirected);
+            foreach (ShardRequest fenced in _readCoalescer.TakeJoinedReads(reply.Operation).Prepend(pending))
+            {
+                (_mapView.Map!.Epoch > pending.MapEpoch ? _serve : Hold)(fenced.Client, fenced.Request);
+            }
+
+            return;
         }
 
         pending.Wait.End(reply.AttemptError);
@@ -121,48 +144,18 @@ internal sealed class ReplicaDispatcher
                 reply.Token is { } token
                     ? reply with
                     {
-                        Token = ShardTokens.With(pending.Request.Token, pending.Shard, token),
+                        Token = ShardTokens.With(
+                            pending.Request.Token,
+                            pending.Shard,
+                            token,
+                            pending.MapEpoch
+                        ),
                     }
                     : reply
             );
         }
 
         ReplyToJoinedReads(pending, reply);
-        return true;
-    }
-
-    /// <summary>
-    /// Returns true once no reply about the frozen partition can be sent. Requests that outlast the drain
-    /// limit get no reply, although they may have taken effect.
-    /// </summary>
-    public bool TryDrain()
-    {
-        int[] open =
-        [
-            .. _pendingRequests
-                .Where(entry => _mapView.IsFrozen(entry.Value.Request))
-                .Select(entry => entry.Key)
-                .Order(),
-        ];
-        if (open.Length > 0 && _mapView.IsDraining)
-        {
-            return false;
-        }
-
-        foreach (int operation in open)
-        {
-            _pendingRequests.Remove(operation, out ShardRequest pending);
-            foreach (ShardRequest dropped in _readCoalescer.TakeJoinedReads(operation).Append(pending))
-            {
-                LostMessages.Report(
-                    _context.Address,
-                    dropped.Client,
-                    new DroppedRequest(dropped.Request.Operation)
-                );
-            }
-        }
-
-        return true;
     }
 
     /// <summary>Notifies a client that a replica's reply to its request will not arrive.</summary>
@@ -185,22 +178,22 @@ internal sealed class ReplicaDispatcher
         }
     }
 
-    private void Refuse(in ShardRequest refused)
+    private void Refuse(in ShardRequest refused, string reason = "the shard's queue is full")
     {
         _store.Groups[refused.Shard].Metrics.Rejected.Add();
-        _context.Send(
-            refused.Client,
-            KvReply.Refused(refused.Request.Operation, "the shard's queue is full")
-        );
+        _context.Send(refused.Client, KvReply.Refused(refused.Request.Operation, reason));
     }
 
     /// <summary>
-    /// Sends a request to the local replica, or routes it again if its key has moved or is frozen.
+    /// Sends a request to the local replica, or routes it again if its key has moved.
     /// </summary>
     private void Forward(in ShardRequest request)
     {
         _readCoalescer.EndRead(request);
-        bool isHere = _mapView.CanServe(request.Request, request.Shard);
+        bool isHere =
+            Slots is not null && !request.Request.IsOfManyKeys
+                ? Slots.CanServe(request.Request, request.Shard)
+                : _mapView.CanServe(request.Request, request.Shard);
         bool isOver = request.Request.IsExpired(_context.Now);
         if (isOver || (!isHere && !SkipsOwnershipCheck(request.Request)))
         {
@@ -219,47 +212,23 @@ internal sealed class ReplicaDispatcher
 
         ProcessRef replica = _store.Groups[request.Shard].ReplicaOn(_context.Address.Node)!;
         OpenWait wait = request.Request.Waits.BeginAttempt(_context.Address, replica);
-        _pendingRequests[request.Request.Operation] = request with { Wait = wait };
+        _pendingRequests[request.Request.Operation] = request with
+        {
+            Wait = wait,
+            MapEpoch = _mapView.Map!.Epoch,
+        };
         KvRequest forwarded = request.Request.Token is null
             ? request.Request
             : request.Request with
             {
                 Token = ShardTokens.ForShard(request.Request.Token, request.Shard),
             };
-        _context.Send(replica, LimitStaleness(forwarded));
-    }
 
-    /// <summary>
-    /// Keeps a read with a staleness bound or a session from a state that is older than the shard map. Such a state may
-    /// lack the keys that have moved to the shard.
-    /// </summary>
-    private KvRequest LimitStaleness(KvRequest request)
-    {
-        if (
-            request.Consistency
-                is not (
-                    { MaxStaleness: not null }
-                    or { ReadLevel.Kind: LevelKind.Session or LevelKind.ConsistentPrefix }
-                )
-            || _mapView.Map!.Epoch == _store.InitialMap.Epoch
-        )
-        {
-            return request;
-        }
-
-        SimTime now = _context.World.Loop.Now;
-        if (_mapSeen?.Epoch != _mapView.Map.Epoch)
-        {
-            _mapSeen = (_mapView.Map.Epoch, now);
-        }
-
-        SimDuration age = now - _mapSeen!.Value.Time;
-        return request.Consistency.MaxStaleness <= age
-            ? request
-            : request with
-            {
-                Consistency = request.Consistency with { MaxStaleness = age },
-            };
+        MapStamp? stamp =
+            isHere && !ReferenceEquals(forwarded.Route, MapStamp.Unchecked)
+                ? _mapView.Map.StampFor(request.Shard)
+                : MapStamp.Unchecked;
+        _context.Send(replica, stamp is null ? forwarded : forwarded with { Route = stamp });
     }
 
     private void ReplyToJoinedReads(in ShardRequest leader, KvReply reply)
@@ -292,7 +261,7 @@ internal sealed class ReplicaDispatcher
             : metrics.Writes
         ).Add();
         metrics.Latency.Record(_context.World.Loop.Now - served.Arrived);
-        if (!MapView.IsOwned(served.Request, _store.CurrentMap, served.Shard))
+        if (Slots is null && !MapView.IsOwned(served.Request, _store.CurrentMap, served.Shard))
         {
             _store.ReshardingMetrics.Misrouted.Add();
         }
@@ -311,7 +280,7 @@ internal sealed class ReplicaDispatcher
 
         if (PartitionQuery.PartsOf(request) is { } parts)
         {
-            // A shard retains the keys that it has migrated away, so filter them out.
+            // During a move, a shard has rows that it does not own.
             IEnumerable<Value> here = reply.Result.AsList!.Where(found =>
                 parts.Contains(found.Items[0].AsText!)
             );

@@ -57,7 +57,13 @@ internal sealed class ReplicaRelocation(
         IReadOnlyList<int> serverIndexes = store.ServerIndexesOf(Ledger.Map, relocation.Shard);
         if (!serverIndexes.Contains(relocation.ToServer) && serverIndexes.Contains(relocation.FromServer))
         {
-            logs.Call(relocation.Shard, PartitionFunctions.Measure, Value.Nil, Ledger.ThawEpoch, CopyData);
+            logs.Call(
+                relocation.Shard,
+                PartitionFunctions.Measure,
+                Value.Nil,
+                Ledger.Map.Epoch + 1,
+                CopyData
+            );
         }
         else if (serverIndexes.Contains(relocation.FromServer))
         {
@@ -132,15 +138,26 @@ internal sealed class ReplicaRelocation(
 
     private void CopyData(Value size)
     {
-        long keys = size.Items[0].AsNumber;
-        long bytes = keys * store.Plan.RecordSize.Bytes;
+        // Most written keys are among the preloaded ones, if there are any.
+        (long keys, long bytes) = store.Resharder!.Sizes.Of(
+            Ledger.Map,
+            Ledger.Map.PartitionsOf(Ledger.Relocation!.Shard)
+        );
+        keys = Math.Max(keys, size.Items[0].AsNumber);
+        bytes = Math.Max(bytes, size.Items[0].AsNumber * store.Plan.RecordSize.Bytes);
+        MoveProgress progress = store.Resharder.ProgressOf(Ledger);
+        progress.TotalBytes = bytes;
         store.ReshardingMetrics.ReplicaKeysMoved.Add(keys);
         store.ReshardingMetrics.BytesMoved.Add(bytes);
 
         // Writes made during the copy arrive through the log.
         pause.Schedule(
             mapStore.CurrentChange.Rate.TimeFor(bytes),
-            () => ChangeGroup(Ledger.Relocation!, isJoining: true)
+            () =>
+            {
+                progress.AddCopied(bytes);
+                ChangeGroup(Ledger.Relocation!, isJoining: true);
+            }
         );
     }
 

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using Simulation.Components.Sharding.Partitioning;
+using Simulation.Components.Stores;
 using Simulation.Histories;
 
 namespace Simulation.Components.Sharding;
@@ -16,6 +18,16 @@ internal sealed record ShardMap(long Epoch, IReadOnlyList<int> Slots, RangeTable
     /// The server indexes of each shard whose replicas have moved. Other shards are on their initial servers.
     /// </summary>
     public IReadOnlyList<(int Shard, IReadOnlyList<int> Places)> MovedReplicas { get; init; } = [];
+
+    /// <summary>The epoch of each shard's last import.</summary>
+    public ImmutableSortedDictionary<int, long> ImportEpochs { get; init; } =
+        ImmutableSortedDictionary<int, long>.Empty;
+
+    /// <summary>Returns the key that places a row, such as an index row. Null if each key places itself.</summary>
+    internal Func<string, string>? RoutingKeyOf { get; init; }
+
+    /// <summary>Returns the slot of a key, given the slot count.</summary>
+    internal Func<string, int, int> SlotOf { get; init; } = SlotPlacement.SlotOf;
 
     /// <summary>Returns the next epoch's map, with a shard's replicas on the given servers.</summary>
     public ShardMap WithReplicas(int shard, IReadOnlyList<int> serverIndexes) =>
@@ -65,7 +77,26 @@ internal sealed record ShardMap(long Epoch, IReadOnlyList<int> Slots, RangeTable
     public int PartitionCount => Ranges?.Count ?? Slots.Count;
 
     /// <summary>Returns the partition that contains a key.</summary>
-    public int PartitionOf(string key) => Ranges?.IndexOf(key) ?? SlotPlacement.SlotOf(key, Slots.Count);
+    public int PartitionOf(string key)
+    {
+        string root = RoutingKeyOf?.Invoke(key) ?? key;
+        return Ranges?.IndexOf(root) ?? SlotOf(root, Slots.Count);
+    }
+
+    /// <summary>Encodes a range's bounds, so that a shard can select its keys.</summary>
+    public Value DescribeRange(int part) =>
+        Value.Of(Value.Of(Ranges![part].First), Ranges[part].End is { } end ? Value.Of(end) : Value.Nil);
+
+    /// <summary>Returns a test for the keys of some partitions.</summary>
+    public Func<string, bool> KeysOf(IEnumerable<int> parts)
+    {
+        HashSet<int> included = [.. parts];
+        return key => included.Contains(PartitionOf(key));
+    }
+
+    /// <summary>Returns the stamp for a request to a shard, or null if this is the initial map.</summary>
+    public MapStamp? StampFor(int shard) =>
+        Epoch == MapStamp.Initial.Epoch ? null : new(Epoch, ImportEpochs.GetValueOrDefault(shard));
 
     /// <summary>Returns the shard that owns a partition.</summary>
     public int OwnerOf(int part) => Ranges?[part].Owner ?? Slots[part];
@@ -77,22 +108,28 @@ internal sealed record ShardMap(long Epoch, IReadOnlyList<int> Slots, RangeTable
     public IReadOnlyList<int> PartitionsOf(int shard) =>
         [.. Enumerable.Range(0, PartitionCount).Where(part => OwnerOf(part) == shard)];
 
-    /// <summary>Returns the next epoch's map, with a partition assigned to a shard.</summary>
-    public ShardMap Assign(int part, int shard)
+    /// <summary>Returns the next epoch's map, with partitions assigned to a shard.</summary>
+    public ShardMap Assign(IReadOnlyList<int> parts, int shard)
     {
         if (Ranges is not null)
         {
-            return this with { Epoch = Epoch + 1, Ranges = Ranges.Give(part, shard) };
+            return this with
+            {
+                Epoch = Epoch + 1,
+                Ranges = parts.Aggregate(Ranges, (table, part) => table.Give(part, shard)),
+            };
         }
 
         int[] slots = [.. Slots];
-        slots[part] = shard;
-        return this with { Epoch = Epoch + 1, Slots = slots };
-    }
+        foreach (int part in parts)
+        {
+            slots[part] = shard;
+        }
 
-    /// <summary>Encodes a partition's slot or key bounds, so that a shard can select its keys.</summary>
-    public Value DescribePartition(int part) =>
-        Ranges is null
-            ? Value.Of(Value.Of(part), Value.Of(Slots.Count))
-            : Value.Of(Value.Of(Ranges[part].First), Ranges[part].End is { } end ? Value.Of(end) : Value.Nil);
+        return this with
+        {
+            Epoch = Epoch + 1,
+            Slots = slots,
+        };
+    }
 }

@@ -21,7 +21,7 @@ internal sealed class ShardMapController
     public const string ChangeDone = "resharding-done";
 
     /// <summary>
-    /// The event raised when a migration is postponed because a server of the source shard is unreachable.
+    /// The event raised when a migration is postponed because of a failover, or a fence that has timed out.
     /// </summary>
     public const string MigrationPostponed = "hand-over-put-off";
 
@@ -36,36 +36,44 @@ internal sealed class ShardMapController
     private static readonly SimDuration ResendInterval = 200.Milliseconds;
 
     private readonly ShardMapControllerTerm _term;
-    private readonly ShardedStore _store;
+    private readonly Resharder _resharder;
     private readonly ShardMapStore _mapStore;
-    private readonly ShardLogClient _logClient;
+    private readonly ShardLogClient? _logClient;
+    private readonly MoveStepClient _rangeReader;
     private readonly LoadSurvey _loadSurvey;
-    private readonly PartitionMigration _migration;
-    private readonly ReplicaRelocation _relocation;
+    private readonly IPartitionMover _mover;
+    private readonly ReplicaRelocation? _relocation;
     private readonly RangeMonitor _rangeMonitor;
     private readonly ProcessTimer _resendTimer;
     private bool _isBusy;
+    private int _measurementCount;
 
     /// <summary>Creates the controller of a term, from the last ledger that earlier leaders committed.</summary>
-    public ShardMapController(ShardMapControllerTerm term, ShardedStore store, MapLedger committed)
+    public ShardMapController(ShardMapControllerTerm term, Resharder resharder, MapLedger committed)
     {
         _term = term;
-        _store = store;
-        _mapStore = new ShardMapStore(term, store, committed);
-        var pause = new DelayedAction(term, "step");
-        _logClient = new ShardLogClient(term, store);
-        _loadSurvey = new LoadSurvey(term, store, _mapStore, ResendInterval * 2);
-        _migration = new PartitionMigration(term, store, _mapStore, _logClient, pause, OnStepDone);
-        _relocation = new ReplicaRelocation(
-            term,
-            store,
-            _mapStore,
-            _logClient,
-            pause,
-            OnStepDone,
-            FinishChange
-        );
-        _rangeMonitor = new RangeMonitor(term, store, _mapStore, _loadSurvey, _logClient, OnStepDone);
+        _resharder = resharder;
+        _mapStore = new ShardMapStore(term, resharder, committed);
+        _loadSurvey = new LoadSurvey(term, resharder.Shards.Routers, _mapStore, ResendInterval * 2);
+        _mover = resharder is { Slots: { } slots, Shards: ShardedStore cluster }
+            ? new SlotMover(cluster, slots, _mapStore, OnStepDone)
+            : new ShardMover(term, resharder, _mapStore, OnStepDone);
+        if (resharder.Shards is ShardedStore { SupportsMigration: true } store)
+        {
+            _logClient = new ShardLogClient(term, store);
+            _relocation = new ReplicaRelocation(
+                term,
+                store,
+                _mapStore,
+                _logClient,
+                new DelayedAction(term, "step"),
+                OnStepDone,
+                FinishChange
+            );
+        }
+
+        _rangeReader = new MoveStepClient(term, resharder.Shards);
+        _rangeMonitor = new RangeMonitor(term, resharder, _mapStore, _loadSurvey, MeasureRange, OnStepDone);
         _resendTimer = term.CreateTimer("repeat", OnTick);
     }
 
@@ -84,15 +92,7 @@ internal sealed class ShardMapController
     {
         _resendTimer.Set(ResendInterval);
         _mapStore.SendToStaleServers();
-        if (Ledger.Moving >= 0)
-        {
-            _isBusy = true;
-            _migration.Freeze();
-        }
-        else
-        {
-            StartNextStep();
-        }
+        StartNextStep();
     }
 
     /// <summary>Handles a message from a server, a shard's replica or the operator.</summary>
@@ -103,20 +103,22 @@ internal sealed class ShardMapController
             case ShardingMessage.MapNoted noted:
                 _mapStore.OnAcknowledged(source, noted.Epoch);
                 break;
-            case ShardingMessage.Frozen frozen:
-                _migration.OnFrozen(source, frozen);
+            case MoveStepReply { Epoch: 0 } measured:
+                _rangeReader.OnReply(source, measured);
+                break;
+            case var _ when _mover.TryHandle(source, message):
                 break;
             case ShardingMessage.TellLoad report:
                 _loadSurvey.OnReport(source, report);
                 break;
             case MembersAnswer answer:
-                _relocation.OnReply(source, answer);
+                _relocation!.OnReply(source, answer);
                 break;
             case ShardingMessage.ChangeWanted:
                 StartNextStep();
                 break;
             case KvReply reply:
-                _logClient.OnReply(source, reply);
+                _logClient?.OnReply(source, reply);
                 break;
             default:
                 throw new InvariantViolation(
@@ -131,9 +133,10 @@ internal sealed class ShardMapController
     private void OnTick()
     {
         _mapStore.SendToStaleServers();
-        _migration.Resend();
+        _mover.OnTick();
+        _rangeReader.Resend();
         _loadSurvey.Resend();
-        _relocation.Resend();
+        _relocation?.Resend();
         StartNextStep();
         if (!_isBusy && Ledger.Targets.Count == 0 && Ledger.Relocation is null && _rangeMonitor.IsCheckDue)
         {
@@ -162,15 +165,15 @@ internal sealed class ShardMapController
         _isBusy = true;
         if (Ledger.Relocation is { } relocation)
         {
-            _relocation.Continue(relocation);
+            _relocation!.Continue(relocation);
         }
         else if (Ledger.Targets.Count == 0)
         {
             BeginChange();
         }
-        else if (Ledger.NextPartitionToMove() is >= 0 and int part)
+        else if (Ledger.Batch is not null || Ledger.NextPartitionToMove() >= 0)
         {
-            _migration.Begin(part);
+            _mover.Begin();
         }
         else
         {
@@ -180,14 +183,13 @@ internal sealed class ShardMapController
 
     private void BeginChange()
     {
-        if (Ledger.ChangesStarted == _store.RequestedChanges.Count)
+        if (Ledger.ChangesStarted == _resharder.RequestedChanges.Count)
         {
             _isBusy = false;
-            _store.IsResharding = false;
             return;
         }
 
-        ReshardingRequest wanted = _store.RequestedChanges[Ledger.ChangesStarted];
+        ReshardingRequest wanted = _resharder.RequestedChanges[Ledger.ChangesStarted];
         _term.Announce(ChangeBegun, wanted.ToString());
         bool joinsRanges = wanted.Kind == ShardChange.Add && Ledger.Map.Ranges is not null;
         if (wanted.Kind == ShardChange.Split || joinsRanges)
@@ -196,7 +198,7 @@ internal sealed class ShardMapController
         }
         else if (wanted.Kind == ShardChange.MoveReplica)
         {
-            _relocation.Begin(wanted, LedgerWithNextChange);
+            _relocation!.Begin(wanted, LedgerWithNextChange);
         }
         else
         {
@@ -210,6 +212,12 @@ internal sealed class ShardMapController
         switch (wanted.Kind)
         {
             case ShardChange.Halve:
+                begun = wanted.IsInPlace
+                    ? begun with
+                    {
+                        Members = [.. begun.Members, wanted.NewShard],
+                    }
+                    : begun;
                 return begun.ForRangeSplit(wanted.Key!, wanted.NewShard);
             case ShardChange.Join:
                 return begun.ForRangeMerge(wanted.Key!);
@@ -222,12 +230,46 @@ internal sealed class ShardMapController
                 ? [.. Ledger.Members.Append(wanted.NewShard).Order()]
                 : [.. Ledger.Members.Where(member => member != wanted.Shard)];
         bool canLeave = members.Length > 0;
-        return canLeave ? begun.ForMembers(members, _store.Plan.Partition) : begun;
+        return canLeave ? begun.ForMembers(members, _resharder.Plan.Partition) : begun;
+    }
+
+    /// <summary>Reads a range's key count and median key. Shards that have no such read export the range.</summary>
+    private void MeasureRange(int part, Action<long, string?> measured)
+    {
+        ShardMap map = Ledger.Map;
+        if (_logClient is not null)
+        {
+            _logClient.Call(
+                map.OwnerOf(part),
+                PartitionFunctions.Measure,
+                map.DescribeRange(part),
+                map.Epoch + 1,
+                size => measured(size.Items[0].AsNumber, size.Items[1].AsText)
+            );
+            return;
+        }
+
+        // Epoch 0 precedes every move, so the step changes nothing.
+        _rangeReader.Call(
+            map.OwnerOf(part),
+            new(Epoch: 0, --_measurementCount, MoveAction.Export) { Keys = map.KeysOf([part]) },
+            (_, reply) =>
+            {
+                string[] keys =
+                [
+                    .. reply
+                        .Rows!.Versions.Select(row => row.Key)
+                        .Where(key => !Records.IsTerm(key))
+                        .Order(StringComparer.Ordinal),
+                ];
+                measured(keys.Length, keys.Length < 2 ? null : keys[keys.Length / 2]);
+            }
+        );
     }
 
     private void PlanSplit()
     {
-        ReshardingRequest wanted = _store.RequestedChanges[Ledger.ChangesStarted];
+        ReshardingRequest wanted = _resharder.RequestedChanges[Ledger.ChangesStarted];
         int shard = wanted.Kind == ShardChange.Split ? wanted.Shard : -1;
         _mapStore.Publish(
             LedgerWithNextChange.ForSplit(
@@ -262,7 +304,7 @@ internal sealed class ShardMapController
     /// <summary>Completes the current change.</summary>
     private void FinishChange(MapLedger ledger)
     {
-        _store.ReshardingMetrics.ReshardingTime.Record(_term.World.Loop.Now - ledger.ChangeBegun);
+        _resharder.Metrics.ReshardingTime.Record(_term.World.Loop.Now - ledger.ChangeBegun);
         _term.Announce(ChangeDone);
         _mapStore.Publish(ledger, OnStepDone);
     }

@@ -5,19 +5,22 @@ namespace Simulation.Components.Sharding;
 
 /// <summary>Commits the controller's changes to the map's Raft group, and distributes the map to the servers.</summary>
 /// <param name="term">The controller's term as leader.</param>
-/// <param name="store">The sharded store.</param>
+/// <param name="resharder">The database.</param>
 /// <param name="committed">The last ledger that earlier leaders committed.</param>
-internal sealed class ShardMapStore(ShardMapControllerTerm term, ShardedStore store, MapLedger committed)
+internal sealed class ShardMapStore(ShardMapControllerTerm term, Resharder resharder, MapLedger committed)
 {
-    private readonly long[] _acknowledgedEpochs = [.. store.Servers.Select(_ => store.InitialMap.Epoch)];
+    private readonly Dictionary<int, long> _acknowledgedEpochs = [];
     private ShardMap _publishedMap = committed.Map;
     private Action? _afterCommit;
 
     /// <summary>The ledger that the controller wrote last. It may not be committed yet.</summary>
     public MapLedger Ledger { get; private set; } = committed;
 
+    /// <summary>Whether a write is in flight.</summary>
+    public bool IsWriting => _afterCommit is not null;
+
     /// <summary>The operator's request that is in progress, or the last one.</summary>
-    public ReshardingRequest CurrentChange => store.RequestedChanges[Ledger.ChangesStarted - 1];
+    public ReshardingRequest CurrentChange => resharder.RequestedChanges[Ledger.ChangesStarted - 1];
 
     /// <summary>Commits a ledger with a new map, sends the map to the servers, and then continues.</summary>
     public void Publish(MapLedger ledger, Action afterCommit) =>
@@ -50,15 +53,15 @@ internal sealed class ShardMapStore(ShardMapControllerTerm term, ShardedStore st
 
     /// <summary>Records that a server has the map of an epoch on its disk.</summary>
     public void OnAcknowledged(ProcessRef server, long epoch) =>
-        _acknowledgedEpochs[IndexOf(server)] = Math.Max(_acknowledgedEpochs[IndexOf(server)], epoch);
+        _acknowledgedEpochs[server.Index] = Math.Max(EpochOf(server), epoch);
 
     /// <summary>Returns whether a server has the published map on its disk.</summary>
-    public bool IsUpToDate(ProcessRef server) => _acknowledgedEpochs[IndexOf(server)] >= _publishedMap.Epoch;
+    public bool IsUpToDate(ProcessRef server) => EpochOf(server) >= _publishedMap.Epoch;
 
     /// <summary>Sends the published map to the servers that have not acknowledged it.</summary>
     public void SendToStaleServers()
     {
-        foreach (ProcessRef server in store.Servers)
+        foreach (ProcessRef server in resharder.Shards.Routers)
         {
             if (!IsUpToDate(server))
             {
@@ -67,5 +70,6 @@ internal sealed class ShardMapStore(ShardMapControllerTerm term, ShardedStore st
         }
     }
 
-    private int IndexOf(ProcessRef server) => server.Index - store.Servers[0].Index;
+    private long EpochOf(ProcessRef server) =>
+        _acknowledgedEpochs.GetValueOrDefault(server.Index, resharder.InitialMap.Epoch);
 }

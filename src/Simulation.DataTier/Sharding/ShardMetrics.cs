@@ -86,6 +86,9 @@ internal sealed class ReshardingMetrics(MetricRegistry registry, string componen
     /// <summary>Bytes copied by migrations and replica moves.</summary>
     public CountSeries BytesMoved { get; } = registry.Counts(component, "bytes-moved");
 
+    /// <summary>Moved bytes that their former owners have not deleted.</summary>
+    public LevelSeries OrphanedBytes => field ??= registry.Levels(component, "orphaned-bytes");
+
     /// <summary>How long a partition was unavailable during its migration.</summary>
     public SampleSeries FreezeTime { get; } = registry.Samples(component, "freeze-time");
 
@@ -167,6 +170,11 @@ internal sealed class ReshardingMetrics(MetricRegistry registry, string componen
             "bytes-moved",
             MetricUnit.Bytes,
             "Data copied by migrations and replica moves."
+        ),
+        ComponentMetric.Level(
+            "orphaned-bytes",
+            MetricUnit.Bytes,
+            "Moved data that its former shards have not deleted yet."
         ),
         ComponentMetric.Samples(
             "freeze-time",

@@ -12,6 +12,9 @@ internal readonly record struct ShardRequest(ProcessRef Client, KvRequest Reques
 {
     /// <summary>The record of the call to the shard's replica.</summary>
     public OpenWait Wait { get; init; }
+
+    /// <summary>The epoch of the map with which the request went to the replica.</summary>
+    public long MapEpoch { get; init; }
 }
 
 /// <summary>A client's session tokens for all shards.</summary>
@@ -21,12 +24,15 @@ internal sealed record ShardTokens(IReadOnlyList<SessionToken?> Tokens) : Sessio
     /// <inheritdoc/>
     public override long SizeBytes => Payload.Sum(Tokens, Payload.Of);
 
+    /// <summary>The newest map that has served the session. An older one may lead to a former owner.</summary>
+    internal long MapEpoch { get; init; }
+
     /// <summary>Extracts one shard's token.</summary>
     public static SessionToken? ForShard(SessionToken? token, int shard) =>
         token is ShardTokens tokens && shard < tokens.Tokens.Count ? tokens.Tokens[shard] : null;
 
     /// <summary>Returns the tokens with one shard's token replaced.</summary>
-    public static ShardTokens With(SessionToken? token, int shard, SessionToken seen)
+    public static ShardTokens With(SessionToken? token, int shard, SessionToken seen, long mapEpoch = 0)
     {
         IReadOnlyList<SessionToken?> before = (token as ShardTokens)?.Tokens ?? [];
         var after = new SessionToken?[Math.Max(before.Count, shard + 1)];
@@ -36,9 +42,14 @@ internal sealed record ShardTokens(IReadOnlyList<SessionToken?> Tokens) : Sessio
         }
 
         after[shard] = seen;
-        return new ShardTokens(after);
+        return new ShardTokens(after) { MapEpoch = mapEpoch };
     }
 
     internal override SessionToken Merge(SessionToken received) =>
-        received is ShardTokens other ? new ShardTokens(MergeEach(Tokens, other.Tokens)) : received;
+        received is ShardTokens other
+            ? new ShardTokens(MergeEach(Tokens, other.Tokens))
+            {
+                MapEpoch = Math.Max(MapEpoch, other.MapEpoch),
+            }
+            : received;
 }

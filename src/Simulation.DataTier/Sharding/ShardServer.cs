@@ -4,6 +4,7 @@ using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Sharding;
 
@@ -14,6 +15,8 @@ namespace Simulation.Components.Sharding;
 /// </summary>
 internal sealed class ShardServer(ShardedStore store) : ComposedProcess
 {
+    private static readonly SimDuration RefreshInterval = 200.Milliseconds;
+
     private readonly List<(ProcessRef Client, KvRequest Request)> _deferredRequests = [];
     private readonly ServerLoad _load = new();
     private MapView _mapView = null!;
@@ -21,9 +24,12 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
     private RequestForwarder _forwarder = null!;
     private ScatterGather _scatterGather = null!;
     private AsyncIndexUpdater? _indexUpdater;
-    private MapFollower _mapFollower = null!;
+    private MapFollower? _mapFollower;
+    private SlotRouter? _slots;
 
     private ShardMap Map => _mapView.Map!;
+
+    private ProcessTimer RefreshTimer => field ??= CreateTimer("refresh-map", RefreshMap);
 
     /// <inheritdoc/>
     public override string Describe() =>
@@ -45,13 +51,25 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
             _indexUpdater = new AsyncIndexUpdater(this, store, _mapView, _forwarder);
         }
 
-        _dispatcher = new ReplicaDispatcher(this, store, _mapView, Serve, _indexUpdater);
-        _mapFollower = new MapFollower(this, store, _mapView, OnMapAdopted, _dispatcher.TryDrain);
-        _mapFollower.Start();
+        _slots = store.Resharder?.Slots is null ? null : new SlotRouter(this, store, _mapView, Serve);
+        _dispatcher = new ReplicaDispatcher(this, store, _mapView, Serve, _indexUpdater)
+        {
+            Hold = Hold,
+            Slots = _slots,
+        };
+        if (store.Resharder is { } resharder)
+        {
+            _mapFollower = new MapFollower(this, resharder, OnMapAdopted);
+            _mapFollower.Start();
+        }
+        else
+        {
+            OnMapAdopted(store.InitialMap);
+        }
     }
 
     /// <inheritdoc/>
-    protected override void OnSynced(long ticket) => _mapFollower.OnSynced(ticket);
+    protected override void OnSynced(long ticket) => _mapFollower?.OnSynced(ticket);
 
     /// <inheritdoc/>
     protected override void OnMessage(ProcessRef source, object message)
@@ -70,11 +88,7 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
                 _forwarder.OnReply(source, reply);
                 break;
             case KvReply reply:
-                if (_dispatcher.TryReply(reply))
-                {
-                    _mapFollower.Acknowledge();
-                }
-
+                _dispatcher.Reply(reply);
                 break;
             case ShardingMessage.Moved moved:
                 _forwarder.Reroute(moved);
@@ -82,8 +96,10 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
             case ShardingMessage.AskLoad ask:
                 Send(source, _load.CreateReport(ask.Round));
                 break;
+            case var _ when _slots?.Migrator.TryHandle(message) == true:
+                break;
             case ShardingMessage aboutMap:
-                _mapFollower.Handle(source, aboutMap);
+                _mapFollower!.Handle(source, aboutMap);
                 break;
             default:
                 throw new InvariantViolation($"a shard server cannot handle {message.GetType().Name}");
@@ -118,6 +134,12 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
             return;
         }
 
+        if ((request.Token as ShardTokens)?.MapEpoch > map.Epoch)
+        {
+            Hold(client, request);
+            return;
+        }
+
         if (PartitionQuery.PartsOf(request) is { } parts)
         {
             ServePartitions(client, request, parts);
@@ -130,20 +152,28 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
             return;
         }
 
+        (request, map) = WithForgottenMap(request, map);
+        ServeKey(client, request, map, isForwarded);
+    }
+
+    private void ServeKey(ProcessRef client, KvRequest request, ShardMap map, bool isForwarded)
+    {
         int part = map.PartitionOf(request.Key);
         int owner = map.OwnerOf(part);
         if (!isForwarded && store.Plan.Routing == RoutingRule.Proxy)
         {
             _forwarder.Forward(client, request, owner);
+            return;
         }
-        else if (!_mapView.IsLocal(owner))
+
+        if (_slots?.TryIntercept(client, request, out owner) == true)
+        {
+            return;
+        }
+
+        if (!_mapView.IsLocal(owner))
         {
             Redirect(client, request.Operation, owner);
-        }
-        else if (_mapView.IsFrozen(request))
-        {
-            request.Waits.Begin(Address, "a migration");
-            _deferredRequests.Add((client, request));
         }
         else
         {
@@ -160,10 +190,6 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
         {
             store.ReshardingMetrics.Redirects.Add();
             Send(server, new ShardingMessage.Moved(request.Operation, shard));
-        }
-        else if (_mapView.IsFrozen(request))
-        {
-            _deferredRequests.Add((server, request));
         }
         else
         {
@@ -224,7 +250,7 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
         {
             Send(client, KvReply.RedirectOnce(request.Operation, null));
         }
-        else if (routed.Shard == map.OwnerOf(request.Key))
+        else if (routed.Shard == map.OwnerOf(request.Key) || _slots?.IsAheadOfMap(request.Key) == true)
         {
             Serve(client, request);
         }
@@ -271,9 +297,40 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
         Send(client, store.ClientRouting.CreateMovedReply(operation, Map));
     }
 
-    /// <summary>Follows a newer map, and routes the requests that were held for a frozen part again.</summary>
-    private void OnMapAdopted(ShardMap? before)
+    /// <summary>Plants forget-ownership: a restarted server's initial map decides, and no fence checks it.</summary>
+    private (KvRequest Request, ShardMap Map) WithForgottenMap(KvRequest request, ShardMap map) =>
+        store.Plan.PlantedBug == PlantedDatabaseBug.ForgetOwnership
+        && (
+            ReferenceEquals(request.Route, MapStamp.Unchecked)
+            || (Address.Incarnation > 1 && ReferenceEquals(map, store.InitialMap))
+        )
+            ? (request with { Route = MapStamp.Unchecked }, store.InitialMap)
+            : (request, map);
+
+    private void Hold(ProcessRef client, KvRequest request)
     {
+        request.Waits.Begin(Address, "a migration");
+        _deferredRequests.Add((client, request));
+        if (!RefreshTimer.IsSet)
+        {
+            RefreshTimer.Set(RefreshInterval);
+        }
+    }
+
+    private void RefreshMap()
+    {
+        if (_deferredRequests.Count > 0)
+        {
+            _mapFollower!.Refresh();
+            RefreshTimer.Set(RefreshInterval);
+        }
+    }
+
+    /// <summary>Follows a newer map, and routes the held requests again.</summary>
+    private void OnMapAdopted(ShardMap map)
+    {
+        ShardMap? before = _mapView.Map;
+        _mapView.Map = map;
         _load.OnMapChanged(Map);
         if (before is not null && !ReferenceEquals(Map.MovedReplicas, before.MovedReplicas))
         {

@@ -63,6 +63,9 @@ internal sealed class ShardStation<TRequest>(
     private WorkTotal _startedWork;
     private BacklogTracker? _backlogs;
 
+    /// <summary>The node whose limited cores the service times share, or null.</summary>
+    private Node? _node;
+
     /// <summary>The backlog that the last request met, or null if it started immediately.</summary>
     public QueueBacklog? Backlog
     {
@@ -76,6 +79,7 @@ internal sealed class ShardStation<TRequest>(
     /// <param name="replica">The replica whose requests the station serves.</param>
     public void Register(ProcessRef process, int shard, ProcessRef replica)
     {
+        _node = plan.ServiceTime is not null && process.Node.Processor is not null ? process.Node : null;
         _backlogs = new BacklogTracker(replica, plan.Capacity is null ? plan.Workers ?? 0 : 0);
         if (plan.HasStorage)
         {
@@ -142,6 +146,11 @@ internal sealed class ShardStation<TRequest>(
     /// <summary>Handles a timer. Returns true if it completed a request.</summary>
     public bool TryEnd(ProcessTimer timer, out TRequest done)
     {
+        if (_node is not null && _inService.ContainsKey(timer) && !_storageJobs.ContainsKey(timer))
+        {
+            _node.EndWork(timer);
+        }
+
         if (plan.HasStorage && _inService.TryGetValue(timer, out done) && AwaitsStorage(timer, done))
         {
             return false;
@@ -220,7 +229,14 @@ internal sealed class ShardStation<TRequest>(
             _inService.Add(timer, _queue.Dequeue());
             var work = new SimDuration(plan.ServiceTime?.Draw(random) ?? 0);
             _startedWork = _startedWork.Plus(work);
-            timer.Set(work);
+            if (_node is null)
+            {
+                timer.Set(work);
+            }
+            else
+            {
+                _node.BeginWork(timer, work);
+            }
         }
 
         gauge.Set(_queue.Count);

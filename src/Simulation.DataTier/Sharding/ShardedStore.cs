@@ -1,5 +1,4 @@
 using System.Globalization;
-using Akka.Actor;
 using Simulation.Components.Placement;
 using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.StorageEngines;
@@ -44,8 +43,14 @@ internal sealed record ShardedStorePlan
     /// <inheritdoc cref="StorePlan.HasRegionalLogs"/>
     public bool HasRegionalLogs { get; init; }
 
+    /// <summary>The partitions of a managed service, or null if requests are never throttled.</summary>
+    public ManagedPartitions? Throttle { get; init; }
+
     /// <summary>The secondary index on the records' attribute, or null for none.</summary>
     public IndexOptions? Index { get; init; }
+
+    /// <summary>How the store reshards, or null if its map cannot change in this run.</summary>
+    public ReshardingPlan? Resharding { get; init; }
 
     /// <summary>Whether the only shard has a replica on every node, and its protocol places the keys.</summary>
     public bool IsOneGroup => Store.Product?.Model is { IsOneGroup: true };
@@ -57,22 +62,24 @@ internal sealed record ShardedStorePlan
 /// its leader migrates partitions.
 /// </summary>
 /// <remarks>
-/// Source: Adya et al., "Slicer", OSDI 2016, for a versioned map that is separate from the servers. A
-/// migration freezes a partition, copies it and reassigns it in the next epoch, as the "Redis Cluster
-/// Specification" does for a slot.
+/// Source: Adya et al., "Slicer", OSDI 2016, for a versioned map that is separate from the servers.
 /// </remarks>
-internal sealed class ShardedStore
+internal sealed class ShardedStore : IShardSet
 {
     private readonly List<ShardGroup> _groups = [];
+    private readonly List<IReadOnlyList<ProcessRef>> _changeLogs = [];
     private readonly List<ProcessRef> _servers = [];
-    private readonly List<ReshardingRequest> _requestedChanges = [];
-    private readonly List<ReshardingProgress> _progressByChange = [];
     private readonly HashSet<string> _writtenKeys = new(StringComparer.Ordinal);
     private readonly ComponentDeployment _deployment;
     private readonly IReadOnlyList<Node> _nodes;
     private readonly ShardPlacement _placement;
 
-    private ShardedStore(ComponentDeployment deployment, ShardedStorePlan plan, IReadOnlyList<Node> nodes)
+    private ShardedStore(
+        ComponentDeployment deployment,
+        ShardedStorePlan plan,
+        IReadOnlyList<Node> nodes,
+        int shards
+    )
     {
         _deployment = deployment;
         _nodes = nodes;
@@ -82,8 +89,10 @@ internal sealed class ShardedStore
         ReshardingMetrics = new ReshardingMetrics(deployment.World.Metrics, deployment.Name);
         ReshardingMetrics.RegisterCounters(plan.Routing, plan.Partition.IsAutomatic);
         QueryMetrics = new QueryMetrics(deployment.World.Metrics, deployment.Name);
-        CurrentMap = null!;
-        InitialMap = null!;
+        InitialMap = ShardMap.CreateInitial(plan.Partition, shards);
+        Resharder = plan.Resharding is null
+            ? null
+            : new(deployment, this, plan.Resharding, InitialMap) { Metrics = ReshardingMetrics };
     }
 
     /// <summary>The store's configuration.</summary>
@@ -98,29 +107,24 @@ internal sealed class ShardedStore
     /// <summary>The servers, one per node.</summary>
     public IReadOnlyList<ProcessRef> Servers => _servers;
 
-    /// <summary>The Raft group that stores the map. Empty if the map cannot change.</summary>
-    public IReadOnlyList<ProcessRef> MapReplicas { get; private set; } = [];
+    IReadOnlyList<ProcessRef> IShardSet.Routers => _servers;
 
-    /// <summary>The requested resharding changes, in order.</summary>
-    public IReadOnlyList<ReshardingRequest> RequestedChanges => _requestedChanges;
+    /// <summary>What changes the map, or null if it cannot change in this run.</summary>
+    public Resharder? Resharder { get; }
 
-    /// <summary>The progress of the change that was requested last.</summary>
-    public ReshardingProgress LatestProgress => _progressByChange[^1];
-
-    /// <summary>Whether a requested change has not completed. It is for reports only.</summary>
-    public bool IsResharding { get; set; }
+    public int ShardCount => _groups.Count;
 
     public ReshardingMetrics ReshardingMetrics { get; }
 
     public QueryMetrics QueryMetrics { get; }
 
     /// <summary>The map that every server is configured with at the start of a run.</summary>
-    public ShardMap InitialMap { get; private set; }
+    public ShardMap InitialMap { get; }
 
     /// <summary>The latest committed map. Only for measurements and faults; servers use their own copies.</summary>
-    public ShardMap CurrentMap { get; private set; }
+    public ShardMap CurrentMap => Resharder?.CurrentMap ?? InitialMap;
 
-    /// <summary>Whether partitions can be migrated, which requires a replicated log in each shard.</summary>
+    /// <summary>Whether the shards are Raft groups, whose replicas can move.</summary>
     public bool SupportsMigration => Plan.Protocol.SupportsMigration && !Plan.IsOneGroup;
 
     /// <summary>Deploys a sharded store.</summary>
@@ -131,8 +135,9 @@ internal sealed class ShardedStore
         int shards
     )
     {
-        var store = new ShardedStore(deployment, plan, nodes);
-        foreach (Node node in nodes)
+        var store = new ShardedStore(deployment, plan, nodes, shards);
+        Node[] all = [.. nodes, .. store._placement.ReserveNodes(deployment, plan.Resharding?.ProductRules)];
+        foreach (Node node in all)
         {
             store._servers.Add(
                 deployment.World.Deploy(node, $"{deployment.Name}@{node.Name}", () => new ShardServer(store))
@@ -142,12 +147,17 @@ internal sealed class ShardedStore
         Arbiter? arbiter =
             plan.Protocol.Name == PrimaryBackupStore.Name
                 ? Arbiter.Deploy(
-                    new StoreDeployment(deployment.World, deployment.Name, nodes, deployment.Truth),
+                    new StoreDeployment(
+                        deployment.World,
+                        deployment.Name,
+                        plan.Store.PrimaryBackup.Arbiter.Location == ArbiterLocation.Primaries ? all : nodes,
+                        deployment.Truth
+                    ),
                     plan.Store.PrimaryBackup
                 )
                 : null;
         store.DeployShards(shards);
-        store.DeployMap(shards);
+        store.Resharder?.DeployMap(nodes, plan.ReplicationFactor, plan.Store);
         if (!plan.IsOneGroup)
         {
             store.ReportKeyLocations();
@@ -169,7 +179,7 @@ internal sealed class ShardedStore
             RouteOf = store.ClientRouting.RouteOf,
             IsDataStore = true,
             IsSharded = shards > 1,
-            ChangeLogs = [.. store._groups.Select(group => group.Replicas)],
+            ChangeLogs = store._changeLogs,
             HasRegionalChangeLogs = plan.HasRegionalLogs,
             Applications = arbiter?.SeparateProcesses ?? [],
         };
@@ -229,32 +239,20 @@ internal sealed class ShardedStore
         }
     }
 
-    /// <summary>Deploys an empty shard and requests rebalancing onto it.</summary>
-    /// <returns>The new shard's number.</returns>
-    public int AddShard(Bandwidth rate)
-    {
-        int shard = DeployShard(_placement.PlaceShards(1)[0]);
-        RequestChange(new ReshardingRequest(ShardChange.Add, shard, shard, rate));
-        return shard;
-    }
+    /// <inheritdoc/>
+    public IReadOnlyList<ProcessRef> ReplicasOf(int shard) => _groups[shard].Replicas;
 
-    /// <summary>Requests that a shard be drained.</summary>
-    public void RemoveShard(int shard, Bandwidth rate) =>
-        RequestChange(new ReshardingRequest(ShardChange.Remove, shard, shard, rate));
+    /// <inheritdoc/>
+    public long RequestsOf(int shard) =>
+        _groups[shard].Metrics.Reads.Total + _groups[shard].Metrics.Writes.Total;
 
-    /// <summary>Deploys a shard that takes half of another shard's load, and returns its number.</summary>
-    /// <param name="shard">The shard to split, or -1 for the busiest.</param>
-    /// <param name="rate">The migration bandwidth.</param>
-    public int SplitShard(int shard, Bandwidth rate)
-    {
-        int newShard = DeployShard(_placement.PlaceShards(1)[0]);
-        RequestChange(new ReshardingRequest(ShardChange.Split, shard, newShard, rate));
-        return newShard;
-    }
+    /// <inheritdoc/>
+    public void DeployShard(int? beside) =>
+        DeployShard(beside is { } shard ? _groups[shard].InitialNodes : _placement.PlaceNext());
 
     /// <summary>Requests that a shard's replica move to another node.</summary>
     public void MoveReplica(int shard, int fromServer, int toServer, Bandwidth rate) =>
-        RequestChange(
+        Resharder!.RequestChange(
             new ReshardingRequest(ShardChange.MoveReplica, shard, shard, rate)
             {
                 FromServer = fromServer,
@@ -262,59 +260,13 @@ internal sealed class ShardedStore
             }
         );
 
-    /// <summary>Queues a change and notifies the map's replicas.</summary>
-    public void RequestChange(ReshardingRequest change)
-    {
-        _requestedChanges.Add(change);
-        _progressByChange.Add(new ReshardingProgress());
-        IsResharding = true;
-        foreach (ProcessRef replica in MapReplicas)
-        {
-            replica.Tell(new ShardingMessage.ChangeWanted(), ActorRefs.NoSender);
-        }
-    }
-
-    /// <summary>Records a ledger that a replica has applied. A group of one starts over if its disk is wiped.</summary>
-    public void OnCommitted(MapLedger ledger)
-    {
-        CurrentMap = ledger.Map.Epoch > CurrentMap.Epoch || MapReplicas.Count == 1 ? ledger.Map : CurrentMap;
-        if (ledger.ChangesStarted > 0)
-        {
-            _progressByChange[ledger.ChangesStarted - 1].OnCommitted(ledger);
-        }
-    }
-
     private void ReportKeyLocations()
     {
-        _deployment.Truth.ShardOf = key => $"shard {CurrentMap.OwnerOf(key)} of {_deployment.Name}";
+        int OwnerOf(string key) => Resharder?.OwnerOf(key) ?? InitialMap.OwnerOf(key);
+
+        _deployment.Truth.ShardOf = key => $"shard {OwnerOf(key)} of {_deployment.Name}";
         _deployment.Truth.HomesOf = key =>
-            [.. ServersOf(CurrentMap, CurrentMap.OwnerOf(key)).Select(server => server.Node.Index)];
-    }
-
-    /// <summary>Creates the initial map and, if the map can change, the Raft group that stores it.</summary>
-    private void DeployMap(int shards)
-    {
-        CurrentMap = InitialMap = ShardMap.CreateInitial(Plan.Partition, shards);
-        if (!SupportsMigration)
-        {
-            return;
-        }
-
-        var ledger = new MapLedger(InitialMap, [.. Enumerable.Range(0, shards)], 0, Targets: [], Moving: -1);
-        int size = Math.Min(_nodes.Count, Plan.ReplicationFactor < 5 ? 3 : 5);
-        Node[] replicaNodes = ReplicaPlacement.Choose(_nodes, size, Plan.Store.Placement);
-        PlacedReplicas.Record(
-            _deployment.World,
-            _deployment.Name,
-            "shard map",
-            ReplicaGroup.WithMajority(replicaNodes)
-        );
-        MapReplicas = new StoreDeployment(
-            _deployment.World,
-            $"{_deployment.Name}.map",
-            replicaNodes,
-            _deployment.Truth
-        ).DeployReplicas((place, replicas) => new MapReplica(place, replicas, this, ledger));
+            [.. ServersOf(CurrentMap, OwnerOf(key)).Select(server => server.Node.Index)];
     }
 
     private void DeployShards(int shards)
@@ -333,7 +285,7 @@ internal sealed class ShardedStore
         );
     }
 
-    private int DeployShard(IReadOnlyList<Node> replicaNodes)
+    private void DeployShard(IReadOnlyList<Node> replicaNodes)
     {
         int shard = _groups.Count;
         Node[] witnesses = [.. _nodes.Where(Plan.Store.PrimaryBackup.IsWitness)];
@@ -345,6 +297,7 @@ internal sealed class ShardedStore
                 Placement = Plan.Store.Placement,
                 Component = _deployment.Name,
                 Changes = Plan.Changes,
+                Ownership = Resharder?.OwnershipOf(shard),
                 OpenTable = Plan.Limits.HasStorage
                     ? replica => new ReplicaTable(replica, Plan.Limits, shard, _groups[shard])
                     : null,
@@ -378,6 +331,6 @@ internal sealed class ShardedStore
                 RaftGroup.In(_deployment.World, name)
             )
         );
-        return shard;
+        _changeLogs.Add(replicas);
     }
 }

@@ -10,14 +10,14 @@ internal abstract record ShardingMessage
 
     /// <summary>A restarted server's request for the map, to the controller or to another server.</summary>
     /// <param name="Incarnation">The server's incarnation. It ignores answers to earlier incarnations.</param>
-    /// <param name="KnownVersion">The version of the server's state, or 0 if it has none.</param>
+    /// <param name="KnownVersion">The epoch of the server's map, or 0 if it has none.</param>
     public sealed record AskMap(int Incarnation, long KnownVersion) : ShardingMessage;
 
     /// <summary>The answer to <see cref="AskMap"/>.</summary>
-    public sealed record TellMap(int Incarnation, MapState State) : ShardingMessage, ISized
+    public sealed record TellMap(int Incarnation, ShardMap Map) : ShardingMessage, ISized
     {
         /// <inheritdoc/>
-        public long PayloadBytes => State.Map.SizeBytes;
+        public long PayloadBytes => Map.SizeBytes;
     }
 
     /// <summary>The map has changed.</summary>
@@ -29,16 +29,6 @@ internal abstract record ShardingMessage
 
     /// <summary>A server has the map of an epoch on its disk.</summary>
     public sealed record MapNoted(long Epoch) : ShardingMessage;
-
-    /// <summary>Orders a shard's servers to stop serving a part. Includes the map, which a server may lack.</summary>
-    public sealed record Freeze(MapState State) : ShardingMessage, ISized
-    {
-        /// <inheritdoc/>
-        public long PayloadBytes => State.Map.SizeBytes;
-    }
-
-    /// <summary>A server has the freeze of a version on its disk, and sends no more replies about the part.</summary>
-    public sealed record Frozen(long Version) : ShardingMessage;
 
     /// <summary>The controller's request for a server's load report.</summary>
     public sealed record AskLoad(long Round) : ShardingMessage;
@@ -81,6 +71,22 @@ internal sealed record ReshardingRequest(ShardChange Kind, int Shard, int NewSha
 
     /// <summary>For a replica move, the index of the new node's server.</summary>
     public int ToServer { get; init; } = -1;
+
+    /// <summary>Whether the new shard shares the nodes and the files of the old one.</summary>
+    public bool IsInPlace { get; init; }
+
+    /// <summary>Returns the change as reports name it.</summary>
+    public string Describe() =>
+        Kind switch
+        {
+            ShardChange.Add => $"add shard {Shard}",
+            ShardChange.Remove => $"remove shard {Shard}",
+            ShardChange.Split =>
+                $"split {(Shard < 0 ? "the busiest shard" : $"shard {Shard}")} into shard {NewShard}",
+            ShardChange.Halve => $"split the range at {Key}",
+            ShardChange.Join => $"merge the ranges at {Key}",
+            _ => $"move a replica of shard {Shard}",
+        };
 
     /// <summary>Returns the event detail for this change. The text is part of the fingerprint.</summary>
     public override string ToString() =>

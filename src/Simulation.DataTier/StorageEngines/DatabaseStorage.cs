@@ -38,6 +38,8 @@ internal sealed class DatabaseStorage(ComponentDeployment deployment, int shards
         ReferenceEqualityComparer.Instance
     );
     private (int ProcessCount, ILookup<string, ProcessRef> ByName) _groups;
+    private readonly Dictionary<string, double> _scaleByGroup = new(StringComparer.Ordinal);
+    private readonly HashSet<(int Process, int Incarnation)> _warmReplicas = [];
 
     public required StorageEngineOptions Options { get; init; }
 
@@ -55,7 +57,11 @@ internal sealed class DatabaseStorage(ComponentDeployment deployment, int shards
             PartPrefix + replica.GroupName[..replica.GroupName.LastIndexOf('.')]
         )!;
 
-    /// <summary>Registers this storage so that <see cref="Of"/> finds it, and starts sampling.</summary>
+    /// <summary>Returns the storage of a database, or null if it is not modelled.</summary>
+    public static DatabaseStorage? Of(World world, string database) =>
+        world.Installed<DatabaseStorage>(PartPrefix + database);
+
+    /// <summary>Registers this storage so that <see cref="Of(ProcessRef)"/> finds it, and starts sampling.</summary>
     public void Install()
     {
         _world.Install(PartPrefix + deployment.Name, this);
@@ -74,6 +80,37 @@ internal sealed class DatabaseStorage(ComponentDeployment deployment, int shards
         {
             _ringFractions[(shard, region)] =
                 ranges.Average(range => range.Replicas.Count(node => node.Place.Region == region)) / count;
+        }
+    }
+
+    /// <summary>
+    /// Rebuilds the buffer pools on some nodes for their new fraction. A cold pool is left to warm up.
+    /// </summary>
+    public void ResizePools(IEnumerable<Node> nodes)
+    {
+        foreach (
+            ProcessRef replica in nodes.SelectMany(node => node.Processes).Where(one => one.Incarnation == 1)
+        )
+        {
+            _replicas.Remove(replica);
+        }
+    }
+
+    /// <summary>Gives each replica group its fraction of the table after resharding. Running pools stay warm.</summary>
+    public void Resize(IEnumerable<(IReadOnlyList<ProcessRef> Replicas, double Fraction)> groups)
+    {
+        foreach (
+            (IReadOnlyList<ProcessRef> replicas, double fraction) in groups.Where(one => one.Fraction > 0)
+        )
+        {
+            _scaleByGroup[replicas[0].GroupName] = fraction * shards;
+            foreach (ProcessRef replica in replicas)
+            {
+                if (_replicas.Remove(replica, out ReplicaStorage? old))
+                {
+                    _warmReplicas.Add((replica.Index, old.Incarnation));
+                }
+            }
         }
     }
 
@@ -198,6 +235,7 @@ internal sealed class DatabaseStorage(ComponentDeployment deployment, int shards
         TableLayout layout = LayoutOf(
             shard,
             _ringFractions.GetValueOrDefault((shard, replica.Node.Place.Region), 1)
+                * _scaleByGroup.GetValueOrDefault(replica.GroupName, 1)
         );
         RandomStream random = _world.Random.Split("storage/" + replica.ActorName);
         var pool = new BufferPool(
@@ -206,7 +244,11 @@ internal sealed class DatabaseStorage(ComponentDeployment deployment, int shards
             Options.Checkpoint,
             random
         );
-        if (Options.Prewarm || (shard < shards && replica.Incarnation == 1 && !WasPromoted(replica)))
+        if (
+            Options.Prewarm
+            || _warmReplicas.Contains((replica.Index, replica.Incarnation))
+            || (shard < shards && replica.Incarnation == 1 && !WasPromoted(replica))
+        )
         {
             pool.Warm(_world.Loop.Now);
         }

@@ -69,7 +69,8 @@ internal static class DatabaseConditions
                 "with 'primary'",
                 "move it to 'promote'"
             ),
-            Requires(LimitKeys, options.HasProcessingLimits, "workers", "queue"),
+            Requires(LimitKeys, options.HasProcessingLimits, "workers"),
+            Requires("'cpu', " + LimitKeys, options.HasProcessingLimits || options.Cpu is not null, "queue"),
             Requires("'kind: global'", options.Index?.Kind != IndexKind.Local, "index.update"),
             Requires("'limit'", options.Queue.Limit is not null, "queue.when-full"),
             Requires("'floor'", options.Clock.Floor is not null, "clock.poll"),

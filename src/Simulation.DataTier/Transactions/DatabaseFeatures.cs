@@ -24,8 +24,7 @@ internal static class DatabaseFeatures
 
     /// <summary>Returns why the changes of a database cannot be captured even with a change log, or null.</summary>
     public static string? ExplainNoCapture(DatabaseOptions options) =>
-        CheckChangeLog(options, DatabasePlan.Resolve(options))?.Reason
-        ?? (options.Partition.IsAutomatic ? "simlab does not model that with 'partition.automatic'" : null);
+        CheckChangeLog(options, DatabasePlan.Resolve(options))?.Reason;
 
     public static void NoteAssumptions(ComponentDeployment deployment, DatabaseOptions options)
     {

@@ -6,22 +6,40 @@ using Simulation.Kernel.Tracing;
 
 namespace Simulation.Components.Transactions;
 
-/// <summary>The processes of a transactional database. It is complete before any of them starts.</summary>
-internal sealed class DatabaseLayout(DatabaseOptions options, DatabasePlan plan)
+/// <summary>The processes of a transactional database. Resharding adds shards during a run.</summary>
+internal sealed class DatabaseLayout(DatabaseOptions options, DatabasePlan plan) : IShardSet
 {
-    /// <summary>The shard map, or null to hash keys modulo the shard count.</summary>
-    private readonly ShardMap? _map =
-        options.Partition == new PartitionOptions()
-            ? null
-            : ShardMap.CreateInitial(options.Partition, options.Shards);
+    private readonly List<IReadOnlyList<ProcessRef>> _dataShards = [];
+    private readonly List<long> _requestCounts = [];
     private readonly List<IReadOnlyList<ProcessRef>> _shards = [];
     private readonly List<ProcessRef> _coordinators = [];
-    private readonly List<ShardMetrics> _metrics = [];
+    private readonly Dictionary<int, ShardMetrics> _metrics = [];
 
     public DatabasePlan Plan => plan;
 
+    public ShardMap InitialMap => field ??= CreateMap();
+
+    /// <summary>What changes the map, or null if it cannot change in this run.</summary>
+    public Resharder? Resharder { get; set; }
+
+    /// <summary>Deploys the next shard on some nodes, or for null on those that the placement chooses.</summary>
+    public Action<IReadOnlyList<Node>?>? DeployNext { get; set; }
+
+    /// <summary>The replicas of each shard by its number in the map, which skips the coordinator group.</summary>
+    public IReadOnlyList<IReadOnlyList<ProcessRef>> DataShards => _dataShards;
+
+    /// <inheritdoc/>
+    public int ShardCount => _dataShards.Count;
+
+    IReadOnlyList<ProcessRef> IShardSet.Routers => _coordinators;
+
+    /// <summary>The latest committed map. Only for measurements; coordinators use their own copies.</summary>
+    public ShardMap CurrentMap => Resharder?.CurrentMap ?? InitialMap;
+
     /// <summary>The metrics of an index that clients use without frontends, or null.</summary>
     public QueryMetrics? Queries { get; init; }
+
+    private bool HasDefaultPartitions { get; } = options.Partition == new PartitionOptions();
 
     private bool HasLocalIndex => options.Index?.Kind == IndexKind.Local;
 
@@ -57,34 +75,79 @@ internal sealed class DatabaseLayout(DatabaseOptions options, DatabasePlan plan)
     public ShardMetrics MetricsOf(int shard) => _metrics[shard];
 
     /// <summary>Returns the shard that owns a key. The result is the same in every run.</summary>
-    public int ShardOf(string key)
-    {
-        string root = KeySteps.RoutingKeyOf(key, HasLocalIndex);
-        return _map?.OwnerOf(root) ?? HashOf(root);
-    }
+    public int ShardOf(string key) => CurrentMap.OwnerOf(key);
+
+    /// <summary>Converts a shard's number in the map to its index in <see cref="Shards"/>.</summary>
+    public int IndexOf(int shard) => shard >= DecisionShard ? shard + 1 : shard;
+
+    /// <summary>The inverse of <see cref="IndexOf"/>.</summary>
+    public int NumberOf(int index) => index > DecisionShard ? index - 1 : index;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<ProcessRef> ReplicasOf(int shard) => _dataShards[shard];
+
+    /// <inheritdoc/>
+    public long RequestsOf(int shard) => _requestCounts[shard];
+
+    public void CountRequest(int shard) => _requestCounts[shard]++;
+
+    /// <inheritdoc/>
+    public void DeployShard(int? beside) =>
+        DeployNext!(beside is { } shard ? [.. _dataShards[shard].Select(replica => replica.Node)] : null);
 
     /// <summary>Returns the shards that can hold keys in a range, in ascending order.</summary>
-    public IReadOnlyList<int> ShardsOf(string first, string last)
+    public IReadOnlyList<int> ShardsOf(ShardMap map, string first, string last)
     {
         bool isOneTerm = Records.IsTerm(first) && first[^1] == KeySteps.RowSeparator;
-        return isOneTerm && !HasLocalIndex ? [ShardOf(first)]
-            : isOneTerm || _map is null ? [.. Enumerable.Range(0, options.Shards)]
-            : [.. PartitionSet.Of(_map, first, last).GroupByShard(_map).Select(part => part.Shard)];
+        return isOneTerm && !HasLocalIndex ? [map.OwnerOf(first)]
+            : map.Epoch == InitialMap.Epoch && (isOneTerm || HasDefaultPartitions)
+                ? [.. Enumerable.Range(0, options.Shards)]
+            : map.Ranges is null ? [.. map.Slots.Distinct().Order()]
+            :
+            [
+                .. (isOneTerm ? PartitionSet.Of(map) : PartitionSet.Of(map, first, last))
+                    .GroupByShard(map)
+                    .Select(part => part.Shard),
+            ];
     }
 
-    private int HashOf(string key)
+    /// <summary>
+    /// By default, keys hash modulo a multiple of the shard count, and so also modulo the shard count.
+    /// </summary>
+    private ShardMap CreateMap()
+    {
+        int slots = (options.Partition.Slots + options.Shards - 1) / options.Shards * options.Shards;
+        ShardMap map = HasDefaultPartitions
+            ? new(1, [.. Enumerable.Range(0, slots).Select(slot => slot % options.Shards)], null)
+            {
+                SlotOf = HashOf,
+            }
+            : ShardMap.CreateInitial(options.Partition, options.Shards);
+        return map with { RoutingKeyOf = key => KeySteps.RoutingKeyOf(key, HasLocalIndex) };
+    }
+
+    private static int HashOf(string key, int slots)
     {
         // The last characters of a short key barely affect the upper bits, so multiply to mix them.
         ulong spread = unchecked(Trace.Hash(key) * 0x9E3779B97F4A7C15) >> 33;
-        return (int)(spread % (ulong)options.Shards);
+        return (int)(spread % (ulong)slots);
     }
 
     /// <summary>Adds the metrics of the next shard.</summary>
-    public void AddMetrics(ShardMetrics metrics) => _metrics.Add(metrics);
+    public void AddMetrics(ShardMetrics metrics) => _metrics.Add(_shards.Count, metrics);
 
     /// <summary>Adds a shard.</summary>
     /// <param name="replicas">Its replicas, which may be filled in later.</param>
-    public void AddShard(IReadOnlyList<ProcessRef> replicas) => _shards.Add(replicas);
+    public void AddShard(IReadOnlyList<ProcessRef> replicas)
+    {
+        if (_shards.Count != DecisionShard)
+        {
+            _dataShards.Add(replicas);
+            _requestCounts.Add(0);
+        }
+
+        _shards.Add(replicas);
+    }
 
     public void AddCoordinator(ProcessRef coordinator) => _coordinators.Add(coordinator);
 }

@@ -7,13 +7,18 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Transactions;
 
 /// <content>The storage engine.</content>
-public sealed partial record DatabaseOptions : IStorageOwner
+public sealed partial record DatabaseOptions : IStorageOwner, ICpuOptions
 {
     [Option(
         "The table, indexes and buffer pool, which give each request a cost in disk I/O. If off, only the log "
             + "uses the disk. See 'simlab explain storage-engines'."
     )]
     public StorageEngineOptions? Storage { get; init; }
+
+    [Option(CpuOptions.Summary)]
+    public CpuOptions? Cpu { get; init; }
+
+    CpuPlan? ICpuOptions.CpuPlan => DatabaseCpu.PlanOf(this);
 
     /// <inheritdoc/>
     IReadOnlyList<string>? IStorageOwner.QueryPrefixes =>

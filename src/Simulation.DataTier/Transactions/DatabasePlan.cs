@@ -60,6 +60,10 @@ internal sealed record DatabasePlan(
     public bool HasImpliedProtocol =>
         Shape == DatabaseShape.ShardedKeys && Requested.Written is { Protocol: null, Consistency: null };
 
+    /// <summary>Whether the shard map has its Raft group even in a run that requests no change.</summary>
+    public bool AlwaysReplicatesMap =>
+        Shape == DatabaseShape.ShardedKeys && Store.Protocol.SupportsMigration && !IsSingleGroup;
+
     /// <summary>Returns the plan, even for invalid options.</summary>
     public static DatabasePlan Resolve(DatabaseOptions options)
     {
@@ -125,6 +129,11 @@ internal sealed record DatabasePlan(
                 : abilities | StoreAbilities.Resharding;
         }
 
+        if (DatabaseResharding.FindRefusal(options, shape, store) is null)
+        {
+            abilities |= StoreAbilities.Resharding;
+        }
+
         // A region's index can only be updated if the region has a replica of every shard.
         bool answersQueries =
             shape != DatabaseShape.ShardedKeys
@@ -143,6 +152,12 @@ internal sealed record DatabasePlan(
     private static string? KeySelectingStandbys(DatabaseOptions options) =>
         options switch
         {
+            {
+                Isolation: not null,
+                Primary: null,
+                Product: { Key: "product", Protocol: "raft" },
+                Features.Moves.SplitsInPlace: false
+            } => null,
             { Isolation: not null, ProductName: not null, Raft.Layout: null } => options.Product?.Key
                 ?? "failover",
             { Primary: not null } => "primary",

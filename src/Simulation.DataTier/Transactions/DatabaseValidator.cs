@@ -20,6 +20,7 @@ internal static class DatabaseValidator
             (string, string) problem in ValidateStandbys(options)
                 .Concat(ValidateNames(options, plan))
                 .Concat(DatabaseFeatures.Validate(options, plan))
+                .Concat(CpuPlan.Validate(options))
         )
         {
             yield return problem;

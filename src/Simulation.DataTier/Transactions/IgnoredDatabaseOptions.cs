@@ -7,7 +7,7 @@ namespace Simulation.Components.Transactions;
 internal static class IgnoredDatabaseOptions
 {
     public static IEnumerable<IgnoredOption> Of(DatabaseOptions options) =>
-        [.. OfIsolation(options), .. OfPlan(options)];
+        [.. OfIsolation(options), .. OfPlan(options), .. OneGroupDatabase.FindIgnored(options)];
 
     private static IEnumerable<IgnoredOption> OfIsolation(DatabaseOptions options)
     {
@@ -71,11 +71,16 @@ internal static class IgnoredDatabaseOptions
             yield return Ignored("failover", preset);
         }
 
-        if (options.Partition.IsAutomatic && !plan.Abilities.HasFlag(StoreAbilities.Resharding))
+        if (
+            options.Partition.IsAutomatic
+            && !OneGroupDatabase.IsThrottled(options)
+            && !plan.Abilities.HasFlag(StoreAbilities.Resharding)
+        )
         {
             yield return new(
                 "partition.automatic",
-                $"'partition.automatic' needs Raft shards, but '{selector}' selects the {running.Name} protocol",
+                "'partition.automatic' has no effect, because "
+                    + DatabaseResharding.FindRefusal(options, plan.Shape, plan.Store)?.Reason,
                 $"remove 'partition.automatic' or '{selector}'"
             );
         }

@@ -50,6 +50,13 @@ internal static class BottleneckFinder
             : new Bottleneck(CapacityText.NameOf(resource), resource.Component, resource);
     }
 
+    /// <summary>Returns whether lock waits or aborts would dominate if they grew in proportion to the load.</summary>
+    /// <param name="factor">The multiple of the run's load.</param>
+    public static bool ExpectsConflicts(LoadOutcome run, double factor) =>
+        run.Workloads.Any(one => one.Aborted * factor > BlockedFractionMin * one.Requests)
+        || run.Resources.Where(one => one.Size == 0).Sum(one => one.Queue.Mean) * factor
+            > BlockedFractionMin * run.Workloads.Sum(one => one.InFlight.Mean);
+
     /// <summary>Returns the utilization without the time for which workers only wait for something else.</summary>
     public static double LimitingUtilization(ResourceLoad resource) =>
         resource.DelaysWorkers ? resource.Utilization : resource.OwnUtilization;

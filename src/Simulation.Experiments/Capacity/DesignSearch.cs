@@ -18,6 +18,9 @@ internal sealed record LoadSample(LoadOutcome Load, double EventsPerSecond, bool
     /// <summary>The known gap because of which the real product may serve the load worse, or null.</summary>
     public string? Gap { get; private init; }
 
+    /// <summary>What the models assumed in the run.</summary>
+    public IReadOnlyList<AssumptionOutcome> Assumptions { get; private init; } = [];
+
     /// <summary>Extracts the sample from a run that measured its load.</summary>
     public static LoadSample Of(RunResult run) =>
         new(
@@ -26,6 +29,7 @@ internal sealed record LoadSample(LoadOutcome Load, double EventsPerSecond, bool
             run.Faults is [.., { TouchedNothing: true }]
         )
         {
+            Assumptions = run.Assumptions,
             WhyNotApplied = EvidenceRule.WhyNoFaultWasApplied(run),
             Gap = run.MetricDoubts.FirstOrDefault(one => one.BearsOn("availability"))?.Because,
         };
@@ -51,6 +55,7 @@ internal sealed class DesignSearch : ILoadSearch
     private readonly LoadScenario _scenario;
     private readonly LoadCriterion _criterion;
     private readonly RunLength _length;
+    private readonly DesignDoubts _doubts;
 
     /// <summary>The results of the seeds that have run at the current load.</summary>
     private readonly List<LoadPoint> _votes = [];
@@ -70,14 +75,8 @@ internal sealed class DesignSearch : ILoadSearch
         _criterion = new LoadCriterion(_cell, options);
         _length = new RunLength(_cell.Options.Duration, _criterion.SmallestBudget, options.Measured);
         _bracket = new LoadBracket(_scenario.WrittenRate);
-        _whyUnknown =
-            options.Fault is not null && fault is null ? $"This design has no fault '{options.Fault}'."
-            : !_scenario.HasLoad ? "The scenario has no load to scale. Add a workload with a 'rate'."
-            : IdsOf(AssumptionMark.Skeleton) is { } skeleton
-                ? $"The scenario has no measured times or rates ({skeleton}). Import traces."
-            : _criterion.Unchecked.Count == _cell.Workloads.Count
-                ? $"The results of all workloads are unknown ({IdsOf(AssumptionMark.Unknown)})."
-            : null;
+        _doubts = new DesignDoubts(_cell);
+        _whyUnknown = _doubts.WhyUntestable(_scenario, _criterion, fault is null ? options.Fault : null);
     }
 
     /// <inheritdoc/>
@@ -130,7 +129,7 @@ internal sealed class DesignSearch : ILoadSearch
     {
         if (outcomes.Select(outcome => outcome.Problem).OfType<string>().FirstOrDefault() is { } problem)
         {
-            _whyUnknown = $"The scenario cannot run as a constant open-loop load: {problem}.";
+            _whyUnknown = DesignDoubts.CannotRun(problem);
         }
 
         List<LoadSample> samples = [.. outcomes.Select(outcome => outcome.Value).OfType<LoadSample>()];
@@ -143,9 +142,7 @@ internal sealed class DesignSearch : ILoadSearch
         {
             _scenario.Calibrate(samples[0].Load);
             _bracket = new LoadBracket(_scenario.WrittenRate);
-            _whyUnknown = _scenario.HasLoad
-                ? null
-                : "The clients sent no requests. Shorten 'think', or set a 'rate'.";
+            _whyUnknown = _scenario.HasLoad ? null : DesignDoubts.NoRequests;
             return;
         }
 
@@ -167,7 +164,10 @@ internal sealed class DesignSearch : ILoadSearch
             .OfType<string>()
             .FirstOrDefault();
         Vote(_bracket.Next()!.Value, samples);
-        if (IdsOf(AssumptionMark.LowerBound) is { } ids && !samples[0].Load.Resources.Any(IsKnown))
+        if (
+            _doubts.IdsOf(AssumptionMark.LowerBound) is { } ids
+            && !samples[0].Load.Resources.Any(_doubts.IsKnown)
+        )
         {
             _whyUnknown =
                 $"The size of every worker pool is assumed ({ids}). Set 'workers' in the scenario or its facts file.";
@@ -214,7 +214,7 @@ internal sealed class DesignSearch : ILoadSearch
         bool isUnknown = verdict == CapacityVerdict.Unknown && IsComplete;
         Bottleneck? bottleneck =
             !isUnknown && _bracket.High is { } high
-                ? BottleneckFinder.Find(high.Outcome) ?? Conflicts(high)
+                ? BottleneckFinder.Find(high.Outcome) ?? _criterion.ConflictsIn(high.Outcome)
                 : null;
         double sent = SentFraction();
         List<LoadPoint> points = [.. _bracket.Points.Select(one => one with { Rate = one.Rate * sent })];
@@ -224,11 +224,22 @@ internal sealed class DesignSearch : ILoadSearch
             WrittenRate = _scenario.WrittenRate,
             Criterion = _criterion.Describe(),
             Reason = reason,
+            ExtrapolatedRate =
+                verdict == CapacityVerdict.AtLeast && IsComplete
+                    ? LoadBracket.CpuLimitOf(_bracket.Low!)
+                    : null,
             Bottleneck = bottleneck,
             Recovery = _recovery?.Result(sent, stopReason),
             Notes = isUnknown
                 ? []
-                : [.. _criterion.DescribeBaselines(), .. _scenario.Notes, .. Caveats(bottleneck)],
+                :
+                [
+                    .. _criterion.DescribeBaselines(),
+                    .. _scenario.Notes,
+                    .. _doubts.ModelAssumptions,
+                    .. Caveats(),
+                    .. CaveatsNearLimit(bottleneck),
+                ],
         };
     }
 
@@ -237,23 +248,17 @@ internal sealed class DesignSearch : ILoadSearch
     {
         double planned = _bracket.Points.Sum(point => point.Rate * point.Outcome.Length.TotalSeconds);
         double sent = _bracket.Points.Sum(point => point.Requests);
-
-        // Poisson arrivals vary by the square root of their number.
-        bool isShort = sent > 0 && planned - sent > Math.Max(4 * Math.Sqrt(planned), planned / 100);
-        return _options.Fault is not null && isShort ? sent / planned : 1;
+        return _options.Fault is not null && sent > 0 && LoadScenario.IsShort(sent, planned)
+            ? sent / planned
+            : 1;
     }
-
-    /// <summary>Returns contention as the bottleneck if too many transactions abort, and null otherwise.</summary>
-    private Bottleneck? Conflicts(LoadPoint point) =>
-        point.Outcome.Workloads.FirstOrDefault(_criterion.AbortsTooOften) is { } workload
-            ? new Bottleneck($"conflicts on the keys of {workload.Name}", Component: null, Resource: null)
-            : null;
 
     private void Vote(Probe probe, List<LoadSample> samples)
     {
         _votes.AddRange(
             samples.Select(one => new LoadPoint(probe.Rate, one.Load, _criterion.ViolationOf(one.Load)))
         );
+        samples.ForEach(_doubts.Observe);
         _hasFaultEffect |= samples.Exists(sample => !sample.HasIdleFault);
         if (_votes is [var first, var second] && first.IsSustained != second.IsSustained)
         {
@@ -290,7 +295,8 @@ internal sealed class DesignSearch : ILoadSearch
                     + "Raise --for."
             ),
             (_, var low, _) when !IsComplete => (
-                low is not { Requests: >= RequestsMin } || IdsOf(AssumptionMark.LowerBound) is not null
+                low is not { Requests: >= RequestsMin }
+                || _doubts.IdsOf(AssumptionMark.LowerBound) is not null
                     ? CapacityVerdict.Unknown
                     : CapacityVerdict.AtLeast,
                 $"The search is incomplete: {stopReason}."
@@ -299,25 +305,20 @@ internal sealed class DesignSearch : ILoadSearch
                 CapacityVerdict.None,
                 "Lowering the load does not help. Fix the cause, or relax the limit that is missed."
             ),
-            (_, { } low, null) when low.Busiest.Any() && IdsOf(AssumptionMark.LowerBound) is null => (
+            (_, { } low, null) when low.Busiest.Any() && _doubts.IdsOf(AssumptionMark.LowerBound) is null => (
                 CapacityVerdict.AtLeast,
                 "No higher load was tried. To find the limit, scale the scenario down, with fewer "
                     + "workers or longer service times."
             ),
-            (_, _, null) => (
-                CapacityVerdict.Unknown,
-                "Nothing in the scenario limits throughput. Set 'topology.message-cost', the CPU time that a node "
-                    + "spends on each message, for example to 100us. For a database, you can also set "
-                    + "'workers' and 'service-time'."
-            ),
-            _ when IdsOf(AssumptionMark.LowerBound) is { } ids => (
+            (_, _, null) => (CapacityVerdict.Unknown, _doubts.NoLimit),
+            _ when _doubts.IdsOf(AssumptionMark.LowerBound) is { } ids => (
                 CapacityVerdict.AtMost,
                 $"The real limit may be lower, because the size of a worker pool is assumed ({ids})."
             ),
             _ => (CapacityVerdict.Found, null),
         };
 
-    private IEnumerable<string> Caveats(Bottleneck? bottleneck)
+    private IEnumerable<string> Caveats()
     {
         if (_options.Fault is { } fault && !_hasFaultEffect)
         {
@@ -340,6 +341,15 @@ internal sealed class DesignSearch : ILoadSearch
             yield return loss;
         }
 
+        IReadOnlyList<UnlimitedComponent> unlimited = _bracket.Low is null ? [] : _doubts.UnlimitedIn(null);
+        foreach (UnlimitedComponent component in unlimited)
+        {
+            yield return component.WarningAbout("The capacity");
+        }
+    }
+
+    private IEnumerable<string> CaveatsNearLimit(Bottleneck? bottleneck)
+    {
         if (_bracket is not { Low: { } low, High: { } high })
         {
             yield break;
@@ -368,7 +378,11 @@ internal sealed class DesignSearch : ILoadSearch
                 + "to get a more precise result.";
         }
 
-        if (_cell.Options.Topology.MessageCost.Nanoseconds == 0)
+        if (
+            _cell.Options.Topology.MessageCost.Nanoseconds == 0
+            && _doubts.UnlimitedIn(null) is []
+            && !low.Busiest.Any(LoadBracket.IsStoreCpu)
+        )
         {
             yield return "Messages cost no CPU time, because 'topology.message-cost' is not set.";
         }
@@ -378,26 +392,4 @@ internal sealed class DesignSearch : ILoadSearch
         from loss in workload.Losses
         select $"At the sustained load, {loss.Component} {(loss.IsUndelivered ? "never delivers" : "loses")} "
             + $"acknowledged writes, in {CapacityText.Percent(loss.Rate)} of the requests of {workload.Name}.";
-
-    /// <summary>Returns whether a resource has a size that the scenario does not mark as assumed.</summary>
-    private bool IsKnown(ResourceLoad resource) =>
-        resource.Size > 0
-        && !_cell.Options.Assumptions.Any(one =>
-            one is { Marks: AssumptionMark.LowerBound, Path: { } path }
-            && resource.Component?.Split('.').Append(resource.Setting).All(path.Split('.').Contains) == true
-        );
-
-    /// <summary>Lists the ids of the assumptions with a mark that affect a workload, or returns null.</summary>
-    private string? IdsOf(AssumptionMark mark) =>
-        _cell
-            .Options.Assumptions.Where(one =>
-                one.Marks == mark
-                && _cell.Workloads.Any(workload => Assumptions.Affects(one, _cell, workload.Name))
-            )
-            .Select(one => one.Id)
-            .Distinct()
-            .ToList()
-            is { Count: > 0 } ids
-            ? string.Join(", ", ids)
-            : null;
 }

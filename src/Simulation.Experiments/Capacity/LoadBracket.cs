@@ -1,4 +1,5 @@
 using Simulation.Reports.Capacity;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Capacity;
 
@@ -14,11 +15,19 @@ internal sealed class LoadBracket(double writtenRate)
     /// <summary>The highest load that is tried if a resource is expected to saturate.</summary>
     public const double RateMax = 200_000;
 
+    /// <summary>The highest load with which a search starts.</summary>
+    public const double FirstRateMax = 1_000;
+
     /// <summary>The highest load that is tried otherwise, unless the scenario's own load is higher.</summary>
     private const double UnlimitedRateMax = 10_000;
-    private const double FirstRateMax = 1_000;
     private const double Resolution = CapacityReport.Resolution;
     private const double PreciseWithin = 1.25;
+
+    /// <summary>The largest ratio of two loads that is within the resolution after rounding.</summary>
+    private const double Step = 1.039;
+
+    /// <summary>The number of loads after which the search stops following the predicted limit.</summary>
+    private const int PredictedLoadsMax = 6;
 
     private readonly SortedDictionary<double, LoadPoint> _points = [];
 
@@ -42,6 +51,18 @@ internal sealed class LoadBracket(double writtenRate)
             ),
         ];
 
+    /// <summary>Returns whether a resource is the CPU of a store, whose costs do not depend on the load.</summary>
+    public static bool IsStoreCpu(ResourceLoad resource) => resource.Setting == "cpu";
+
+    /// <summary>Returns the limit by the utilization law, or null unless a store's CPU is the busiest.</summary>
+    public static double? CpuLimitOf(LoadPoint point) =>
+        point.Busiest.MaxBy(BottleneckFinder.LimitingUtilization) is { Utilization: > 0 } busiest
+        && IsStoreCpu(busiest)
+            ? point.Outcome.Workloads.Sum(one => one.Arrivals)
+                / point.Outcome.Length.TotalSeconds
+                / busiest.Utilization
+            : null;
+
     /// <summary>Adds a point, which replaces an earlier one for the same load.</summary>
     public void Add(LoadPoint point)
     {
@@ -60,6 +81,7 @@ internal sealed class LoadBracket(double writtenRate)
             ({ Seeds: 1 } low, _) when _distrustsQuickRuns => new Probe(low.Rate, IsPrecise: true),
             (_, { Seeds: 1 } high) when _distrustsQuickRuns => new Probe(high.Rate, IsPrecise: true),
             (null, null) => Quick(Math.Min(writtenRate, FirstRateMax)),
+            ({ } low, var high) when Predict(low, high) is { } probe => probe,
             ({ } low, null) => Above(low),
             (null, { } high) => Below(high),
             ({ } low, { } high) when high.Rate > low.Rate * Resolution => new Probe(
@@ -70,6 +92,42 @@ internal sealed class LoadBracket(double writtenRate)
             (_, { Seeds: 1 } high) => new Probe(high.Rate, IsPrecise: true),
             _ => null,
         };
+
+    /// <summary>Returns a load next to the predicted CPU limit, or null if the ordinary search is faster.</summary>
+    private Probe? Predict(LoadPoint low, LoadPoint? high)
+    {
+        if (
+            _points.Count >= PredictedLoadsMax
+            || high?.Rate <= low.Rate * Resolution
+            || low.Rate >= RateMax
+            || CpuLimitOf(low) is not { } limit
+            || BottleneckFinder.ExpectsConflicts(low.Outcome, limit / low.Rate)
+        )
+        {
+            return null;
+        }
+
+        double rate = Math.Min(Math.Max(0.98 * limit, Step * low.Rate), RateMax);
+        if (rate * 1.01 >= high?.Rate)
+        {
+            // A latency limit is missed somewhat below saturation, so step down, further after each miss.
+            rate = high.Rate / Math.Pow(Step, _points.Values.Count(point => !point.IsSustained));
+            if (
+                BottleneckFinder.Find(high.Outcome)?.Resource is not { } busy
+                || !IsStoreCpu(busy)
+                || rate * rate < low.Rate * high.Rate
+                || rate < limit / PreciseWithin
+            )
+            {
+                return null;
+            }
+        }
+
+        // Something else may saturate far earlier, and a long overload is slow to simulate. So a jump starts with a
+        // quick run, except at rates at which a precise one is no longer.
+        bool isJump = high is null && rate > low.Rate * PreciseWithin && rate < UnlimitedRateMax;
+        return new Probe(CapacityText.Round(rate), IsPrecise: !isJump && limit <= RateMax * PreciseWithin);
+    }
 
     private Probe? Above(LoadPoint low)
     {

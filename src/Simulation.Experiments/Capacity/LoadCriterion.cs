@@ -26,6 +26,12 @@ internal sealed record CapacityOptions(
 
     /// <summary>The duration of the stall from which a design should recover. Zero skips that search.</summary>
     public SimDuration? Stall { get; init; }
+
+    /// <summary>The requests per second to test, or null to search for the highest sustained load.</summary>
+    public double? Load { get; init; }
+
+    /// <summary>The failure domains of which any one member may be down at <see cref="Load"/>.</summary>
+    public IReadOnlyList<string> Survives { get; init; } = [];
 }
 
 /// <summary>Decides whether a design sustained a load.</summary>
@@ -130,8 +136,13 @@ internal sealed class LoadCriterion(ScenarioCell cell, CapacityOptions options)
             .FirstOrDefault();
     }
 
-    /// <summary>Returns whether more of a workload's transactions aborted than is acceptable.</summary>
-    public bool AbortsTooOften(WorkloadLoad workload) => workload.Aborted > AbortsMax * workload.Requests;
+    /// <summary>Returns contention as the bottleneck if too many transactions abort, and null otherwise.</summary>
+    public Bottleneck? ConflictsIn(LoadOutcome run) =>
+        run.Workloads.FirstOrDefault(AbortsTooOften) is { } workload
+            ? new Bottleneck($"conflicts on the keys of {workload.Name}", Component: null, Resource: null)
+            : null;
+
+    private bool AbortsTooOften(WorkloadLoad workload) => workload.Aborted > AbortsMax * workload.Requests;
 
     private static string? CauseOf(WorkloadLoad workload) =>
         workload.UndeliveredRate * workload.Requests > workload.Errors

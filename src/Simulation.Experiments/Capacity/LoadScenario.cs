@@ -21,13 +21,13 @@ internal sealed class LoadScenario
 
     /// <summary>The time for first elections and for consumer groups to form.</summary>
     private static readonly SimDuration StartTime = 5.Seconds;
-    private static readonly SimDuration FailoverTimeMax = 2.Minutes;
     private static readonly SimDuration CalibrationTimeMax = 20.Seconds;
 
     /// <summary>The resolution of gauges. Each third of the measured time consists of whole buckets.</summary>
     private static readonly SimDuration Bucket = 100.Milliseconds;
     private static readonly string[] AutoscalerKeys = ["autoscale", "hpa"];
 
+    private readonly PlannedRun _design;
     private readonly ScenarioCell _cell;
     private readonly ScenarioDocument _template;
     private readonly YamlMap[] _faults = [];
@@ -40,7 +40,7 @@ internal sealed class LoadScenario
     /// <summary>Prepares a design, with a fault or without any.</summary>
     public LoadScenario(PlannedRun design, CapacityFault? fault)
     {
-        _cell = design.Scenario!;
+        (_design, _cell) = (design, design.Scenario!);
         ScenarioDocument written = ScenarioDocument.Parse(design.Resolved);
         _template = WithoutAutoscalers(
             written.Without(
@@ -75,6 +75,9 @@ internal sealed class LoadScenario
         }
     }
 
+    /// <summary>The longest time between the start of a fault and the rise of the load.</summary>
+    public static SimDuration FailoverTimeMax => 2.Minutes;
+
     /// <summary>The total rate of the scaled workloads as written, in requests per second.</summary>
     public double WrittenRate => _rates.Values.Sum();
 
@@ -93,6 +96,23 @@ internal sealed class LoadScenario
     /// <summary>The time that the scenario leaves for its script's setup, before which no workload may start.</summary>
     private SimDuration SetupTime =>
         _cell.HasSetup ? _cell.Workloads.Min(one => one.Starts) : SimDuration.Zero;
+
+    /// <summary>Returns whether more requests are missing than the variation of Poisson arrivals explains.</summary>
+    public static bool IsShort(double sent, double planned) =>
+        planned - sent > Math.Max(4 * Math.Sqrt(planned), planned / 100);
+
+    /// <summary>Returns the same design with the same calibration, under another fault or none.</summary>
+    public LoadScenario Under(CapacityFault? fault)
+    {
+        LoadScenario other = new(_design, fault);
+        other._rates.Clear();
+        foreach ((int index, double rate) in _rates)
+        {
+            other._rates[index] = rate;
+        }
+
+        return other;
+    }
 
     /// <summary>Returns a short run without faults that measures the rates of closed-loop workloads.</summary>
     public ScenarioDocument Calibration()

@@ -44,6 +44,10 @@ internal sealed class RunLength(SimDuration writtenDuration, double smallestBudg
     public (SimDuration Settling, SimDuration Measured) OfBaseline(double rate) =>
         Of(rate, PreciseRequests, delay: null);
 
+    /// <summary>Returns the same times for a load that the user stated, given the result of a light load.</summary>
+    public (SimDuration Settling, SimDuration Measured) OfStated(double rate, LoadPoint light) =>
+        Of(rate, RequestsNear(light), DelayOf(light));
+
     private (SimDuration Settling, SimDuration Measured) Of(double rate, double requests, double? delay)
     {
         double longest = Math.Max(

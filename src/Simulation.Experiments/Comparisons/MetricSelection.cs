@@ -164,6 +164,7 @@ internal sealed class MetricSelection
         return run with
         {
             Values = values,
+            ComparesThroughput = _named.Any(IsThroughput),
             MissedWrites = IsAdded(Measure.MissedWrites.Name) ? run.MissedWrites : null,
             ScriptChecks = [.. run.ScriptChecks.Where(check => IsAdded(check.Name))],
             Gaps = gaps,
@@ -201,6 +202,9 @@ internal sealed class MetricSelection
             }
         }
     }
+
+    private static bool IsThroughput(MetricRequest selected) =>
+        selected.Expression.Split('(', '{')[0].Trim() is "throughput" or "operations" or "rate" or "count";
 
     private static bool IsStandardOfWholeRun(MetricRequest selected) =>
         !selected.HasWindow && Measure.Find(selected.Expression) is not null;

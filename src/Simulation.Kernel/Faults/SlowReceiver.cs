@@ -11,8 +11,7 @@ namespace Simulation.Kernel.Faults;
 internal sealed class SlowReceiver(Node node, SimDuration cost, FaultContext context) : PacketRule
 {
     private readonly FaultEffect.Tally _slowedTally = context.Effect.Of("message slowed", "messages slowed");
-    private SimTime _busyUntil;
-    private WorkTotal _work;
+    private readonly SerialCpu _cpu = new(context.World.Loop);
 
     public override PacketFate Decide(in Packet packet)
     {
@@ -21,17 +20,20 @@ internal sealed class SlowReceiver(Node node, SimDuration cost, FaultContext con
             return PacketFate.Pass;
         }
 
-        if (_work.Jobs == 0)
+        _slowedTally.Add();
+        if (packet.Target.Cpu is not null)
         {
-            context.World.Resources?.Add(new Resource("slowed CPU", "message-cost", Read) { Node = node });
+            // The node's slowness already multiplies the process's own costs.
+            return PacketFate.Pass;
         }
 
-        _work = _work.Plus(cost);
-        _slowedTally.Add();
-        SimTime now = context.World.Loop.Now;
-        _busyUntil = (_busyUntil > now ? _busyUntil : now) + cost;
-        return PacketFate.DelayBy(_busyUntil - now);
-    }
+        if (!_cpu.IsUsed)
+        {
+            context.World.Resources?.Add(
+                new Resource("slowed CPU", "message-cost", _cpu.Read) { Node = node }
+            );
+        }
 
-    private ResourceReading Read() => ResourceReading.Of(_work, _busyUntil - context.World.Loop.Now);
+        return PacketFate.DelayBy(_cpu.Reserve(cost));
+    }
 }

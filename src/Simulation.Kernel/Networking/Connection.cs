@@ -316,9 +316,15 @@ public sealed class Connection : IEventTarget
             return;
         }
 
-        if (tag == ArrivedTag && Local.HasMessageCost)
+        if (tag == ArrivedTag && Local is { HasMessageCost: true, Cpu: null })
         {
-            Local.World.Loop.After(Local.Node.ReserveCpu(), this, null, null, CpuDoneTag);
+            Local.World.Loop.After(
+                Local.Node.MessageCpu.Reserve(Local.Node.MessageCost),
+                this,
+                null,
+                null,
+                CpuDoneTag
+            );
         }
         else
         {

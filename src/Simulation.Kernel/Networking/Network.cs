@@ -60,6 +60,11 @@ public sealed class Network
             return;
         }
 
+        if (source.HasMessageCost)
+        {
+            source.Cpu?.OnSent(target, message);
+        }
+
         SimDuration extra = SimDuration.Zero;
         if (_rules.Length > 0 && !PassesRules(new Packet(source, target, message, sizeBytes), out extra))
         {

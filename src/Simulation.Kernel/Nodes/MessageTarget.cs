@@ -29,6 +29,6 @@ public abstract class MessageTarget : MinimalActorRef
     /// </summary>
     internal bool NeedsMailbox { get; set; }
 
-    /// <summary>Whether each message costs CPU time on the node. The node sets this.</summary>
+    /// <summary>Whether messages may cost CPU time, at the node's rate or at the process's own.</summary>
     internal bool HasMessageCost { get; set; }
 }

@@ -31,8 +31,7 @@ public sealed class Node
     private int _drainCount;
     private bool _isAlive = true;
     private bool _isPermanentlyUp;
-    private SimTime _cpuBusyUntil;
-    private WorkTotal _cpuWork;
+    private SerialCpu? _messageCpu;
 
     internal Node(World world, int index, string name, Place place, int placeIndex)
     {
@@ -119,6 +118,9 @@ public sealed class Node
 
     internal int PlaceIndex { get; }
 
+    /// <summary>The queue in which messages pay <see cref="MessageCost"/>.</summary>
+    internal SerialCpu MessageCpu => _messageCpu ??= new SerialCpu(_world.Loop);
+
     /// <summary>The number of active crashes and pauses.</summary>
     internal int StopCount => _crashCount + _pauseCount;
 
@@ -140,7 +142,7 @@ public sealed class Node
         MessageCost = cost;
         foreach (ProcessRef process in _processes)
         {
-            process.HasMessageCost = cost != SimDuration.Zero;
+            process.HasMessageCost = cost != SimDuration.Zero || process.Cpu is not null;
         }
     }
 
@@ -309,17 +311,21 @@ public sealed class Node
 
     internal void OnProcessFaultChanged() => ProcessFaultChanged?.Invoke();
 
-    /// <summary>Queues a message for the CPU and returns the delay until it is handled.</summary>
-    internal SimDuration ReserveCpu()
+    /// <summary>Starts work that shares the node's cores, if they are limited. The timer fires at its end.</summary>
+    internal void BeginWork(ProcessTimer timer, SimDuration work)
     {
-        SimTime now = _world.Loop.Now;
-        _cpuBusyUntil = (_cpuBusyUntil > now ? _cpuBusyUntil : now) + MessageCost;
-        _cpuWork = _cpuWork.Plus(MessageCost);
-        return _cpuBusyUntil - now;
+        if (Processor is { } cores)
+        {
+            cores.Begin(timer, work);
+        }
+        else
+        {
+            timer.Set(work);
+        }
     }
 
-    /// <summary>Returns the totals of the CPU that handles received messages.</summary>
-    internal ResourceReading ReadCpu() => ResourceReading.Of(_cpuWork, _cpuBusyUntil - _world.Loop.Now);
+    /// <summary>Frees the core of the work whose timer has fired.</summary>
+    internal void EndWork(ProcessTimer timer) => Processor?.End(timer);
 
     /// <summary>Defers an event until the node resumes. Returns false if the node is not paused.</summary>
     internal bool DeferIfPaused(Events.IEventTarget target, object? message, object? sender, long tag)
@@ -377,7 +383,7 @@ public sealed class Node
     {
         _isAlive = false;
         DownSince = _world.Loop.Now;
-        _cpuBusyUntil = SimTime.Zero;
+        _messageCpu?.Reset();
         _deferredEvents?.Clear();
         foreach (ProcessRef process in _processes)
         {

@@ -137,6 +137,13 @@ public sealed class ProcessRef : MessageTarget, IEventTarget
 
     internal World World => _world;
 
+    /// <summary>The current incarnation's own CPU costs, or null if it pays the node's cost per message.</summary>
+    internal ProcessCpu? Cpu
+    {
+        get;
+        set => (field, HasMessageCost) = (value, value is not null || Node.MessageCost != SimDuration.Zero);
+    }
+
     /// <summary>Starts a new <see cref="CallEpoch"/>.</summary>
     internal void AbandonCalls()
     {
@@ -174,6 +181,7 @@ public sealed class ProcessRef : MessageTarget, IEventTarget
     {
         Process process = _createProcess!();
         process.Attach(this);
+        _world.ProcessCreated?.Invoke(process);
         NeedsMailbox |= _world.OverridesOf(process).OverridesReceive || AkkaMembers.MissingMembers.Count > 0;
         return _currentProcess = process;
     }
@@ -289,6 +297,7 @@ public sealed class ProcessRef : MessageTarget, IEventTarget
     internal void Kill()
     {
         _currentProcess?.OnKilled();
+        Cpu?.OnKilled();
         foreach (Connection connection in _connections?.Values.ToArray() ?? [])
         {
             connection.OnProcessExit();
@@ -317,6 +326,7 @@ public sealed class ProcessRef : MessageTarget, IEventTarget
         _actor = null;
         _cell = null;
         _currentProcess = null;
+        Cpu = null;
         IsListening = false;
         AbandonCalls();
     }
@@ -324,6 +334,17 @@ public sealed class ProcessRef : MessageTarget, IEventTarget
     /// <summary>Delivers a message after a delay, bypassing the network's rules and links.</summary>
     internal void DeliverAfter(SimDuration delay, object message, ProcessRef source) =>
         _world.Loop.After(delay, this, message, source, SlotGeneration);
+
+    /// <summary>Counts and traces a message that has reached the process.</summary>
+    internal void RecordDelivery(object message, ProcessRef source)
+    {
+        _world.Network.DeliveredCounter.Add();
+        _world.RecordPacket(TraceKind.Delivered, source, this, message);
+    }
+
+    /// <summary>Drops a message that was waiting for the CPU when the process crashed.</summary>
+    internal void DropUnhandled(object message, ProcessRef source) =>
+        _world.Network.Drop(source, this, message, "target crashed before it was handled");
 
     /// <inheritdoc/>
     protected override void TellInternal(object message, IActorRef sender)
@@ -333,7 +354,7 @@ public sealed class ProcessRef : MessageTarget, IEventTarget
     }
 
     /// <summary>
-    /// Handles an arriving message. If messages cost CPU time, this fires twice: on entering the CPU queue,
+    /// Handles an arriving message. With a cost per message, this fires twice: on entering the CPU queue,
     /// and on leaving it with the incarnation as the tag, so that a crash in between drops the message. A
     /// message to a slot is tagged with the slot's generation.
     /// </summary>
@@ -356,13 +377,12 @@ public sealed class ProcessRef : MessageTarget, IEventTarget
             return;
         }
 
-        if (HasMessageCost && !SharesHostWith(source) && !PassCpuQueue(message!, source, tag))
+        if (HasMessageCost && !PassCpuQueue(message!, source, tag))
         {
             return;
         }
 
-        _world.Network.DeliveredCounter.Add();
-        _world.RecordPacket(TraceKind.Delivered, source, this, message!);
+        RecordDelivery(message!, source);
         Handle(message!, source);
     }
 
@@ -388,13 +408,23 @@ public sealed class ProcessRef : MessageTarget, IEventTarget
     /// </summary>
     private bool PassCpuQueue(object message, ProcessRef source, long tag)
     {
+        if (Cpu is { } cpu)
+        {
+            return !cpu.TryQueue(source, message);
+        }
+
+        if (SharesHostWith(source))
+        {
+            return true;
+        }
+
         if (tag <= 0)
         {
-            _world.Loop.After(Node.ReserveCpu(), this, message, source, Incarnation);
+            _world.Loop.After(Node.MessageCpu.Reserve(Node.MessageCost), this, message, source, Incarnation);
         }
         else if (tag != Incarnation)
         {
-            _world.Network.Drop(source, this, message, "target crashed before it was handled");
+            DropUnhandled(message, source);
         }
 
         return tag == Incarnation;

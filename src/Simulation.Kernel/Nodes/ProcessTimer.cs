@@ -26,6 +26,9 @@ public sealed class ProcessTimer : SimEvent
     /// <summary>The callback to run when the timer fires, or null if the process handles it in OnTimer.</summary>
     internal Action? Callback { get; }
 
+    /// <summary>Whether the kernel runs the callback itself, so that the process never sees the timer.</summary>
+    internal bool BypassesProcess { get; init; }
+
     /// <summary>The hash of the name, for the fingerprint.</summary>
     internal ulong NameHash { get; }
 
@@ -80,6 +83,12 @@ public sealed class ProcessTimer : SimEvent
         if (_dueAt <= loop.Now)
         {
             _dueAt = SimTime.MaxValue;
+            if (BypassesProcess)
+            {
+                Callback!();
+                return;
+            }
+
             _hasFired = true;
             address.Handle(this, address);
         }

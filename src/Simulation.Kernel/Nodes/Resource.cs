@@ -23,8 +23,14 @@ internal sealed record Resource(string Kind, string Setting, Func<ResourceReadin
     /// <summary>The node that the resource is a part of, or null for a link or a resource of a process.</summary>
     public Node? Node { get; init; }
 
-    /// <summary>Whether the incarnation that created the resource is still running.</summary>
-    public bool IsLive => Process is null || (Process.IsAlive && Process.Incarnation == _incarnation);
+    /// <summary>Returns whether another resource has reported all of this one's work so far.</summary>
+    public Func<bool>? IsDuplicate { get; init; }
+
+    /// <summary>Whether the resource is measured now. The incarnation that created it must be running.</summary>
+    public bool IsLive =>
+        Process is null
+            ? IsDuplicate?.Invoke() != true
+            : Process.IsAlive && Process.Incarnation == _incarnation;
 
     /// <summary>The component's name, or null for the component that deployed <see cref="Process"/>.</summary>
     public string? Component { get; init; }

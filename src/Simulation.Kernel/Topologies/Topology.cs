@@ -43,6 +43,21 @@ public sealed class Topology
         return node;
     }
 
+    /// <summary>Adds a dedicated node with the location, CPU and clock error of another, before the run.</summary>
+    internal Node AddNodeLike(string name, Node model)
+    {
+        Node node = AddNode(name, model.Place, isDedicated: true);
+        node.LimitProcessor(model.MessageCost);
+        node.Clock.Shift(model.Clock.Offset);
+        node.Clock.SetDrift(model.Clock.DriftPartsPerMillion);
+        if (model.Processor is { } cores)
+        {
+            node.LimitCores((int)cores.Capacity);
+        }
+
+        return node;
+    }
+
     /// <summary>Adds a dedicated node that the scenario does not describe, such as one of a cloud provider.</summary>
     internal Node AddImplicitNode(string name, Place place)
     {
@@ -132,7 +147,7 @@ public sealed class Topology
     {
         if (node.MessageCost != SimDuration.Zero)
         {
-            yield return new Resource("CPU", "topology.message-cost", node.ReadCpu) { Node = node };
+            yield return new Resource("CPU", "topology.message-cost", node.MessageCpu.Read) { Node = node };
         }
 
         if (node.Processor is { } cores)
@@ -141,6 +156,8 @@ public sealed class Topology
             {
                 Node = node,
                 Size = cores.Capacity,
+                IsDuplicate = () =>
+                    node.Processes.Any(process => process.Cpu?.Server.IsOnlyUserOfCores == true),
                 DelaysWorkers = true,
             };
         }

@@ -219,6 +219,13 @@ public static class ProblemCatalog
                 + "machine. A system that is already running must itself be marked as available for "
                 + "testing, and a remote host must be named both in the file and on the command line."
         ),
+        new(
+            ProblemCode.Benchmark,
+            "cannot use a benchmark's output",
+            "'simlab calibrate --from' divides a server's cores by the rate that pgbench or redis-benchmark "
+                + "reports. That is the CPU time of an operation only if the run saturated those cores with "
+                + "single reads or single writes. Use many clients, no rate limit and no pipelining."
+        ),
     ];
 
     /// <summary>The entry of a code, or null.</summary>

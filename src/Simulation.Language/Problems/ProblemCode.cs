@@ -119,4 +119,7 @@ public static class ProblemCode
 
     /// <summary>A real system cannot be used.</summary>
     public const string RealSystem = "LAB180";
+
+    /// <summary>The output of a benchmark cannot be used for calibration.</summary>
+    public const string Benchmark = "LAB181";
 }

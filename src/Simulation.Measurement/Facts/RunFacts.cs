@@ -99,6 +99,9 @@ public sealed record RunFacts
     /// <summary>The rollbacks of each real server in the simulation.</summary>
     internal IReadOnlyList<ServerRollbacks> Servers { get; init; } = [];
 
+    /// <summary>The moves of each component that changed its shards.</summary>
+    internal IReadOnlyList<ReshardingOutcome> Reshardings { get; init; } = [];
+
     /// <summary>Returns the occurrences of an event or synonym, or null if events were not recorded.</summary>
     internal IEnumerable<Happening>? EventsNamed(string name) =>
         Happenings?.Concat(SynonymEvents).Where(happening => happening.Name == name);

@@ -29,17 +29,20 @@ internal static class CalibratedScenario
                 $"# - {measured.Name} as '{measured.Component}', from '{measured.Region}': reads {read}, writes {write}"
             );
 
+            // The model adds the CPU time to each request.
+            if (all.First(one => one.Component == measured.Component).Cpu is { } cpu)
+            {
+                sources.Append($"; under full load, cpu: {cpu} {cpu.Caveat}".TrimEnd());
+                scenario = cpu.ApplyTo(scenario, measured.Component);
+                (read, write) = (read.Minus(cpu.Read), write.Minus(cpu.Write));
+            }
+
             // Read latency is attributed to the round trip and the server's processing. The additional
             // latency of a write is attributed to the disk.
             SimDuration cost = measured is { IsSingleNode: true, Limit: { PerSecond: > 0 } most }
                 ? new SimDuration((long)(1_000_000_000 / most.PerSecond))
                 : SimDuration.Zero;
-            scenario = WithLink(
-                scenario,
-                cell,
-                measured,
-                read.Minus(new LatencyQuantiles(cost, cost)).Half()
-            );
+            scenario = WithLink(scenario, cell, measured, read.Minus(cost).Half());
             scenario = WithOption(
                 scenario,
                 cell,
@@ -192,10 +195,10 @@ internal static class CalibratedScenario
         );
     }
 
-    private static YamlMap WithEntry(YamlMap map, string key, YamlNode value) =>
+    public static YamlMap WithEntry(YamlMap map, string key, YamlNode value) =>
         map.With(new YamlScalar(map.Span, key, IsPlain: true), value);
 
-    private static YamlNode ParseYaml(string text) => YamlReader.Read("measured", text, new ProblemList())!;
+    public static YamlNode ParseYaml(string text) => YamlReader.Read("measured", text, new ProblemList())!;
 
     /// <summary>Formats a duration for a scenario, rounded to the precision of the measurement.</summary>
     private static string Format(SimDuration duration) =>
@@ -213,6 +216,8 @@ internal static class CalibratedScenario
 
         public LatencyQuantiles Minus(LatencyQuantiles other) =>
             new(Difference(Median, other.Median), Difference(P99, other.P99));
+
+        public LatencyQuantiles Minus(SimDuration time) => Minus(new LatencyQuantiles(time, time));
 
         public string ToYaml() => $"{{p50: {Format(Median)}, p99: {Format(P99 < Median ? Median : P99)}}}";
 

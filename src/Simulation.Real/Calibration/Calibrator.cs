@@ -23,25 +23,30 @@ public static class Calibrator
     /// <param name="wishes">The options of the run.</param>
     /// <param name="findsLimit">Whether to also measure the maximum throughput.</param>
     /// <returns>The calibrated scenario, or the problems that prevented the measurement.</returns>
-    public static async Task<Calibrated> Run(ScenarioCell cell, RealWishes wishes, bool findsLimit = false)
+    public static Task<Calibrated> Run(ScenarioCell cell, RealWishes wishes, bool findsLimit = false) =>
+        Run(cell, wishes, findsLimit, measuresCpu: false);
+
+    /// <summary>Calibrates a scenario, optionally including the CPU time of reads and writes.</summary>
+    internal static async Task<Calibrated> Run(
+        ScenarioCell cell,
+        RealWishes wishes,
+        bool findsLimit,
+        bool measuresCpu
+    )
     {
         Consent consent = new(wishes.AllowedHosts);
         IReadOnlyList<Problem> problems =
         [
             .. RealValidator.Check(cell, consent),
             .. CheckRegisterSupport(cell),
+            .. measuresCpu ? CpuMeter.Check(cell) : [],
         ];
         if (problems.Count > 0)
         {
             return new Calibrated(null, problems);
         }
 
-        (string Target, WorkloadPlan Plan)[] plans =
-        [
-            .. cell.Workloads.Select(workload =>
-                (workload.Target, WorkloadPlanner.Plan(cell, workload) with { Kind = KeyWorkloads.All[0] })
-            ),
-        ];
+        (string Target, WorkloadPlan Plan)[] plans = PlanRegisters(cell, measuresCpu ? CpuMeter.KeysMin : 0);
         await using RealEnvironment crew = await RealEnvironment.Open(cell, wishes, consent, plans);
         if (crew.Problems.Count > 0)
         {
@@ -53,32 +58,49 @@ public static class Calibrator
         {
             WorkloadPlan plan = plans.First(one => one.Target == system.Component).Plan;
             string[] regions = [.. plan.Clients.Select(group => group.Place.Region).Distinct()];
-            foreach (string region in regions)
+            Adapter adapter = system.AdapterOf(plan, regions[0], client: 0);
+            Measurements first = (await Measure(system, regions[0], adapter)) with
             {
-                Adapter adapter = system.AdapterOf(plan, region, client: 0);
-                Measurements measured = await Measure(system, region, adapter);
-                if (region == regions[0])
-                {
-                    int connections = cell
-                        .Options.Real.First(one => one.Key == system.Component)
-                        .Value.Connections;
-                    measured = measured with
-                    {
-                        Limit = findsLimit
-                            ? await LimitSearch.Find(adapter, plan.KeyCount, connections)
-                            : null,
-                        IsSingleNode = system.Members.Count == 1,
-                        Timer = await ServerTimers.Of(system),
-                        Restart = await MeasureRestartTime(system),
-                    };
-                }
+                Limit = findsLimit
+                    ? await LimitSearch.Find(adapter, plan.KeyCount, system.Options.Connections)
+                    : null,
+                Cpu = measuresCpu ? await CpuMeter.Measure(cell, system, plan) : null,
+                IsSingleNode = system.Members.Count == 1,
+                Timer = await ServerTimers.Of(system),
+                Restart = await MeasureRestartTime(system),
+            };
+            if (measuresCpu && first.Cpu is null)
+            {
+                return new Calibrated(
+                    null,
+                    [CpuMeter.CannotMeasure(cell, system.Component, "its requests failed")]
+                );
+            }
 
-                all.Add(measured);
+            all.Add(first);
+            foreach (string region in regions.Skip(1))
+            {
+                all.Add(await Measure(system, region, system.AdapterOf(plan, region, client: 0)));
             }
         }
 
         return new Calibrated(CalibratedScenario.Write(cell, all), []);
     }
+
+    private static (string Target, WorkloadPlan Plan)[] PlanRegisters(ScenarioCell cell, int keysMin) =>
+        [
+            .. from workload in cell.Workloads
+            let plan = WorkloadPlanner.Plan(cell, workload)
+            select (
+                workload.Target,
+                plan with
+                {
+                    Kind = KeyWorkloads.All[0],
+                    Mix = WorkloadKind.EvenMix,
+                    KeyCount = Math.Max(plan.KeyCount, keysMin),
+                }
+            ),
+        ];
 
     /// <summary>Returns a problem for each system that cannot read and write a key.</summary>
     private static IEnumerable<Problem> CheckRegisterSupport(ScenarioCell cell) =>
@@ -180,6 +202,9 @@ internal sealed record Measurements(
 {
     /// <summary>The maximum throughput, or null if it was not measured.</summary>
     public ThroughputLimit? Limit { get; init; }
+
+    /// <summary>The CPU times, or null if they were not measured.</summary>
+    public CpuTimes? Cpu { get; init; }
 
     /// <summary>The server's timeouts that the model also has, or null.</summary>
     public ServerTimer? Timer { get; init; }

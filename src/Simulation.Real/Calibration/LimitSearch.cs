@@ -18,6 +18,9 @@ internal static class LimitSearch
     /// </summary>
     private const int PlateauStepsMax = 2;
 
+    /// <summary>The writes among ten operations of the default workload.</summary>
+    private const int DefaultWritesInTen = 3;
+
     private static readonly TimeSpan StepDuration = TimeSpan.FromSeconds(1);
 
     /// <summary>Runs the search, which puts the system under full load.</summary>
@@ -33,7 +36,7 @@ internal static class LimitSearch
             clients *= 2
         )
         {
-            double rate = await MeasureThroughput(adapter, keyCount, clients);
+            double rate = await MeasureThroughput(adapter, keyCount, clients, DefaultWritesInTen);
             plateauSteps = rate > best.PerSecond * (1 + GainMin) ? 0 : plateauSteps + 1;
             best = rate > best.PerSecond ? new ThroughputLimit(rate, clients) : best;
         }
@@ -41,28 +44,40 @@ internal static class LimitSearch
         return best;
     }
 
-    private static async Task<double> MeasureThroughput(Adapter adapter, int keyCount, int clients)
+    /// <summary>Runs closed-loop clients for one step, and returns their successes per second.</summary>
+    public static async Task<double> MeasureThroughput(
+        Adapter adapter,
+        int keyCount,
+        int clients,
+        int writesInTen
+    )
     {
         long startedAt = Stopwatch.GetTimestamp();
         int[] done = await Task.WhenAll(
             Enumerable
                 .Range(0, clients)
-                .Select(client => Task.Run(() => RunClient(adapter, keyCount, client, startedAt)))
+                .Select(client =>
+                    Task.Run(() => RunClient(adapter, keyCount, client, writesInTen, startedAt))
+                )
         );
         return done.Sum() / Stopwatch.GetElapsedTime(startedAt).TotalSeconds;
     }
 
-    /// <summary>
-    /// Runs one client with 30% writes, as in the default workload, and returns its number of successes.
-    /// </summary>
-    private static async Task<int> RunClient(Adapter adapter, int keyCount, int client, long startedAt)
+    /// <summary>Runs one client, and returns its number of successes.</summary>
+    private static async Task<int> RunClient(
+        Adapter adapter,
+        int keyCount,
+        int client,
+        int writesInTen,
+        long startedAt
+    )
     {
         int done = 0;
         for (int iteration = 0; Stopwatch.GetElapsedTime(startedAt) < StepDuration; iteration++)
         {
             string key = $"k{(client + iteration * 7) % keyCount}";
             Answer answer = await adapter.Execute(
-                iteration % 10 < 3
+                iteration % 10 < writesInTen
                     ? new Demand(KvFunction.Write, key, Value.Of(iteration), default)
                     : new Demand(KvFunction.Read, key, default, default)
             );

@@ -18,6 +18,12 @@ internal static class ProcessTree
     /// </summary>
     private const int StartTimeField = 19;
 
+    /// <summary>The index of <c>utime</c>, which <c>stime</c>, <c>cutime</c> and <c>cstime</c> follow.</summary>
+    private const int UserTimeField = 11;
+
+    /// <summary>The unit of those fields: USER_HZ is 100 on the architectures that .NET supports.</summary>
+    private static readonly TimeSpan ClockTick = TimeSpan.FromMilliseconds(10);
+
     private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(10);
 
     private static int StopSignal => OperatingSystem.IsMacOS() ? 17 : 19;
@@ -73,6 +79,13 @@ internal static class ProcessTree
 
     /// <summary>Returns whether a process exists and is not a zombie.</summary>
     public static bool IsRunning(int process) => StartTimeOf(process) is not null;
+
+    /// <summary>Returns the CPU time of a process and its descendants, even exited ones. Requires Linux.</summary>
+    public static TimeSpan CpuTimeOf(int root) =>
+        ClockTick
+        * WithDescendants(root)
+            .SelectMany(one => ReadStatFields(one.Number)?.Skip(UserTimeField).Take(4) ?? [])
+            .Sum(ticks => long.Parse(ticks, CultureInfo.InvariantCulture));
 
     private static bool IsRunning(TreeNode one) => StartTimeOf(one.Number) == one.Birth;
 

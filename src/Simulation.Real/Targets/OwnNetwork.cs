@@ -105,7 +105,11 @@ public static class OwnNetwork
     private static string? RunAndGetError(string[] arguments)
     {
         using Process process = Process.Start(
-            new ProcessStartInfo("env", arguments) { UseShellExecute = false, RedirectStandardError = true }
+            new ProcessStartInfo("/usr/bin/env", arguments)
+            {
+                UseShellExecute = false,
+                RedirectStandardError = true,
+            }
         )!;
         string error = process.StandardError.ReadToEnd();
         process.WaitForExit();

@@ -40,13 +40,13 @@ internal sealed class StartedServer
     /// </summary>
     public StartedServer? Companion { get; set; }
 
-    /// <summary>The CPU time of the running server, without its child processes.</summary>
+    /// <summary>The CPU time of the running server and, on Linux, of its child processes.</summary>
     public TimeSpan CpuTime
     {
         get
         {
             using var process = Process.GetProcessById(_processId);
-            return process.TotalProcessorTime;
+            return OperatingSystem.IsLinux() ? ProcessTree.CpuTimeOf(_processId) : process.TotalProcessorTime;
         }
     }
 

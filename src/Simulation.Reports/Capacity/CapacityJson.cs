@@ -20,13 +20,48 @@ internal static class CapacityJson
                 .With("scenario", report.Scenario)
         );
 
+    /// <summary>Returns the document for a stated load.</summary>
+    public static string Write(SizingReport report, ExitCode exit) =>
+        JsonText.Write(
+            new JsonMap()
+                .With("answer", report.Answer)
+                .With("assumptions", RunJson.ToJsonList(report.Assumptions, AssumptionView.Json))
+                .With("carried_by", report.Named(Judgement.Held))
+                .With("designs", RunJson.ToJsonList(report.Designs, Of))
+                .With("exit", (int)exit)
+                .With("fault", report.Fault)
+                .With("format", "simlab-sizing-1")
+                .With("load", report.Load)
+                .With("max_p99_ns", report.P99Max?.Nanoseconds)
+                .With("scenario", report.Scenario)
+                .With("survive", report.Survives)
+        );
+
+    private static JsonMap Of(DesignSizing design) =>
+        new JsonMap()
+            .With("carries", design.Worst.Word)
+            .With("cases", RunJson.ToJsonList(design.Cases, Of))
+            .With("cell", Of(design.Cell))
+            .With("notes", design.Notes)
+            .With("seed", design.Seed)
+            .With("worst", Of(design.Worst));
+
+    private static JsonMap Of(SizingCase one) =>
+        new JsonMap()
+            .With("bottleneck", one.Bottleneck is { } bottleneck ? Of(bottleneck) : null)
+            .With("carries", one.Word)
+            .With("condition", one.Condition)
+            .With("lost", one.Lost)
+            .With("point", one.Point is { } point ? Of(point) : null)
+            .With("reason", one.Reason);
+
+    private static JsonMap Of(IReadOnlyList<CellValue> cell) =>
+        cell.Aggregate(new JsonMap(), (map, value) => map.With(value.Key, value.Value));
+
     private static JsonMap Of(DesignCapacity design) =>
         new JsonMap()
             .With("bottleneck", design.Bottleneck is { } bottleneck ? Of(bottleneck) : null)
-            .With(
-                "cell",
-                design.Cell.Aggregate(new JsonMap(), (map, value) => map.With(value.Key, value.Value))
-            )
+            .With("cell", Of(design.Cell))
             .With("criterion", design.Criterion)
             .With("limit_rate", design.Limit?.Rate)
             .With("notes", design.Notes)
@@ -36,7 +71,8 @@ internal static class CapacityJson
             .With("seed", design.Seed)
             .With("sustained_rate", design.Sustained?.Rate)
             .With("verdict", JsonNamingPolicy.KebabCaseLower.ConvertName(design.Verdict.ToString()))
-            .With("written_rate", design.WrittenRate);
+            .With("written_rate", design.WrittenRate)
+            .WithOnly(design.ExtrapolatedRate is not null, "extrapolated_rate", design.ExtrapolatedRate);
 
     private static JsonMap Of(StallRecovery recovery) =>
         new JsonMap()

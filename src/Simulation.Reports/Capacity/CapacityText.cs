@@ -65,6 +65,11 @@ internal static class CapacityText
             yield return $"At {Rate(limit.Rate)}, {limit.Violation}.";
         }
 
+        if (design.ExtrapolatedRate is { } extrapolated)
+        {
+            yield return $"Extrapolated, not simulated: the CPU allows at most {Rate(extrapolated)}.";
+        }
+
         if (design.Recovery is { } recovery)
         {
             yield return recovery.Description;
@@ -134,6 +139,7 @@ internal static class CapacityText
                 ? $"The load is uneven: the least busy replica is {Percent(least)} busy. "
                     + "To raise the capacity, spread it or"
                 : "To raise the capacity,";
-        return $"{where}{state}. {remedy} change '{resource.Setting}' in the scenario";
+        string others = resource.Setting == "cpu" ? ", 'cores' or the number of shards" : "";
+        return $"{where}{state}. {remedy} change '{resource.Setting}'{others} in the scenario";
     }
 }

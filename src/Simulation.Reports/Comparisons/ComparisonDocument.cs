@@ -92,7 +92,7 @@ internal static class ComparisonDocument
             ),
             Summary(comparison),
             .. comparison.Differences.Select(Explanation),
-            BulletList.Of(ComparisonText.StartUpWarnings(comparison), Tone.Doubtful),
+            BulletList.Of(ComparisonText.Warnings(comparison), Tone.Doubtful),
             .. Conditions(comparison),
             .. comparison
                 .Measures.GroupBy(measure => measure.Workload)

@@ -72,8 +72,17 @@ internal static class ComparisonText
                 + " to 'simlab run' when recording results, or to 'simlab compare' with scenario files."
             : null;
 
+    /// <summary>Returns the warnings about what the compared values measure.</summary>
+    public static IEnumerable<string> Warnings(Comparison comparison) =>
+        comparison
+            .Designs.SelectMany(design => design.Runs)
+            .SelectMany(run => run.Unlimited.Where(one => one.IsHeavilyLoaded || run.ComparesThroughput))
+            .Select(one => one.WarningAbout("The comparison"))
+            .Distinct(StringComparer.Ordinal)
+            .Concat(StartUpWarnings(comparison));
+
     /// <summary>Returns a warning for each compared percentile that the start-up dominates.</summary>
-    public static IEnumerable<string> StartUpWarnings(Comparison comparison)
+    private static IEnumerable<string> StartUpWarnings(Comparison comparison)
     {
         MeasuredRun[] runs = [.. comparison.Designs.SelectMany(design => design.Runs)];
         return from measure in comparison.Measures

@@ -45,6 +45,12 @@ public sealed record MeasuredRun
     /// <inheritdoc cref="RunResult.MetricDoubts"/>
     internal IReadOnlyList<MetricDoubt> MetricDoubts { get; init; } = [];
 
+    /// <inheritdoc cref="RunResult.Unlimited"/>
+    internal IReadOnlyList<UnlimitedComponent> Unlimited { get; init; } = [];
+
+    /// <summary>Whether the user selected a metric of throughput by name.</summary>
+    internal bool ComparesThroughput { get; init; }
+
     /// <summary>The names of the workloads.</summary>
     internal IReadOnlyList<string> Workloads { get; init; } = [];
 
@@ -127,6 +133,7 @@ public sealed record MeasuredRun
                 : null,
             UnconfirmedFault = UnconfirmedFaultOf(run),
             MetricDoubts = DoubtsOf(run),
+            Unlimited = HardwareJson.Read(run),
             Values = values,
             MissedWrites = isSimulated ? MissedWritesOf(run) : null,
             ScriptChecks = [.. ScriptChecksOf(run)],

@@ -71,7 +71,7 @@ public static class ComparisonTexts
             .With("same_conditions", comparison.Conditions.IsSame)
             .With("seeds", comparison.Seeds.Select(seed => (object?)seed))
             .With("title", comparison.Title)
-            .With("warnings", ComparisonText.StartUpWarnings(comparison));
+            .With("warnings", ComparisonText.Warnings(comparison));
 
     private static JsonMap Of(DesignDifference difference)
     {

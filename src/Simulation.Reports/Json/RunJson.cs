@@ -52,11 +52,13 @@ public static class RunJson
                 ToJsonList([.. EvidenceRule.Obstacles(run)], ExpectationJson)
             )
             .WithOnly(run.MetricDoubts.Count > 0, "metric_doubts", ToJsonList(run.MetricDoubts, DoubtJson))
+            .WithOnly(run.Unlimited.Count > 0, HardwareJson.Key, HardwareJson.Of(run))
             .WithOnly(run.Script is not null, "script", ScriptJson.Of(run.Script))
             .WithOnly(run.Headlines.Count > 0, "headlines", ToJsonList(run.Headlines, HeadlineJson.Of))
             .WithOnly(run.Causes.Count > 0, "causes", ToJsonList(run.Causes, CausesJson.Of))
             .WithOnly(run.Inactions.Count > 0, "inactions", ToJsonList(run.Inactions, CausesJson.Of))
             .WithOnly(run.ScaleUps.Count > 0, "scale_ups", ToJsonList(run.ScaleUps, CausesJson.Of))
+            .WithOnly(run.Reshardings.Count > 0, "resharding", ToJsonList(run.Reshardings, ReshardingJson.Of))
             .WithOnly(run.Placements.Count > 0, "placements", ToJsonList(run.Placements, PlacementJson.Of))
             .WithOnly(
                 run.Assumptions.Count > 0,

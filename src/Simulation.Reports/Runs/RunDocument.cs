@@ -42,6 +42,7 @@ internal static class RunDocument
                 In(Formats.Html, ScriptBlocks.Timelines),
                 In(FullText, _ => ScriptBlocks.Expected(report, format)),
                 In(FullText, ResultsBlocks.Events),
+                In(Formats.Full, ReshardingBlocks.Of),
                 In(Formats.Full, CausesBlocks.Of),
                 In(Formats.Full, ScriptBlocks.ErrorSection),
                 In(Formats.Text, WarningBlocks.Stopped),

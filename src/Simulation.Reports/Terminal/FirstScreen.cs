@@ -42,6 +42,7 @@ internal static class FirstScreen
             [
                 ResultsBlocks.Brief(report, results, metrics),
                 ScriptBlocks.Expected(report, Formats.Brief),
+                ReshardingBlocks.Of(report),
                 causes.Brief(explanations),
             ];
             lines = TerminalRenderer.RenderBelow(blocks, width, Formats.Brief);

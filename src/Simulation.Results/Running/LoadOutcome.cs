@@ -16,7 +16,11 @@ internal sealed record LoadOutcome(
     IReadOnlyList<SloLoad> Slos,
     IReadOnlyList<ResourceLoad> Resources,
     IReadOnlyList<BacklogLoad> Backlogs
-);
+)
+{
+    /// <summary>The names of the nodes that have a process.</summary>
+    public IReadOnlyList<string> Hosts { get; init; } = [];
+}
 
 /// <summary>The mean length of a queue in each third of the measured time.</summary>
 internal readonly record struct QueueTrend(double First, double Middle, double Last)

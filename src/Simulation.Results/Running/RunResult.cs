@@ -92,6 +92,12 @@ public sealed record RunResult
     /// <summary>The reasons why a gate must not pass on some metrics of this run.</summary>
     internal IReadOnlyList<MetricDoubt> MetricDoubts { get; init; } = [];
 
+    /// <summary>The components that clients reach and whose requests cost no CPU time.</summary>
+    internal IReadOnlyList<UnlimitedComponent> Unlimited { get; init; } = [];
+
+    /// <summary>The <see cref="Notes"/> about results that rest on one of <see cref="Unlimited"/>.</summary>
+    internal IReadOnlyList<string> HardwareWarnings { get; init; } = [];
+
     /// <summary>
     /// The data loss and downtime that the first fault caused for each workload. Empty unless the scenario
     /// has an expectation about recovery.
@@ -165,6 +171,9 @@ public sealed record RunResult
 
     /// <summary>The decisions of autoscalers to add replicas, in order.</summary>
     internal IReadOnlyList<ScaleUpOutcome> ScaleUps { get; init; } = [];
+
+    /// <summary>The moves of each component that changed its shards.</summary>
+    internal IReadOnlyList<ReshardingOutcome> Reshardings { get; init; } = [];
 
     /// <summary>The <c>async</c> steps that did not succeed, by the second of their start. Empty if none ran.</summary>
     internal IReadOnlyList<int> UnfinishedAsyncSteps { get; init; } = [];

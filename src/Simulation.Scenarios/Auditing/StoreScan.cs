@@ -136,6 +136,7 @@ internal sealed class StoreScan
             }
 
             copy.HomesOf = truth.HomesOf;
+            copy.CurrentOwnersOf = truth.CurrentOwnersOf;
             copy.Merged = truth.Merged is null ? null : CopyOf(truth.Merged);
             return copy;
         }

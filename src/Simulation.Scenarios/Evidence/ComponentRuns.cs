@@ -29,12 +29,7 @@ internal static class ComponentRuns
                         options.Reads.Level,
                         options.Writes.Ack,
                         (options.Run is null || options.Target != name)
-                            && record.History.Lend().Any(one => !one.OnlyReads),
-                        () =>
-                            options.Keys is { Preload: true, Count: var count }
-                                ? (double)(count - record.Evidence.Written.Count)
-                                    * (options.Value?.Bytes ?? sizeof(long))
-                                : 0
+                            && record.History.Lend().Any(one => !one.OnlyReads)
                     )
                 ),
             // Every record has the stores and outages of the whole run.
@@ -67,7 +62,7 @@ internal static class ComponentRuns
     private static IEnumerable<WorkloadRun> ScriptCalls(RunFacts facts, string name) =>
         from access in facts.Script?.Accesses ?? []
         where facts.ReachableFrom(access.Component).Contains(name, StringComparer.Ordinal)
-        select new WorkloadRun(access.ReadLevel, access.WriteAck, access.IsWrite, () => 0);
+        select new WorkloadRun(access.ReadLevel, access.WriteAck, access.IsWrite);
 
     /// <summary>Returns the crashes of a store's processes on nodes that stayed up.</summary>
     private static IEnumerable<ReplicaOutage> ProcessCrashes(

@@ -42,7 +42,7 @@ internal static class FaultPreconditions
                 "start it earlier"
             ),
             { Status: FaultStatus.NotApplied } idle => Missed("was not applied", idle.Reason, idle.Remedy),
-            { Status: FaultStatus.Unfinished } action when !NamesCompletion(cell, action) => Missed(
+            { Status: FaultStatus.Unfinished } action when !NamesCompletion(cell, run, action) => Missed(
                 "did not finish",
                 action.Reason,
                 action.Remedy
@@ -91,19 +91,27 @@ internal static class FaultPreconditions
     /// <summary>
     /// Returns whether an expectation or an entry of <c>reached</c> names the end of an action. That a rollout was
     /// never aborted says nothing about its end, so <c>never</c> counts only for the event of success.
+    /// After another action has succeeded, that event and the metrics say nothing about this one.
     /// </summary>
-    private static bool NamesCompletion(ScenarioCell cell, FaultOutcome action) =>
-        cell.Reached.Any(required => action.CompletionNames.Contains(required.Name))
-        || cell.Expectations.Any(planned =>
-            planned.Expectation switch
-            {
-                Expectation.Never never => action.CompletionNames.Take(1).Contains(never.EventName),
-                Expectation.Compare claim => action.CompletionNames.Contains(
-                    claim.Metric.Metric.Split('.')[^1].Replace('_', '-')
-                ),
-                _ => false,
-            }
-        );
+    private static bool NamesCompletion(ScenarioCell cell, RunResult run, FaultOutcome action)
+    {
+        string? success = action.CompletionNames is [var first, ..] ? first : null;
+        bool hasOtherSucceeded = run.Happenings.Any(one => one.Name == success);
+        return cell.Reached.Any(required =>
+                required.Name == success ? !hasOtherSucceeded : action.CompletionNames.Contains(required.Name)
+            )
+            || cell.Expectations.Any(planned =>
+                planned.Expectation switch
+                {
+                    Expectation.Never never => never.EventName == success,
+                    Expectation.Compare claim => !hasOtherSucceeded
+                        && action.CompletionNames.Contains(
+                            claim.Metric.Metric.Split('.')[^1].Replace('_', '-')
+                        ),
+                    _ => false,
+                }
+            );
+    }
 
     private static ExpectationOutcome Unmet(ScenarioCell cell, string claim, int line, string because) =>
         new(claim, cell.File, line, IsWarning: false, Judgement.Unknown, "", because, At: null);

@@ -1,4 +1,5 @@
 using Simulation.Components;
+using Simulation.Components.Products;
 using Simulation.Scenarios.Names;
 using Simulation.Scenarios.Options;
 using Simulation.Scenarios.Products;
@@ -85,18 +86,37 @@ internal static class DefaultTopology
     )
     {
         WrittenOptions written = component.Options();
+
+        // Shards on the same nodes would share their CPUs, so more shards would add no capacity.
+        int shardsApart = component["cpu"]
+            is YamlMap
+                or YamlScalar { IsNull: false, Text: not ("off" or "none") }
+            ? written.Count("shards") ?? 1
+            : 1;
+        int NodesFor(int replicas) =>
+            shardsApart > 1 ? shardsApart * (written.Count("replication.factor") ?? replicas) : 0;
         if (NamedProduct.Of(component, kinds) is not { Entry.Key.Text: NamedProduct.Key } product)
         {
             ComponentKind? kind = component.KindIn(kinds);
-            return (kind?.NodesWanted(written) ?? ComponentKind.CopiesUsual, kind?.OptionsOnOwnNodes ?? []);
+            int wanted = kind?.NodesWanted(written) ?? ComponentKind.CopiesUsual;
+            return (Math.Max(wanted, NodesFor(ComponentKind.CopiesUsual)), kind?.OptionsOnOwnNodes ?? []);
         }
 
-        int smallest = product.ExpansionOf(component).Nodes;
+        ProductExpansion expansion = product.ExpansionOf(component);
+        int smallest = expansion.Nodes;
+        int factor =
+            new WrittenOptions(path => expansion.Keys.FirstOrDefault(key => key.Path == path).Value).Count(
+                "replication.factor"
+            )
+            ?? smallest;
         int nodes = Math.Max(
-            smallest,
+            Math.Max(smallest, NodesFor(factor)),
             Math.Max(written.Count("replication.factor") ?? 1, written.Count("shards") ?? 1)
         );
-        return (nodes, nodes > smallest ? [new("replication.factor", $"{smallest}")] : []);
+        return (
+            nodes,
+            nodes > smallest ? [new("replication.factor", $"{(shardsApart > 1 ? factor : smallest)}")] : []
+        );
     }
 
     private static YamlScalar Scalar(YamlNode source, string text) => new(source.Span, text, IsPlain: true);

@@ -62,8 +62,16 @@ internal sealed class FaultTargetCheck(
             ? abilities.HasFlag(kind.Requires)
             : kind.ComponentKind is null || kind.ComponentKind == target.Kind.Name;
 
+    private static FaultShortfall? RefusalOf(FaultKind kind, PlannedComponent target) =>
+        kind.Requires == StoreAbilities.Resharding ? target.Kind.ReshardingRefusalOf(target.Options) : null;
+
     private string DescribeMismatch(FaultKind kind, PlannedComponent target)
     {
+        if (RefusalOf(kind, target) is { } refusal)
+        {
+            return $"'{kind.Name}' cannot act on '{target.Name}', because {refusal.Reason}";
+        }
+
         if (target.Kind.Name == kind.ComponentKind && HasFixedMembers(kind, target))
         {
             return $"'{kind.Name}' is not modelled for '{target.Name}', because it or its product "
@@ -72,8 +80,8 @@ internal sealed class FaultTargetCheck(
 
         string need = kind.Requires switch
         {
-            StoreAbilities.Resharding or StoreAbilities.ReplicaMoves =>
-                "acts on a database with Raft shards and no 'isolation'",
+            StoreAbilities.Resharding => "acts on a component of kind 'database', a quorum ring or a cache",
+            StoreAbilities.ReplicaMoves => "acts on a database with Raft shards and no 'isolation'",
             StoreAbilities.MemberChanges => "acts on a Raft-based kv-store without bounded staleness",
             StoreAbilities.Handover => "acts on a message-broker or store whose leader can hand over",
             StoreAbilities.Repair => "acts on a store with the quorum protocol",
@@ -121,11 +129,7 @@ internal sealed class FaultTargetCheck(
             }
         }
 
-        if (
-            kind.Requires is StoreAbilities.Resharding or StoreAbilities.ReplicaMoves
-            && Fits(kind, target)
-            && IsCaptured(target)
-        )
+        if (kind.Requires == StoreAbilities.ReplicaMoves && Fits(kind, target) && IsCaptured(target))
         {
             problems.Error(
                 ProblemCode.DoesNotFit,
@@ -148,8 +152,8 @@ internal sealed class FaultTargetCheck(
                 ProblemCode.DoesNotFit,
                 isTolerated ? ProblemSeverity.Warning : ProblemSeverity.Error,
                 DescribeMismatch(kind, target),
-                fitting.Length == 0
-                    ? "add such a component, or remove the fault"
+                RefusalOf(kind, target) is { } refusal ? refusal.Remedy
+                    : fitting.Length == 0 ? "add such a component, or remove the fault"
                     : "use " + string.Join(" or ", fitting)
             )
         );

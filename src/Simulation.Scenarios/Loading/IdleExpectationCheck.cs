@@ -23,6 +23,7 @@ internal sealed class IdleExpectationCheck(ScenarioCell cell, YamlMap root, Prob
 
     public void Check()
     {
+        UnlimitedHardware.Check(cell, root, problems);
         ILookup<(int, string), YamlScalar> written = MapsIn("expect")
             .Select(entry => entry["that"])
             .OfType<YamlScalar>()

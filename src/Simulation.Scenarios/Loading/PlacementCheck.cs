@@ -1,4 +1,5 @@
 using Simulation.Components.Placement;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
 using Simulation.Scenarios.Format;
@@ -34,6 +35,7 @@ internal sealed class PlacementCheck(TopologyOptions topology, ProblemList probl
                 Report(problem, value.Span);
             }
 
+            CheckCores(component, (block as YamlMap)?[component.Name] as YamlMap);
             foreach (PlacementNeed need in component.Kind.PlacementsOf(component.Options))
             {
                 YamlNode? owner = need
@@ -76,6 +78,49 @@ internal sealed class PlacementCheck(TopologyOptions topology, ProblemList probl
         else
         {
             problems.Error(ProblemCode.DoesNotFit, where, problem.Message, problem.Suggestion);
+        }
+    }
+
+    /// <summary>Reports a <c>cpu</c> whose servers would have unlimited cores, or fewer than its threads.</summary>
+    private void CheckCores(PlannedComponent component, YamlMap? written)
+    {
+        if (
+            component.Options is not ICpuOptions { CpuPlan: { } plan }
+            || written?.EntryOf("cpu") is not { } entry
+        )
+        {
+            return;
+        }
+
+        (string Node, int? Cores)[] servers =
+        [
+            .. from node in _nodes.In(plan.Places)
+            join region in topology.Regions on node.Place.Region equals region.Key
+            select (node.Name, region.Value.Cores),
+        ];
+        if (plan.Threads is null && Array.Find(servers, server => server.Cores is null).Node is { } unlimited)
+        {
+            string costs = plan.Written is { Read: null, Write: null }
+                ? "costs: typical"
+                : $"read: {plan.Read}, write: {plan.Write}";
+            problems.Error(
+                ProblemCode.DoesNotFit,
+                entry.Key.Span,
+                $"'cpu' cannot limit '{component.Name}', because node '{unlimited}' has unlimited cores",
+                $"set 'cores' on its region, or write 'cpu: {{{costs}, threads: 8}}'"
+            );
+        }
+        else if (
+            servers.Length > 0
+            && Array.TrueForAll(servers, server => server.Cores < plan.Written.Threads)
+        )
+        {
+            problems.Warning(
+                ProblemCode.DoesNotFit,
+                entry.Key.Span,
+                $"'threads: {plan.Threads}' has no effect, because the nodes of '{component.Name}' have fewer cores",
+                "raise 'cores', or lower 'threads'"
+            );
         }
     }
 

@@ -390,6 +390,7 @@ public sealed class ScenarioLoader
         new KeySpaceCheck(cell, root, _problems).Check();
         new ConsistencyCheck(cell, root, _problems).Check();
         new IdleFaultCheck(cell, root, _problems).Check();
+        new ReshardingCheck(cell, root, _problems).Check();
         new IdleExpectationCheck(cell, root, _problems).Check();
         _unusedComponents.Add(root, cell);
         if (script is not null)

@@ -345,9 +345,11 @@ internal sealed class LiveRun : IDisposable
                     .. ComponentGraph.EndpointsWithStore(_cell.Components, planned).Select(one => one.Name),
                 ],
                 LoadEnd = _cell.End,
+                PlannedChanges = PlannedResharding.Of(_cell, planned.Name),
                 TableLoads = WorkloadPlanner.TableLoadsOf(_cell, planned),
             };
             (planned.Options as IKeyStoreOptions)?.KeyRules.Install(World, planned.Name);
+            StoreCpu.Install(World, planned.Name, planned.Options);
             int firstProcess = World.Processes.Count;
             _components.Add(planned.Kind.Deploy(deployment, planned.Options));
             FaultTargets.Register(World, _components[^1], firstProcess);

@@ -45,6 +45,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         };
         result = FormerLossVerdicts.AddNotes(result, cell, facts);
         result = KnownGaps.Apply(cell, facts, result);
+        result = UnlimitedHardware.AddTo(result, cell);
         result = EvidenceRule.WithholdPasses(
             result with
             {
@@ -91,7 +92,13 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             Expectations = IsCut ? [] : ExpectationChecker.Check(cell, facts, models, workloads, slos),
             RequestedMetrics = IsCut ? [] : ExpectationChecker.MeasureRequested(cell, facts, workloads, slos),
             Recoveries = HasRecoveryExpectation() ? recoveries.RecoveriesIn(Measured) : [],
-            Notes = [.. IgnoredOptionCheck.NotesOf(cell), .. WriteTargets(), .. facts.Notes],
+            Notes =
+            [
+                .. IgnoredOptionCheck.NotesOf(cell),
+                .. WriteTargets(),
+                .. facts.Notes,
+                .. ReshardingMeasurer.NotesOn(facts),
+            ],
             Assumptions = Assumptions.OutcomesOf(cell, facts.Assumptions),
             Writes = facts.Audit?.ToOutcomes() ?? [],
             Backlogs = BacklogMeasurer.Measure(cell, facts),
@@ -110,6 +117,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
                 : [],
             Nodes = facts.Nodes,
             Placements = facts.Placements,
+            Reshardings = ReshardingMeasurer.WithClients(facts, workloads),
             Spans = facts.Spans,
             Offences = [],
             ResolvedScenario = cell.Resolved,

@@ -49,11 +49,22 @@ public static class ScenarioRunner
             }
         );
         RunFacts facts = CollectFacts(cell, live);
+        string[] hosts =
+        [
+            .. live.World.Processes.Select(one => one.Node.Name).Distinct(StringComparer.Ordinal),
+        ];
         facts = Settle(cell, live, facts, isCut: true);
         live.Dispose();
         return new RunJudge(cell) { IsCut = true }.Judge(facts with { Records = [], Audit = null }) with
         {
-            Load = isCut ? null : arrivals.AddTo(LoadMeasurer.Measure(cell, facts, resources.Outcomes())),
+            Load = isCut
+                ? null
+                : arrivals.AddTo(
+                    LoadMeasurer.Measure(cell, facts, resources.Outcomes()) with
+                    {
+                        Hosts = hosts,
+                    }
+                ),
             MetricDoubts = [.. KnownGaps.DoubtsIn(cell, facts)],
         };
     }
@@ -189,6 +200,7 @@ public static class ScenarioRunner
             Recovery = RecoveryMarks.Of(cell.Components.Select(component => component.Kind.Recovery)),
             Nodes = [.. live.World.Topology.Nodes.Select(ToOutcome)],
             Placements = PlacementMeasurer.Measure(live.World),
+            Reshardings = ReshardingMeasurer.Measure(live.World, live.End),
             Unlinked = live.World.Topology.Unlinked(),
             Notes = [.. RunNotes.Of(live.World).All],
             Assumptions = [.. RunNotes.Of(live.World).Assumptions],

@@ -16,10 +16,18 @@ public sealed record LoggedWrite(int Origin, long Count, VersionVector Dependenc
 }
 
 /// <summary>Carries writes to another replica. Writes from the same origin are in order.</summary>
-internal sealed record Propagate(LoggedWrite[] Writes) : ISized
+internal sealed record Propagate(LoggedWrite[] Writes) : ISized, ICarriesOperations
 {
     /// <inheritdoc/>
     public long PayloadBytes => Payload.Sum(Writes, write => write.PayloadBytes);
+
+    void ICarriesOperations.Count(OperationCounter counter)
+    {
+        foreach (LoggedWrite write in Writes)
+        {
+            counter.AddWrites(counter.IsNew(write.Origin, write.Count) ? 1 : 0);
+        }
+    }
 }
 
 /// <summary>

@@ -39,17 +39,31 @@ internal abstract record ChainMessage(long Epoch)
     }
 
     /// <summary>Carries updates to the successor, in order.</summary>
-    public sealed record Forward(long Epoch, ChainEntry[] Entries) : ChainMessage(Epoch), ISized
+    public sealed record Forward(long Epoch, ChainEntry[] Entries)
+        : ChainMessage(Epoch),
+            ISized,
+            ICarriesOperations
     {
         /// <inheritdoc/>
         public long PayloadBytes => Payload.Sum(Entries, entry => entry.SizeBytes);
+
+        void ICarriesOperations.Count(OperationCounter counter)
+        {
+            foreach (ChainEntry entry in Entries)
+            {
+                counter.AddRecord(Epoch, entry.Sequence, entry.Request);
+            }
+        }
     }
 
     /// <summary>Reports the last durable and last committed sequence numbers to the predecessor.</summary>
     public sealed record Acknowledge(long Epoch, long Durable, long Committed) : ChainMessage(Epoch);
 
     /// <summary>A CRAQ request to the tail for the last committed sequence number.</summary>
-    public sealed record VersionQuery(long Epoch, long Number) : ChainMessage(Epoch);
+    public sealed record VersionQuery(long Epoch, long Number) : ChainMessage(Epoch), ICarriesOperations
+    {
+        void ICarriesOperations.Count(OperationCounter counter) => counter.SetDelegated(isWrite: false);
+    }
 
     /// <summary>The tail's reply to <c>VersionQuery</c>.</summary>
     public sealed record VersionAnswer(long Epoch, long Number, long Committed) : ChainMessage(Epoch);

@@ -17,7 +17,7 @@ internal sealed class ChainReplica(
     IReadOnlyList<ProcessRef> peers,
     NamedRegisters registers,
     ReplicaTruth truth
-) : TableReplica
+) : TableReplica, IExecutesOperations
 {
     private readonly List<(ProcessRef Client, KvRequest Request)> _delayedRequests = [];
     private ChainLog _log = null!;
@@ -28,11 +28,23 @@ internal sealed class ChainReplica(
 
     private long Epoch => _membership.Chain.Epoch;
 
+    /// <summary>The head replies to the mover, because it is the last member to apply a step.</summary>
+    private MoveEndpoint Moves =>
+        field ??= new(
+            this,
+            () => _membership is { IsHead: true, HasLease: true } && _log.IsComplete ? Epoch : null,
+            step =>
+                _log.Append(new ChainEntry(_log.LastSequence + 1, new ChainMove(step).ToRequest(), Address)),
+            _log.StateMachine.Export
+        );
+
     /// <inheritdoc/>
     public override string Describe() =>
         $"{_membership.Chain}, last {_log.LastSequence} durable "
         + $"{_log.DurableSequence} committed {_log.CommittedSequence}"
         + (_membership.HasLease ? "" : ", no lease");
+
+    bool IExecutesOperations.Redirects(KvRequest request) => !CanServe(request);
 
     /// <inheritdoc/>
     protected override void OnSalvage() => Commit(_log.LastSequence, isTail: false);
@@ -75,6 +87,9 @@ internal sealed class ChainReplica(
                 break;
             case KvRequest request:
                 Serve(source, request);
+                break;
+            case MoveMessage move:
+                Moves.Handle(source, move);
                 break;
             case KvReply reply:
                 _membership.OnMasterReply(reply);
@@ -373,6 +388,13 @@ internal sealed class ChainReplica(
     {
         while (_log.CommitNext(upTo) is { } entry)
         {
+            if (entry.Request.OfState is ChainMove move)
+            {
+                truth.OnMoved(_log.StateMachine.Apply(move.Step));
+                Moves.OnDurable(move.Step);
+                continue;
+            }
+
             ApplyResult result = _log.StateMachine.Apply(entry.Request);
             if (result.Replaced is { } replaced)
             {

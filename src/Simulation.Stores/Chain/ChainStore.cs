@@ -58,7 +58,12 @@ public static class ChainStore
         );
         ReplicaTruth[] truths =
         [
-            .. deployment.Nodes.Select(node => new ReplicaTruth(deployment.Truth, deployment.World, node)),
+            .. deployment.Nodes.Select(node => new ReplicaTruth(
+                deployment.Truth,
+                deployment.World,
+                node,
+                deployment.Ownership
+            )),
         ];
         return deployment.DeployReplicas(
             (place, peers) => new ChainReplica(options, isApportioned, place, peers, master, truths[place])

@@ -12,10 +12,12 @@ internal sealed record KeyState(string Key, Lattice State)
 }
 
 /// <summary>Carries states for another replica to merge.</summary>
-internal sealed record Delta(KeyState[] States) : ISized
+internal sealed record Delta(KeyState[] States) : ISized, ICarriesOperations
 {
     /// <inheritdoc/>
     public long PayloadBytes => Payload.Sum(States, state => state.SizeBytes);
+
+    void ICarriesOperations.Count(OperationCounter counter) => counter.AddWrites(States.Length);
 }
 
 /// <summary>Starts an anti-entropy round with the sender's bucket hashes.</summary>

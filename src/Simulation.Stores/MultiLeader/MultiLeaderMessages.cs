@@ -3,10 +3,12 @@ using Simulation.Kernel.Networking;
 namespace Simulation.Components.Stores.MultiLeader;
 
 /// <summary>Carries writes for another replica to merge.</summary>
-internal sealed record Replicate(StampedWrite[] Writes) : ISized
+internal sealed record Replicate(StampedWrite[] Writes) : ISized, ICarriesOperations
 {
     /// <inheritdoc/>
     public long PayloadBytes => Payload.Sum(Writes, write => write.SizeBytes);
+
+    void ICarriesOperations.Count(OperationCounter counter) => counter.AddWrites(Writes.Length);
 }
 
 /// <summary>Starts an anti-entropy round with the sender's bucket hashes.</summary>

@@ -7,10 +7,14 @@ namespace Simulation.Components.Stores.MultiLeader;
 
 /// <summary>Writes for another region, which logs the batch as one command.</summary>
 /// <param name="Receipt">The reply for the sender.</param>
-internal sealed record RegionBatch(ProcessRef Sender, RegionReceipt Receipt, StampedWrite[] Writes) : ISized
+internal sealed record RegionBatch(ProcessRef Sender, RegionReceipt Receipt, StampedWrite[] Writes)
+    : ISized,
+        ICarriesOperations
 {
     /// <inheritdoc/>
     public long PayloadBytes => Payload.Sum(Writes, write => write.SizeBytes);
+
+    void ICarriesOperations.Count(OperationCounter counter) => counter.AddWrites(Writes.Length);
 }
 
 /// <summary>Confirms that a region has committed the sender's stream up to a position.</summary>

@@ -139,9 +139,12 @@ internal sealed class RegionalReplica : RaftReplica
 
     /// <summary>A client's write, with the position up to which the replicas may discard the stream.</summary>
     private sealed record OwnWrite(KvRequest Request, HybridStamp Stamp, SimTime AcceptedAt, long Delivered)
-        : ISized
+        : ISized,
+            ICarriesOperations
     {
         public long PayloadBytes => Payload.Mark + Request.PayloadBytes;
+
+        void ICarriesOperations.Count(OperationCounter counter) => counter.AddWrites(1);
     }
 
     private sealed record Snapshot(

@@ -30,7 +30,7 @@ internal sealed class Arbiter
     /// <summary>The members, one per node.</summary>
     public IReadOnlyList<ProcessRef> Members { get; private set; } = [];
 
-    /// <summary>The groups that the arbiter decides for. The list is complete before any member starts.</summary>
+    /// <summary>The groups that the arbiter decides for. Resharding adds groups during a run.</summary>
     public IReadOnlyList<PrimaryBackupGroup> Groups => _groups;
 
     /// <summary>The nodes of the shared storage. Empty if there is none.</summary>
@@ -41,7 +41,12 @@ internal sealed class Arbiter
 
     public int SeatCount => IsOnPrimaries ? _groups.Count : Members.Count;
 
-    public int Majority => SeatCount / 2 + 1;
+    /// <summary>The seats of shards that own no keys. They have no vote, and their failure stops nothing.</summary>
+    public HashSet<int> VacantSeats { get; } = [];
+
+    public int VoteCount => SeatCount - VacantSeats.Count;
+
+    public int Majority => VoteCount / 2 + 1;
 
     /// <summary>The nodes that hold the seats at the start of a run.</summary>
     public IReadOnlyList<Node> InitialVoters =>
@@ -95,6 +100,10 @@ internal sealed class Arbiter
         _groups.Add(group);
         return _groups.Count - 1;
     }
+
+    /// <summary>Counts the given distinct seats, without the vacant ones.</summary>
+    public int CountVotes(IEnumerable<int> seats) =>
+        (VacantSeats.Count == 0 ? seats : seats.Where(seat => !VacantSeats.Contains(seat))).Count();
 
     private static string NameOf(string component) => $"{component}.{Role}";
 

@@ -13,8 +13,8 @@ internal sealed class ArbiterLink
     private readonly Arbiter _arbiter;
     private readonly PrimaryTerm _term;
     private readonly (SimTime HeardAt, bool IsCurrent)[] _members;
-    private readonly SimTime[] _renewedAtBySeat;
-    private readonly long[] _numberBySeat;
+    private readonly List<SimTime> _renewedAtBySeat = [];
+    private readonly List<long> _numberBySeat = [];
     private SimTime _roundStart;
 
     /// <summary>Starts with no renewal.</summary>
@@ -28,8 +28,6 @@ internal sealed class ArbiterLink
         InSync = inSync;
         RenewedAt = self.Context.Now;
         _members = [.. _arbiter.Members.Select(_ => (RenewedAt, false))];
-        _renewedAtBySeat = [.. Enumerable.Repeat(RenewedAt, _arbiter.SeatCount)];
-        _numberBySeat = [.. Enumerable.Repeat(-1L, _arbiter.SeatCount)];
     }
 
     /// <summary>The term's in-sync set, or null if the arbiter records none.</summary>
@@ -84,6 +82,12 @@ internal sealed class ArbiterLink
 
     public void OnAck(RenewalAck ack)
     {
+        while (_numberBySeat.Count < _arbiter.SeatCount)
+        {
+            _renewedAtBySeat.Add(RenewedAt);
+            _numberBySeat.Add(-1);
+        }
+
         bool isCurrent = ack.SentAt >= _roundStart && ack.Number == (InSync?.Number ?? 0);
         _members[ack.Member] = (_self.Context.Now, isCurrent || _members[ack.Member].IsCurrent);
         foreach (int seat in ack.Seats)
@@ -105,5 +109,12 @@ internal sealed class ArbiterLink
         }
     }
 
-    private T ReachedByMajority<T>(T[] bySeat) => bySeat.OrderDescending().ElementAt(_arbiter.Majority - 1);
+    private T ReachedByMajority<T>(List<T> bySeat) =>
+        (
+            _arbiter.VacantSeats.Count == 0
+                ? bySeat
+                : bySeat.Where((_, seat) => !_arbiter.VacantSeats.Contains(seat))
+        )
+            .OrderDescending()
+            .ElementAt(_arbiter.Majority - 1);
 }

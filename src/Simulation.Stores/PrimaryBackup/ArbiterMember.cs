@@ -11,7 +11,7 @@ namespace Simulation.Components.Stores.PrimaryBackup;
 internal sealed class ArbiterMember(Arbiter arbiter, int index) : ComposedProcess
 {
     private readonly Queue<(long Ticket, ProcessRef Target, object Message)> _pendingReplies = new();
-    private PrimaryWatch[] _watches = [];
+    private readonly List<PrimaryWatch> _watches = [];
     private int[] _seats = [];
 
     /// <summary>The state of the cluster if the shards' primaries hold the seats, and null otherwise.</summary>
@@ -24,19 +24,18 @@ internal sealed class ArbiterMember(Arbiter arbiter, int index) : ComposedProces
     /// <inheritdoc/>
     protected override void OnStart()
     {
-        _watches =
-        [
-            .. Enumerable
-                .Range(0, arbiter.Groups.Count)
-                .Select(group => new PrimaryWatch(this, arbiter.Options, group, () => OnPrimaryDown(group))),
-        ];
         Cluster = arbiter.IsOnPrimaries ? new ClusterState(this, arbiter) : null;
-        UpdateSeats();
+        WatchNewGroups();
     }
 
     /// <inheritdoc/>
     protected override void OnMessage(ProcessRef source, object message)
     {
+        if (_watches.Count < arbiter.Groups.Count)
+        {
+            WatchNewGroups();
+        }
+
         switch (message)
         {
             case Renewal renewal:
@@ -75,6 +74,17 @@ internal sealed class ArbiterMember(Arbiter arbiter, int index) : ComposedProces
             _pendingReplies.Dequeue();
             Send(reply.Target, reply.Message);
         }
+    }
+
+    private void WatchNewGroups()
+    {
+        while (_watches.Count < arbiter.Groups.Count)
+        {
+            int group = _watches.Count;
+            _watches.Add(new PrimaryWatch(this, arbiter.Options, group, () => OnPrimaryDown(group)));
+        }
+
+        UpdateSeats();
     }
 
     private void OnRenewal(ProcessRef source, Renewal renewal)
@@ -149,7 +159,7 @@ internal sealed class ArbiterMember(Arbiter arbiter, int index) : ComposedProces
             && arbiter.Groups[group].Replicas[primary].Node == Address.Node;
 
         _seats = arbiter.IsOnPrimaries
-            ? [.. Enumerable.Range(0, _watches.Length).Where(IsPrimaryHere)]
+            ? [.. Enumerable.Range(0, _watches.Count).Where(IsPrimaryHere)]
             : [index];
         TakeRole(_seats.Length > 0 ? Arbiter.Role : "");
     }

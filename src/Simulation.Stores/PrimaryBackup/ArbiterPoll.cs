@@ -37,6 +37,6 @@ internal sealed class ArbiterPoll(Arbiter arbiter)
 
     public void Add(Opinion opinion) => _opinions[opinion.Member] = opinion;
 
-    private static int CountSeats(IEnumerable<Opinion> opinions) =>
-        opinions.SelectMany(opinion => opinion.Seats).Distinct().Count();
+    private int CountSeats(IEnumerable<Opinion> opinions) =>
+        arbiter.CountVotes(opinions.SelectMany(opinion => opinion.Seats).Distinct());
 }

@@ -15,9 +15,9 @@ internal sealed class ClusterState(IProcessContext context, Arbiter arbiter)
     private SimTime? _rejoinsAt;
 
     /// <summary>Whether the node is or just was in a minority, or knows that a shard has no primary.</summary>
-    public bool IsDown => IsInMinority || _failedGroups.Count > 0 || context.Now < _rejoinsAt;
+    public bool IsDown => IsInMinority || arbiter.CountVotes(_failedGroups) > 0 || context.Now < _rejoinsAt;
 
-    private bool IsInMinority => arbiter.SeatCount - _silentGroups.Count < arbiter.Majority;
+    private bool IsInMinority => arbiter.VoteCount - arbiter.CountVotes(_silentGroups) < arbiter.Majority;
 
     /// <summary>Records that this node does not hear a shard's primary.</summary>
     public void OnSilent(int group) => _silentGroups.Add(group);
@@ -31,7 +31,7 @@ internal sealed class ClusterState(IProcessContext context, Arbiter arbiter)
         }
 
         accusers.UnionWith(seats);
-        if (accusers.Count >= arbiter.Majority)
+        if (arbiter.CountVotes(accusers) >= arbiter.Majority)
         {
             _failedGroups.Add(group);
         }

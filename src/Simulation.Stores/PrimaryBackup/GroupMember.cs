@@ -34,7 +34,7 @@ internal sealed class GroupMember
         Journal = new ReplicaJournal(context.Disk, state, options.LogKept);
         SyncQueue = new SyncQueue(context.Disk, Journal, options.WaitsForDisk);
         _vote = context.Disk.OpenCell("vote", new Vote(Epoch: 1, VotedFor: 0));
-        bool isRestart = context.Address.Incarnation > 1;
+        bool isRestart = group.IsRestart(context.Address);
         StartedEmpty = isRestart && Journal.End == 0;
         MajorityEnd = isRestart ? -1 : 0;
         CurrentAt = isRestart ? null : TrueTime;

@@ -9,6 +9,7 @@ internal sealed class PrimaryBackupGroup
 {
     private readonly HashSet<long> _claimedEpochs = [];
     private readonly bool _defersRegions;
+    private readonly SimTime _deployedAt;
 
     /// <summary>Describes a group whose processes are not yet deployed.</summary>
     /// <param name="deployment">The store or shard, with the nodes of its data replicas in index order.</param>
@@ -33,6 +34,8 @@ internal sealed class PrimaryBackupGroup
         Obstacles = new PromotionObstacles(deployment.World, deployment.Name, this);
         KeyRules = deployment.KeyRules;
         Arbiter = arbiter;
+        _deployedAt = deployment.World.Loop.Now;
+        AwaitsKeys = deployment.Ownership is not null && _deployedAt > SimTime.Zero;
         ArbiterIndex = arbiter?.Add(this) ?? -1;
         Regions = options.Regions is null
             ? null
@@ -94,6 +97,9 @@ internal sealed class PrimaryBackupGroup
     /// <summary>The primary of the highest epoch. This represents configuration, so no fault erases it.</summary>
     public (int Index, long Epoch) LastPrimary { get; private set; }
 
+    /// <summary>Called when another replica becomes <see cref="LastPrimary"/>.</summary>
+    public Action? PrimaryReplaced { get; set; }
+
     public int VoterCount => Members.Count(member => member.Votes) + Witnesses.Count;
 
     /// <summary>Returns the first epoch from a given one on that has had no primary, and marks it as used.</summary>
@@ -106,6 +112,11 @@ internal sealed class PrimaryBackupGroup
         while (!_claimedEpochs.Add(epoch))
         {
             epoch++;
+        }
+
+        if (epoch > LastPrimary.Epoch && primary != LastPrimary.Index)
+        {
+            PrimaryReplaced?.Invoke();
         }
 
         LastPrimary = epoch > LastPrimary.Epoch ? (primary, epoch) : LastPrimary;
@@ -163,4 +174,12 @@ internal sealed class PrimaryBackupGroup
     /// <summary>Returns the voters in index order, without the replica with an index.</summary>
     public IEnumerable<ProcessRef> VotersExcept(int self) =>
         Replicas.Where((_, index) => index != self && Members[index].Votes).Concat(Witnesses);
+
+    /// <summary>Whether the group is an added shard that has received nothing, so any replica may lead it.</summary>
+    public bool AwaitsKeys { get; set; }
+
+    /// <summary>Returns whether a starting replica has run before, or has missed the group's start.</summary>
+    /// <remarks>The node of an added shard may have restarted before the shard existed.</remarks>
+    public bool IsRestart(ProcessRef replica) =>
+        replica.Incarnation > 1 && !(AwaitsKeys && replica.World.Loop.Now == _deployedAt);
 }

@@ -33,7 +33,7 @@ internal abstract class PrimaryBackupReplica(
     /// <summary>
     /// Whether the node refuses all requests, because the primaries of too many shards are unreachable.
     /// </summary>
-    protected bool IsClusterDown => _localArbiter?.CurrentProcess is ArbiterMember { Cluster.IsDown: true };
+    public bool IsClusterDown => _localArbiter?.CurrentProcess is ArbiterMember { Cluster.IsDown: true };
 
     /// <summary>The primary's side of replication, which is inactive on a backup.</summary>
     protected PrimaryRole PrimaryRole => _primaryRole;
@@ -80,7 +80,7 @@ internal abstract class PrimaryBackupReplica(
             _localArbiter = arbiter.Members.First(member => member.Node == Address.Node);
         }
 
-        if (Address.Incarnation > 1)
+        if (group.IsRestart(Address))
         {
             RecoverAfterRestart();
         }

@@ -48,6 +48,7 @@ internal sealed class PromotionRule(PrimaryBackupOptions options, PrimaryBackupG
                 ? $"is more than 'promotion.max-lag' ({promotion.MaxLag}) behind"
             : candidate.Silence - arbiter.Silence > promotion.MaxDisconnected
                 ? $"was disconnected for more than 'promotion.max-disconnected' ({promotion.MaxDisconnected})"
+            : group.AwaitsKeys ? null
             : FindRiskOfLoss(candidate, reached, record);
     }
 

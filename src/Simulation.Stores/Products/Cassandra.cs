@@ -66,6 +66,14 @@ internal static class Cassandra
                     "A lightweight transaction is not repeated after an unknown outcome. If it gives up before "
                         + "proposing a change, it is refused, whereas Cassandra reports a timeout."
                 ),
+                Approximation(
+                    "All nodes learn of a bootstrap or decommission at once, so it skips Cassandra's 30 s wait for "
+                        + "gossip. It is cancelled if a streaming node goes down, and waits during a partition."
+                ),
+                Approximation(
+                    "Paxos state is streamed with its rows instead of being repaired first. A pending replica adds "
+                        + "one vote to the Paxos quorum, which Cassandra does only for an odd number of replicas."
+                ),
                 Approximation("Paxos state is as durable as the commit log, and never expires."),
                 Approximation(
                     "A retried increment counts again. An increment returns no value, and is refused on a key that "
@@ -278,6 +286,7 @@ internal static class Cassandra
         new()
         {
             Keys = StoreKeyRules.Cassandra,
+            AbandonsMoves = true,
             ReadTimeout = values.Duration("read_request_timeout"),
             CounterTimeout = values.Duration("counter_write_request_timeout"),
             SerialLevel = SerialLevelOf(values, SerialLevel),

@@ -63,7 +63,7 @@ internal static class Citus
             [
                 .. Patroni.Model.LeftOut,
                 Approximation(
-                    "Reference tables, co-location, rebalancing, queries sent to workers, and the coordinator's CPU."
+                    "Reference tables, co-location, queries sent to workers, and the coordinator's CPU."
                 ),
             ],
             Offer = _ => new ConsistencyOffer { Sources = [ReadFrom.Primary, ReadFrom.Replica] },

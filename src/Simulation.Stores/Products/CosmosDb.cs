@@ -28,6 +28,9 @@ internal static class CosmosDb
                 + "in Azure Cosmos DB for NoSQL\"; the announcement of Per Partition Automatic Failover",
             Kinds = ["kv-store", "database"],
             IsOneGroup = true,
+
+            // Azure Cosmos DB documentation on partitioning, for a physical partition.
+            PartitionLimit = "10,000 request units per second",
             KeyRules = StoreKeyRules.CosmosDb,
             Features = StoreFeatures.CosmosDb,
             Example = $"{Level}: Session",
@@ -62,6 +65,11 @@ internal static class CosmosDb
                 Approximation(
                     "A per-partition failover takes 1 to 2.5 minutes, which gives the published 3 minutes at p99."
                 ),
+                Approximation(
+                    "With 'partition.automatic', each partition has the whole 'capacity', as if you raised the "
+                        + "provisioned throughput with each split. Otherwise, real partitions share it evenly. "
+                        + "A partition splits at most every 2 minutes unless 'check-every' is set."
+                ),
                 Approximation("Strong writes continue without a minority of the regions after 5 s."),
                 Approximation(
                     "The provider fences a replaced write region. A session that saw a write which the "
@@ -76,7 +84,7 @@ internal static class CosmosDb
                         + "monotonic reads."
                 ),
                 Approximation(
-                    "Request units, further partitions, the conflict feed, and the automatic fail-back of a "
+                    "Request units, separate failovers, the conflict feed, and the automatic fail-back of a "
                         + "partition."
                 ),
                 Approximation(
@@ -103,7 +111,7 @@ internal static class CosmosDb
                         ),
                     ]
                     : [],
-            Expand = Expand,
+            Expand = values => Expand(values) with { Keys = StoreKeys.ManagedPartitions(values) },
         };
 
     private static ModelSetting[] Settings =>

@@ -29,6 +29,9 @@ internal static class DynamoDb
                 + "\"Multi-Region strong consistency\"; Elhemali et al., \"Amazon DynamoDB\", USENIX ATC 2022",
             Kinds = ["kv-store", "database"],
             IsOneGroup = true,
+
+            // DynamoDB Developer Guide, warm-throughput-scenarios.html, on uneven access patterns.
+            PartitionLimit = "3,000 read units and 1,000 write units per second",
             KeyRules = StoreKeyRules.DynamoDb,
             Features = StoreFeatures.DynamoDb,
             Settings =
@@ -52,7 +55,10 @@ internal static class DynamoDb
             Refused =
             [
                 new("Replicas", "select the regions with 'runs-on'"),
-                new("BillingMode", "requests are never throttled") { Default = "PAY_PER_REQUEST" },
+                new("BillingMode", "set 'capacity' and 'partition.automatic' to throttle requests")
+                {
+                    Default = "PAY_PER_REQUEST",
+                },
                 new("TimeToLiveSpecification", "items do not expire"),
             ],
             Assumptions =
@@ -70,6 +76,10 @@ internal static class DynamoDb
                         + "writes for 2 to 3 s. The paper gives a couple of seconds for each partition."
                 ),
                 Approximation(
+                    "With 'partition.automatic', a partition keeps 1 s of unused 'capacity'. It splits at most every "
+                        + "2 minutes unless 'check-every' is set. The paper says only that a split takes minutes."
+                ),
+                Approximation(
                     "Clients move to another region if their own does not reply. A real application must do"
                         + " that itself."
                 ),
@@ -82,7 +92,7 @@ internal static class DynamoDb
             LeftOut =
             [
                 Approximation(
-                    "Transactions, throttling, request processing time, ReplicatedWriteConflictException, "
+                    "Transactions, capacity units, request processing time, ReplicatedWriteConflictException, "
                         + "and the restriction of the STRONG mode to certain sets of regions."
                 ),
             ],
@@ -91,7 +101,7 @@ internal static class DynamoDb
                 values.Region(Witnesses) is not null && values.Choice(Mode) != "STRONG"
                     ? [(Witnesses, $"only a strongly consistent table has a witness: set '{Mode}: STRONG'")]
                     : values.CheckRegions((Witnesses, 1)),
-            Expand = Expand,
+            Expand = values => Expand(values) with { Keys = StoreKeys.ManagedPartitions(values) },
         };
 
     private static ProductExpansion Expand(ProductValues values)

@@ -59,7 +59,9 @@ internal static class MongoDb
                         + "write once its write concern or the default one is met. With local, it sees the write "
                         + "earlier, as in MongoDB."
                 ),
-                Unreachable("Config servers and the balancer of a sharded cluster."),
+                Unreachable(
+                    "The balancer's own decisions. Ranges move only when a fault changes the shards."
+                ),
                 Approximation(
                     "Fractional priorities, and the limit of 7 voters if 'replication.factor' is not set."
                 ),

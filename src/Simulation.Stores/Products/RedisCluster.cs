@@ -27,7 +27,7 @@ internal static class RedisCluster
                 "a real cluster of three masters and three replicas; see results/validation/real-software.md",
             Kinds = ["database"],
             KeyRules = StoreKeyRules.Redis,
-            Features = StoreFeatures.Redis,
+            Features = StoreFeatures.Redis with { Moves = new() { MovesKeyByKey = true } },
             Example = "cluster-node-timeout: 5000",
             Settings =
             [
@@ -77,15 +77,22 @@ internal static class RedisCluster
                     StoreGaps.RedisClusterWipe
                 ),
                 Approximation(RedisServer.LockTokens),
+                Approximation(
+                    "Resharding is one run of 'redis-cli --cluster reshard', which stops if any master fails. "
+                        + "An open slot is never repaired, and its unreachable writes count as lost. A scan can "
+                        + "miss the keys of a moving slot."
+                ),
+                Approximation(
+                    "A move keeps to 'move.rate', and blocks its source for one round trip every 250 ms. Real "
+                        + "redis-cli needs round trips for each slot and for every ten keys, which limits its rate."
+                ),
             ],
             LeftOut =
             [
                 Approximation(
                     "Replica migration, which Redis does by default if a master has a spare replica."
                 ),
-                Unreachable(
-                    "Resharding, hash tags, multi-key commands and data types other than single values."
-                ),
+                Unreachable("Hash tags, multi-key commands and data types other than single values."),
             ],
             Validate = values =>
                 values.WrittenCount("shards") < MastersMin

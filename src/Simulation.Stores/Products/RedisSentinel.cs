@@ -26,7 +26,10 @@ internal static class RedisSentinel
             IsPreset = true,
             Kinds = ["kv-store", "database"],
             KeyRules = StoreKeyRules.Redis,
-            Features = StoreFeatures.Redis,
+            Features = StoreFeatures.Redis with
+            {
+                ReshardingRefusal = StoreMoves.NotSharded("Redis Sentinel", "redis-cluster"),
+            },
             Example = "down-after-milliseconds: 5000",
             Settings =
             [

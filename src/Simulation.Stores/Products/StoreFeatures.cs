@@ -1,4 +1,5 @@
 using Simulation.Components.Products;
+using Simulation.Kernel.Faults;
 
 namespace Simulation.Components.Stores.Products;
 
@@ -10,23 +11,36 @@ internal static class StoreFeatures
     private static readonly Feature NotModelled = new(FeatureSupport.NotModelled);
 
     public static ProductFeatures Postgres { get; } =
-        new("PostgreSQL, \"Logical Decoding\"") { AsyncIndex = Lacking, HasReplicationSlots = true };
+        new("PostgreSQL, \"Logical Decoding\"")
+        {
+            AsyncIndex = Lacking,
+            HasReplicationSlots = true,
+            ReshardingRefusal = StoreMoves.NotSharded("PostgreSQL", "citus"),
+        };
 
     public static ProductFeatures Citus { get; } =
         Postgres with
         {
             Source = "Citus, \"External Integrations\"",
             TransactionalIndex = Present("as your own lookup table"),
+            Moves = StoreMoves.Citus,
+            ReshardingRefusal = null,
         };
 
     public static ProductFeatures MySql { get; } =
-        new("MySQL, \"Clustered and Secondary Indexes\" and \"The Binary Log\"") { AsyncIndex = Lacking };
+        new("MySQL, \"Clustered and Secondary Indexes\" and \"The Binary Log\"")
+        {
+            AsyncIndex = Lacking,
+            ReshardingRefusal = StoreMoves.NotSharded("MySQL", "vitess"),
+        };
 
     public static ProductFeatures Vitess { get; } =
         MySql with
         {
             Source = "Vitess, \"Vindexes\" and \"VStream\"",
             TransactionalIndex = Present("as a lookup vindex"),
+            Moves = StoreMoves.Vitess,
+            ReshardingRefusal = null,
             AsyncIndex = NotModelled,
         };
 
@@ -34,6 +48,7 @@ internal static class StoreFeatures
         new("CockroachDB, \"Indexes\" and \"Change Data Capture Overview\"")
         {
             LocalIndex = Present("as if partitioned like its table"),
+            Moves = StoreMoves.Ranges,
             AsyncIndex = Tolerated,
         };
 
@@ -41,6 +56,7 @@ internal static class StoreFeatures
         new("Spanner, \"Secondary indexes\" and \"Change streams overview\"")
         {
             LocalIndex = Present("interleaved"),
+            Moves = StoreMoves.Ranges,
             AsyncIndex = Tolerated,
         };
 
@@ -51,6 +67,7 @@ internal static class StoreFeatures
             TransactionalIndex = Tolerated,
             ChangeLog = Present("majority only"),
             CapturesMajorityOnly = true,
+            Moves = StoreMoves.MongoDb,
         };
 
     public static ProductFeatures Etcd { get; } =
@@ -79,6 +96,8 @@ internal static class StoreFeatures
             LocalIndex = NotModelled,
             TransactionalIndex = Lacking,
             ChangeLog = Present("per region"),
+            ReshardingRefusal = ManagedPartitions("DynamoDB"),
+            Splits = ManagedSplits.SizeAndLoad,
             Storage = Lacking,
         };
 
@@ -86,6 +105,8 @@ internal static class StoreFeatures
         new("Cosmos DB, \"Query an Azure Cosmos DB container\" and \"Change feed modes\"")
         {
             ChangeLog = Present("all versions and deletes"),
+            ReshardingRefusal = ManagedPartitions("Cosmos DB"),
+            Splits = ManagedSplits.Size,
             AsyncIndex = NotModelled,
             TransactionalIndex = Lacking,
             Storage = Lacking,
@@ -100,6 +121,12 @@ internal static class StoreFeatures
             ChangeLog = NotModelled,
             Storage = Present("LSM"),
         };
+
+    private static FaultShortfall ManagedPartitions(string product) =>
+        new(
+            $"{product} manages its partitions itself, and clients see only throttling",
+            "remove the fault, and set 'capacity' and 'partition.automatic'"
+        );
 
     private static Feature Present(string note) => new(FeatureSupport.Present, note);
 }

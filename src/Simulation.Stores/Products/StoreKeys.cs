@@ -6,6 +6,12 @@ namespace Simulation.Components.Stores.Products;
 /// <summary>The generic keys that several products read or write.</summary>
 internal static class StoreKeys
 {
+    /// <summary>Returns the defaults of a managed service, which starts with one partition and splits slowly.</summary>
+    public static (string, string)[] ManagedPartitions(ProductValues values) =>
+        values.IsSet("partition.automatic") && values.Written("partition.automatic") is null
+            ? [("partition.slots", "1"), ("partition.automatic.check-every", "2m")]
+            : [];
+
     /// <summary>The kinds of a SQL database, which runs transactions unless it is a kv-store.</summary>
     public static IReadOnlyList<string> SqlKinds { get; } = ["database", "kv-store"];
 

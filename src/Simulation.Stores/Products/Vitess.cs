@@ -53,6 +53,10 @@ internal static class Vitess
                         + "VTGate buffers during unplanned failovers too, which Vitess does not guarantee.",
                     StoreGaps.VitessBuffering
                 ),
+                Approximation(
+                    "Resharding copies all rows of its source shards, which then keep their own part. It switches all "
+                        + "tablets once it has caught up, without the seconds that the topology service can take."
+                ),
                 Approximation("twopc_abandon_age has the value of the documentation's example."),
                 Approximation("A replaced primary discards its unreplicated transactions and rejoins."),
             ],
@@ -62,9 +66,7 @@ internal static class Vitess
                 Approximation(
                     "The two commits that create and delete the record of a two-phase transaction."
                 ),
-                Unreachable(
-                    "The transaction mode single, consistent lookup vindexes, resharding and connection pools."
-                ),
+                Unreachable("The transaction mode single, consistent lookup vindexes and connection pools."),
             ],
             Offer = _ => new ConsistencyOffer
             {
@@ -108,7 +110,11 @@ internal static class Vitess
                 Min = 1,
                 Max = 86_400,
             },
-            Flag("enable_buffer", "false", "Whether VTGate holds statements while a shard has no primary."),
+            Flag(
+                "enable_buffer",
+                "false",
+                "Whether VTGate holds statements during a failover or a traffic switch."
+            ),
             Duration("buffer_window", "10", "s", "How long VTGate holds a statement.") with
             {
                 Min = 1,
@@ -217,6 +223,13 @@ internal static class Vitess
         return new(PrimaryBackupStore.Name, options)
         {
             Transactions = TransactionsWithin(values.Duration(TransactionTimeout)),
+            ProtocolRules =
+                values.Flag("enable_buffer") && shards > 1
+                    ? StoreMoves.Vitess with
+                    {
+                        HoldLimit = values.Duration("buffer_window"),
+                    }
+                    : null,
             Nodes = shards * (values.WrittenCount("replication.factor") ?? 3),
             Keys =
             [

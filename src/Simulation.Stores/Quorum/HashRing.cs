@@ -49,11 +49,17 @@ public sealed class HashRing
     }
 
     /// <summary>Returns the index of the first token at or after a key's position on the ring.</summary>
-    internal int TokenIndexOf(string key)
-    {
-        ulong point = PositionOf(key);
-        return Math.Max(_tokens.FindIndex(entry => entry.Token >= point), 0);
-    }
+    internal int TokenIndexOf(string key) => TokenIndexAt(PositionOf(key));
+
+    /// <summary>Returns the index of the first token at or after a position.</summary>
+    internal int TokenIndexAt(ulong point) => Math.Max(_tokens.FindIndex(entry => entry.Token >= point), 0);
+
+    /// <summary>Returns each token, with the fraction of the ring between the previous token and it.</summary>
+    internal IEnumerable<(ulong Token, double Fraction)> Ranges() =>
+        _tokens.Zip(
+            _tokens.Prepend(_tokens[^1]),
+            (own, previous) => (own.Token, unchecked(own.Token - previous.Token) / (double)ulong.MaxValue)
+        );
 
     /// <summary>Returns all nodes in ring order, starting at the token with index <paramref name="start"/>.</summary>
     internal int[] NodesInRingOrder(int start)

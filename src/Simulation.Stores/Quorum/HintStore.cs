@@ -44,6 +44,8 @@ internal sealed class HintStore
 
     public int Count => _pendingHints.Count;
 
+    public IEnumerable<Hint> All => _pendingHints.Values;
+
     /// <summary>Stores a hint for an owner.</summary>
     public void Add(int owner, StoredVersion stored, SimTime now)
     {

@@ -32,6 +32,8 @@ internal sealed class HintedHandoff
     /// <summary>The number of pending hints.</summary>
     public int Count => _hints.Count;
 
+    public IEnumerable<Hint> All => _hints.All;
+
     /// <summary>Returns the versions of a key that are in pending hints.</summary>
     public IEnumerable<KeyVersion> VersionsOf(string key) =>
         Count == 0 ? [] : _hints.VersionsOf(key).Where(version => !IsExpired(version));

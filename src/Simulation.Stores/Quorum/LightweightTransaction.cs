@@ -27,10 +27,14 @@ internal sealed class LightweightTransaction(
 
     private static readonly SimDuration BackoffMax = 100.Milliseconds;
 
-    private readonly QuorumRule _rule = coordinator.Peers.RuleOf(level, request.Key);
     private readonly SimTime _startedAt = coordinator.Context.Address.Node.Clock.Monotonic;
     private Ballot _ballot = Ballot.None;
     private int[] _acceptors = [];
+    private QuorumRule _rule = null!;
+    private int _epoch;
+
+    /// <summary>Whether a quorum of an earlier ring has accepted this ballot's proposal.</summary>
+    private bool _wasAccepted;
 
     private IProcessContext Context => coordinator.Context;
 
@@ -39,10 +43,8 @@ internal sealed class LightweightTransaction(
     /// <summary>Starts a round with a new ballot.</summary>
     public void Prepare()
     {
-        _acceptors =
-        [
-            .. Peers.OwnersOf(request.Key).Where(one => _rule.Counts(one) && !Peers.IsSuspect(one)),
-        ];
+        _wasAccepted = false;
+        ChooseAcceptors();
         if (!_rule.IsMetBy(_acceptors))
         {
             Refuse(QuorumCoordinator.Unavailable);
@@ -62,6 +64,16 @@ internal sealed class LightweightTransaction(
         }
     }
 
+    private void ChooseAcceptors()
+    {
+        _epoch = Peers.Ring.Epoch;
+        _rule = Peers.WriteRuleOf(level, request.Key);
+        _acceptors =
+        [
+            .. Peers.WritersOf(request.Key).Where(one => _rule.Counts(one) && !Peers.IsSuspect(one)),
+        ];
+    }
+
     private void OnPrepared(PaxosPoll poll)
     {
         if (!poll.IsGranted)
@@ -77,7 +89,11 @@ internal sealed class LightweightTransaction(
                 .Votes.Where(vote => latest.Committed.Ballot.IsAfter(vote.Value.State.Committed.Ballot))
                 .Select(vote => vote.Key),
         ];
-        if (latest.InProgress is { } unfinished)
+        if (_epoch < Peers.Ring.Epoch)
+        {
+            Prepare();
+        }
+        else if (latest.InProgress is { } unfinished)
         {
             Complete(new PaxosProposal(_ballot, unfinished));
         }
@@ -92,7 +108,11 @@ internal sealed class LightweightTransaction(
         }
         else
         {
-            coordinator.Read(request, _rule, new QuorumStep(OnRead, RefuseAfterTimeout));
+            coordinator.Read(
+                request,
+                Peers.RuleOf(level, request.Key),
+                new QuorumStep(OnRead, RefuseAfterTimeout)
+            );
         }
     }
 
@@ -162,7 +182,7 @@ internal sealed class LightweightTransaction(
                 () => reply(KvReply.Unknown(request.Operation, QuorumCoordinator.TimedOut))
             );
         }
-        else if (poll.IsRejectedByAll(proposal.Ballot))
+        else if (!_wasAccepted && poll.IsRejectedByAll(proposal.Ballot))
         {
             BackOff(poll);
         }
@@ -182,7 +202,19 @@ internal sealed class LightweightTransaction(
         proposer.Begin(
             new PaxosPoll(_acceptors, _rule, failsFast),
             id => new PaxosPropose(id, request.Key, proposal),
-            then
+            poll =>
+            {
+                if (!poll.IsGranted || _epoch == Peers.Ring.Epoch)
+                {
+                    then(poll);
+                    return;
+                }
+
+                // An acceptor may have voted after it streamed its state away.
+                _wasAccepted = true;
+                ChooseAcceptors();
+                Propose(proposal, failsFast, then);
+            }
         );
 
     private void Commit(PaxosProposal chosen, Action then, Action onTimeout) =>
@@ -195,7 +227,7 @@ internal sealed class LightweightTransaction(
     /// <summary>Starts again after a random delay if a poll was rejected, and gives up if it timed out.</summary>
     private void BackOff(PaxosPoll poll)
     {
-        if (!poll.IsDecided)
+        if (!poll.IsDecided || poll.Acceptors.Count == 0)
         {
             RefuseAfterTimeout();
             return;

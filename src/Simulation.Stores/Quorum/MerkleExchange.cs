@@ -12,7 +12,10 @@ internal sealed class MerkleExchange
     private readonly IProcessContext _context;
     private readonly QuorumPeers _peers;
     private readonly VersionStore _store;
-    private readonly Dictionary<int, (long ChangeCount, MerkleTree Tree)> _treesByPeer = [];
+    private readonly Dictionary<
+        int,
+        (long ChangeCount, PreferenceLists Ring, MerkleTree Tree)
+    > _treesByPeer = [];
     private readonly SimDuration _interval;
     private readonly ProcessTimer _timer;
     private int _peerIndex;
@@ -164,12 +167,14 @@ internal sealed class MerkleExchange
     private MerkleTree TreeSharedWith(int other)
     {
         if (
-            !_treesByPeer.TryGetValue(other, out (long ChangeCount, MerkleTree Tree) cached)
+            !_treesByPeer.TryGetValue(other, out var cached)
             || cached.ChangeCount != _store.ChangeCount
+            || cached.Ring != _peers.Ring.Current
         )
         {
             cached = (
                 _store.ChangeCount,
+                _peers.Ring.Current,
                 new MerkleTree(_store.All.Where(entry => _peers.IsKeySharedWith(entry.Key, other)))
             );
             _treesByPeer[other] = cached;

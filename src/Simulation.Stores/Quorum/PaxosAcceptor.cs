@@ -54,9 +54,14 @@ internal sealed class PaxosAcceptor
 
     /// <summary>Records a chosen proposal, whose version the caller has stored.</summary>
     public void Commit(string key, PaxosProposal chosen) =>
-        Save(StateOf(key).Merge(new PaxosState(key, chosen.Ballot, PaxosProposal.None, chosen)));
+        Merge(new PaxosState(key, chosen.Ballot, PaxosProposal.None, chosen));
 
-    private PaxosState StateOf(string key) => _stateByKey.GetValueOrDefault(key) ?? PaxosState.Initial(key);
+    /// <summary>Adopts the later ballots of another state, whose committed version the caller has stored.</summary>
+    public void Merge(PaxosState other) => Save(StateOf(other.Key).Merge(other));
+
+    public PaxosState? Find(string key) => _stateByKey.GetValueOrDefault(key);
+
+    private PaxosState StateOf(string key) => Find(key) ?? PaxosState.Initial(key);
 
     private void Save(PaxosState state)
     {

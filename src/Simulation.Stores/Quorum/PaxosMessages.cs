@@ -52,17 +52,21 @@ internal sealed record PaxosState(
 }
 
 /// <summary>Requests a promise to reject earlier ballots.</summary>
-internal sealed record PaxosPrepare(long Id, string Key, Ballot Ballot) : ISized
+internal sealed record PaxosPrepare(long Id, string Key, Ballot Ballot) : ISized, ICarriesOperations
 {
     /// <inheritdoc/>
     public long PayloadBytes => Key.Length + Payload.Mark;
+
+    void ICarriesOperations.Count(OperationCounter counter) => counter.SetDelegated(isWrite: true);
 }
 
 /// <summary>Requests that a replica accept a proposal.</summary>
-internal sealed record PaxosPropose(long Id, string Key, PaxosProposal Proposal) : ISized
+internal sealed record PaxosPropose(long Id, string Key, PaxosProposal Proposal) : ISized, ICarriesOperations
 {
     /// <inheritdoc/>
     public long PayloadBytes => Key.Length + Proposal.SizeBytes;
+
+    void ICarriesOperations.Count(OperationCounter counter) => counter.SetDelegated(isWrite: true);
 }
 
 /// <summary>An acceptor's reply. The reply to a proposal uses only the state's ballots, so it is smaller.</summary>

@@ -7,23 +7,27 @@ namespace Simulation.Components.Stores.Quorum;
 /// <param name="nodes">The nodes of the store. A list holds indexes into them.</param>
 /// <param name="settings">The number of replicas of each key.</param>
 /// <param name="options">The placement rule.</param>
+/// <param name="members">The indexes of the nodes on the ring, or null for all.</param>
 internal sealed class PreferenceLists(
     IReadOnlyList<Node> nodes,
     QuorumOptions settings,
-    PlacementOptions options
+    PlacementOptions options,
+    IReadOnlyList<int>? members = null
 )
 {
-    private readonly HashRing _ring = new([.. nodes.Select(node => node.Name)]);
+    private readonly HashRing _ring = new([.. OnRing(nodes, members).Select(node => node.Name)]);
     private readonly Dictionary<string, int[]> _listsByKey = new(StringComparer.Ordinal);
-    private readonly int[]?[] _listsByToken = new int[]?[nodes.Count * HashRing.TokensPerNode];
+    private readonly int[]?[] _listsByToken = new int[]?[
+        (members?.Count ?? nodes.Count) * HashRing.TokensPerNode
+    ];
 
     /// <summary>The number of replicas of each key.</summary>
     public int Copies { get; } =
         settings.IsRegional
-            ? nodes
+            ? OnRing(nodes, members)
                 .CountBy(node => node.Place.Region, StringComparer.Ordinal)
                 .Sum(region => Math.Min(settings.CopiesIn(region.Key), region.Value))
-            : Math.Min(settings.Copies, nodes.Count);
+            : Math.Min(settings.Copies, members?.Count ?? nodes.Count);
 
     /// <summary>The number of each node's region, starting at 0.</summary>
     public IReadOnlyList<int> RegionOf { get; } = NumberRegions(nodes);
@@ -47,6 +51,18 @@ internal sealed class PreferenceLists(
         return list;
     }
 
+    /// <summary>Returns the replicas of a key, in preference order.</summary>
+    public IEnumerable<int> OwnersOf(string key) => ForKey(key).Take(Copies);
+
+    /// <summary>Returns the replicas of a position on the ring.</summary>
+    public IEnumerable<int> OwnersAt(ulong position) => ForToken(_ring.TokenIndexAt(position)).Take(Copies);
+
+    /// <inheritdoc cref="HashRing.Ranges"/>
+    public IEnumerable<(ulong Token, double Fraction)> Ranges() => _ring.Ranges();
+
+    private static IEnumerable<Node> OnRing(IReadOnlyList<Node> nodes, IReadOnlyList<int>? members) =>
+        members?.Select(member => nodes[member]) ?? nodes;
+
     private static int[] NumberRegions(IReadOnlyList<Node> nodes)
     {
         string[] regions = [.. nodes.Select(node => node.Place.Region).Distinct(StringComparer.Ordinal)];
@@ -57,7 +73,7 @@ internal sealed class PreferenceLists(
     {
         if (_listsByToken[token] is not { } list)
         {
-            int[] walk = _ring.NodesInRingOrder(token);
+            int[] walk = Array.ConvertAll(_ring.NodesInRingOrder(token), node => members?[node] ?? node);
             IEnumerable<int> owners = settings.IsRegional
                 ? walk.GroupBy(node => nodes[node].Place.Region, StringComparer.Ordinal)
                     .SelectMany(region => Placement.ChooseGroup([.. region], settings.CopiesIn(region.Key)))

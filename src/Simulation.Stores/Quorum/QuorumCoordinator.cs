@@ -229,6 +229,7 @@ internal sealed class QuorumCoordinator
         )
         {
             Step = step,
+            Epoch = Peers.Ring.Epoch,
         };
         Begin(write, version.IsCounterShard ? Rules.CounterTimeout : null);
         _sender.Send(write, _sender.ChooseTargets(write));
@@ -280,6 +281,11 @@ internal sealed class QuorumCoordinator
         else if (coordination.Version is null)
         {
             OnRead(coordination, coordination.MergeReplies(_siblings));
+        }
+        else if (coordination.Epoch < Peers.Ring.Epoch)
+        {
+            // A replica may have acknowledged the write after it streamed the key away.
+            Write(request, coordination.Client, coordination.Version, coordination.Step);
         }
         else if (coordination.Step is { } step)
         {
@@ -369,6 +375,11 @@ internal sealed class QuorumCoordinator
     private void End(QuorumRequest coordination)
     {
         _inFlight.Remove(coordination.Id);
+        if (coordination.Epoch < Peers.Ring.Epoch)
+        {
+            _sender.SendToNewOwners(coordination);
+        }
+
         if (coordination.Version is not { } version)
         {
             if (_options is { ReadRepair: true, ReadRepairWaits: false })

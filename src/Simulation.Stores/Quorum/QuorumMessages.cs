@@ -9,7 +9,7 @@ namespace Simulation.Components.Stores.Quorum;
 /// <param name="Id">The request ID, or 0 if no reply is expected.</param>
 /// <param name="HintFor">The index of the owner that the receiver is a fallback for, or -1 if the receiver is
 /// an owner.</param>
-internal sealed record Put(long Id, StoredVersion Stored, int HintFor) : ISized
+internal sealed record Put(long Id, StoredVersion Stored, int HintFor) : ISized, ICarriesOperations
 {
     /// <summary>Whether a blocking read repair sends the version, as opposed to the write's coordinator.</summary>
     internal bool IsRepair { get; init; }
@@ -22,32 +22,38 @@ internal sealed record Put(long Id, StoredVersion Stored, int HintFor) : ISized
 
     /// <inheritdoc/>
     public long PayloadBytes => Stored.SizeBytes + Payload.Sum(OtherShards, shard => shard.SizeBytes);
+
+    void ICarriesOperations.Count(OperationCounter counter) => counter.SetDelegated(isWrite: true);
 }
 
 /// <summary>Carries a write to another region once. Each replica there replies to the coordinator.</summary>
 /// <param name="Coordinator">The coordinator's index.</param>
 /// <param name="ForwardTo">The indexes of the replicas to which the receiver forwards the write.</param>
-internal sealed record RelayedPut(Put Put, int Coordinator, int[] ForwardTo) : ISized
+internal sealed record RelayedPut(Put Put, int Coordinator, int[] ForwardTo) : ISized, ICarriesOperations
 {
     /// <inheritdoc/>
     public long PayloadBytes => Put.PayloadBytes + (Payload.Number * ForwardTo.Length);
+
+    void ICarriesOperations.Count(OperationCounter counter) => counter.SetDelegated(isWrite: true);
 }
 
 /// <summary>Acknowledges that a <see cref="Put"/> has been synced.</summary>
 internal sealed record PutDone(long Id);
 
 /// <summary>Carries an increment to the replica that applies it to its own shard of the counter.</summary>
-internal sealed record CounterWrite(long Id, KvRequest Request) : ISized
+internal sealed record CounterWrite(long Id, KvRequest Request) : ISized, ICarriesOperations
 {
     /// <inheritdoc/>
     public long PayloadBytes => Request.PayloadBytes;
+
+    void ICarriesOperations.Count(OperationCounter counter) => counter.SetDelegated(isWrite: true);
 }
 
 /// <summary>The reply to a <see cref="CounterWrite"/>.</summary>
 internal sealed record CounterWritten(long Id, KvReply Reply);
 
 /// <summary>Requests a replica's versions of a key.</summary>
-internal sealed record Get(long Id, string Key) : ISized, ICallMessage
+internal sealed record Get(long Id, string Key) : ISized, ICallMessage, ICarriesOperations
 {
     /// <summary>Whether a digest of the versions is enough.</summary>
     internal bool WantsDigest { get; init; }
@@ -57,6 +63,8 @@ internal sealed record Get(long Id, string Key) : ISized, ICallMessage
 
     /// <inheritdoc/>
     public long PayloadBytes => Key.Length;
+
+    void ICarriesOperations.Count(OperationCounter counter) => counter.SetDelegated(isWrite: false);
 }
 
 /// <summary>The reply to a <see cref="Get"/>.</summary>

@@ -10,14 +10,14 @@ namespace Simulation.Components.Stores.Quorum;
 /// </summary>
 /// <param name="self">This replica's index.</param>
 /// <param name="peers">All replicas, including this one.</param>
-/// <param name="lists">The preference list of each key.</param>
+/// <param name="ring">The owners of each key.</param>
 /// <param name="options">The quorum options.</param>
 /// <param name="clock">This replica's clock.</param>
 /// <param name="send">Sends a message from this replica.</param>
 internal sealed class QuorumPeers(
     int self,
     IReadOnlyList<ProcessRef> peers,
-    PreferenceLists lists,
+    RingView ring,
     QuorumOptions options,
     NodeClock clock,
     Action<ProcessRef, object> send
@@ -25,12 +25,13 @@ internal sealed class QuorumPeers(
 {
     private readonly SuspectList _suspects = new(peers.Count, options.SuspectFor);
     private readonly SimTime?[] _unresponsiveSince = new SimTime?[peers.Count];
-    private readonly int _replicationFactor = lists.Copies;
     private readonly OperationLevel _readLevel = options.DefaultReadLevel;
     private readonly OperationLevel _writeLevel = options.DefaultWriteLevel;
 
-    /// <summary>The rule of each level. Validation ensures that it is the same for all keys.</summary>
-    private readonly Dictionary<OperationLevel, QuorumRule> _rules = [];
+    /// <summary>The rule of each level and range. Validation ensures that all ranges share it until a move.</summary>
+    private readonly Dictionary<(OperationLevel Level, IReadOnlyList<int>? Range), QuorumRule> _rules = [];
+
+    public RingView Ring => ring;
 
     /// <summary>This replica's index.</summary>
     public int SelfIndex => self;
@@ -45,26 +46,37 @@ internal sealed class QuorumPeers(
     public void Send(int replica, object message) => send(peers[replica], message);
 
     /// <summary>Returns the replicas that own a key, in preference order.</summary>
-    public IEnumerable<int> OwnersOf(string key) => lists.ForKey(key).Take(_replicationFactor);
+    public IEnumerable<int> OwnersOf(string key) => ring.Current.OwnersOf(key);
+
+    /// <summary>Returns the replicas that get the writes to a key: its owners and then its pending owners.</summary>
+    public IEnumerable<int> WritersOf(string key) =>
+        ring.Pending is null ? OwnersOf(key) : OwnersOf(key).Concat(ring.PendingOwnersOf(key));
 
     /// <summary>Returns the number of a replica's region.</summary>
-    public int RegionOf(int replica) => lists.RegionOf[replica];
+    public int RegionOf(int replica) => ring.Current.RegionOf[replica];
 
     /// <summary>Returns the replies that the read or the write of a request needs.</summary>
     public QuorumRule RuleOf(KvRequest request, bool isWrite) =>
-        RuleOf(
-            isWrite
-                ? request.Consistency?.WriteLevel ?? _writeLevel
-                : request.Consistency?.ReadLevel ?? _readLevel,
-            request.Key
-        );
+        isWrite
+            ? WriteRuleOf(request.Consistency?.WriteLevel ?? _writeLevel, request.Key)
+            : RuleOf(request.Consistency?.ReadLevel ?? _readLevel, request.Key);
+
+    /// <summary>Returns the replies that a level needs from <see cref="WritersOf"/>.</summary>
+    public QuorumRule WriteRuleOf(OperationLevel level, string key) =>
+        RuleOf(level, key).WithPending(ring.PendingOwnersOf(key));
 
     /// <summary>Returns the replies that a level needs.</summary>
     public QuorumRule RuleOf(OperationLevel level, string key)
     {
-        if (!_rules.TryGetValue(level, out QuorumRule? rule))
+        IReadOnlyList<int>? range = ring.Epoch == 0 ? null : ring.Current.ForKey(key);
+        if (!_rules.TryGetValue((level, range), out QuorumRule? rule))
         {
-            _rules[level] = rule = QuorumRule.Of(level, [.. OwnersOf(key)], lists.RegionOf, self);
+            _rules[(level, range)] = rule = QuorumRule.Of(
+                level,
+                [.. OwnersOf(key)],
+                ring.Current.RegionOf,
+                self
+            );
         }
 
         return rule;
@@ -83,13 +95,14 @@ internal sealed class QuorumPeers(
     /// </summary>
     public int ChooseFallback(QuorumRequest coordination)
     {
-        IReadOnlyList<int> list = lists.ForKey(coordination.Request.Key);
-        return lists.Placement.ChooseNext(
-            list.Skip(_replicationFactor)
+        IReadOnlyList<int> list = ring.Current.ForKey(coordination.Request.Key);
+        return ring.Current.Placement.ChooseNext(
+            list.Skip(ring.Current.Copies)
+                .Except(ring.PendingOwnersOf(coordination.Request.Key))
                 .Where(replica => !coordination.HasContacted(replica) && !IsSuspect(replica)),
             list.Where(
                 (replica, index) =>
-                    (index < _replicationFactor || coordination.HasContacted(replica)) && !IsSuspect(replica)
+                    (index < ring.Current.Copies || coordination.HasContacted(replica)) && !IsSuspect(replica)
             )
         );
     }
@@ -97,9 +110,11 @@ internal sealed class QuorumPeers(
     /// <summary>Returns whether enough unsuspected replicas could accept a write.</summary>
     public bool CanWrite(KvRequest request)
     {
-        IReadOnlyList<int> list = lists.ForKey(request.Key);
-        int count = options.Quorum == QuorumKind.Sloppy ? list.Count : _replicationFactor;
-        return RuleOf(request, isWrite: true).IsMetBy(list.Take(count).Where(replica => !IsSuspect(replica)));
+        IEnumerable<int> candidates =
+            options.Quorum == QuorumKind.Sloppy
+                ? ring.Current.ForKey(request.Key).Union(ring.PendingOwnersOf(request.Key))
+                : WritersOf(request.Key);
+        return RuleOf(request, isWrite: true).IsMetBy(candidates.Where(replica => !IsSuspect(replica)));
     }
 
     /// <summary>Returns whether a replica has sent a message since it was last suspected.</summary>

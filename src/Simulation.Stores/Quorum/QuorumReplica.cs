@@ -11,7 +11,7 @@ internal sealed class QuorumReplica(
     QuorumOptions options,
     int index,
     IReadOnlyList<ProcessRef> replicas,
-    PreferenceLists lists,
+    RingView ring,
     ShownWrites shown,
     UpdateHistory history
 ) : TableReplica
@@ -27,6 +27,12 @@ internal sealed class QuorumReplica(
     private CounterWrites _counters = null!;
     private QuorumFrontend _frontend = null!;
 
+    /// <summary>Adds and removes the ring's nodes. Null if no fault does that.</summary>
+    public RingResharder? Resharder { get; init; }
+
+    private RangeStreamer Streamer =>
+        field ??= new RangeStreamer(this, Resharder!, _store, Acceptor, _handoff, ReplyAfterSync);
+
     /// <summary>The Paxos state. It is opened on first use, so that a store without Paxos has no such file.</summary>
     private PaxosAcceptor Acceptor => field ??= new PaxosAcceptor(Disk, _store);
 
@@ -37,8 +43,12 @@ internal sealed class QuorumReplica(
     /// <inheritdoc/>
     protected override void OnStart()
     {
-        TakeRole("replica");
-        _peers = new QuorumPeers(index, replicas, lists, options, Address.Node.Clock, SendOrHandle);
+        if (Resharder?.IsActive(Address.Node) != false)
+        {
+            TakeRole("replica");
+        }
+
+        _peers = new QuorumPeers(index, replicas, ring, options, Address.Node.Clock, SendOrHandle);
         _store = new VersionStore(Disk, _siblings, shown, options.TombstonesFor);
         _handoff = new HintedHandoff(this, _peers, options);
         _coordinator = new QuorumCoordinator(this, options, _peers, _siblings, _handoff, shown.Conflicts);
@@ -77,6 +87,12 @@ internal sealed class QuorumReplica(
         {
             repair.Started?.Add();
             _merkleExchange.Repair();
+            return;
+        }
+
+        if (message is StreamMessage stream)
+        {
+            Streamer.Handle(source, stream);
             return;
         }
 
@@ -143,6 +159,7 @@ internal sealed class QuorumReplica(
     private void Handle(int peer, object message)
     {
         _store.Purge(Now);
+        Resharder?.Observe(index, message);
         ProcessRef source = replicas[peer];
         switch (message)
         {
@@ -260,13 +277,21 @@ internal sealed class QuorumReplica(
         }
     }
 
-    /// <summary>Applies hinted writes that this replica missed.</summary>
+    private void ReplyAfterSync(ProcessRef target, object reply) =>
+        _unsyncedReplies.Enqueue((Disk.Sync(), target, reply));
+
+    /// <summary>Applies hinted writes that this replica missed, and passes on those of keys that have moved.</summary>
+    /// <remarks>Source: Cassandra's HintVerbHandler.</remarks>
     private void OnHandOff(ProcessRef source, HandOff handOff)
     {
         foreach (Hint hint in handOff.Hints.Where(hint => !_handoff.IsExpired(hint.Stored.Version)))
         {
             _store.Merge(hint.Stored, isAcceptance: false);
             Table?.Write(hint.Stored.Key);
+            foreach (int owner in ring.SuccessorsOf(index, hint.Stored.Key))
+            {
+                _handoff.AddHint(owner, hint.Stored);
+            }
         }
 
         Acknowledge(source, new HandedOff([.. handOff.Hints.Select(hint => hint.Id)]));

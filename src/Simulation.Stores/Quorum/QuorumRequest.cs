@@ -41,6 +41,9 @@ internal sealed class QuorumRequest(
 
     public QuorumRule Rule => rule;
 
+    /// <summary>The <see cref="RingView.Epoch"/> in which a write was sent. Null for a read or a repair.</summary>
+    public int? Epoch { get; init; }
+
     /// <summary>The continuation that replaces the reply to the client, or null.</summary>
     public QuorumStep? Step { get; init; }
 

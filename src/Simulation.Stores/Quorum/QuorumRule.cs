@@ -45,6 +45,9 @@ internal sealed class QuorumRule(int[] needed, IReadOnlyList<int>? regionOf = nu
             : new QuorumRule([RepliesFor(level, owners.Length)]);
     }
 
+    /// <summary>Returns the rule with one more reply for each pending owner in a scope that counts.</summary>
+    public QuorumRule WithPending(int[] pending) => pending.Length == 0 ? this : RaisedBy(pending);
+
     /// <summary>Returns whether a replica's reply counts.</summary>
     public bool Counts(int replica) => needed[ScopeOf(replica)] > 0;
 
@@ -72,6 +75,16 @@ internal sealed class QuorumRule(int[] needed, IReadOnlyList<int>? regionOf = nu
         int[] missing = [.. needed];
         return [.. candidates.Where(replica => missing[ScopeOf(replica)]-- > 0)];
     }
+
+    private QuorumRule RaisedBy(int[] replicas) =>
+        new(
+            [
+                .. needed.Select(
+                    (count, scope) => count == 0 ? 0 : count + replicas.Count(one => ScopeOf(one) == scope)
+                ),
+            ],
+            regionOf
+        );
 
     private int ScopeOf(int replica) => regionOf?[replica] ?? 0;
 }

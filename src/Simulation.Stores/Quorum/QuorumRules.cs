@@ -28,6 +28,9 @@ internal sealed record QuorumRules
     /// <summary>Whether the hint window also counts from a replica's oldest undelivered hint.</summary>
     public bool HasPersistentHintWindow { get; init; }
 
+    /// <summary>Whether a move fails if a node of a stream goes down. Otherwise it waits for the node.</summary>
+    public bool AbandonsMoves { get; init; }
+
     /// <summary>Returns the options with the rules of a product, if it has any.</summary>
     public static QuorumOptions ApplyTo(QuorumOptions options, ChosenProduct? product) =>
         product?.ProtocolRules is QuorumRules rules ? options with { Rules = rules } : options;

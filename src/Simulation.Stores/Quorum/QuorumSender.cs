@@ -42,7 +42,8 @@ internal sealed class QuorumSender(IProcessContext context, QuorumOptions option
     public List<int> ChooseTargets(QuorumRequest coordination)
     {
         QuorumRule rule = coordination.Rule;
-        List<int> owners = [.. peers.OwnersOf(coordination.Request.Key)];
+        string key = coordination.Request.Key;
+        List<int> owners = [.. coordination.Version is null ? peers.OwnersOf(key) : peers.WritersOf(key)];
         if (coordination.Version is null)
         {
             owners.RemoveAll(owner => !rule.Counts(owner));
@@ -71,6 +72,16 @@ internal sealed class QuorumSender(IProcessContext context, QuorumOptions option
         Array.ForEach(others, other => write.SetRelay(other, relay));
         var put = new Put(write.Id, new StoredVersion(write.Request.Key, write.Version!), HintFor: -1);
         peers.Send(relay, new RelayedPut(put, peers.SelfIndex, others));
+    }
+
+    /// <summary>Passes on a write that was in flight when a move began, because the streams may miss it.</summary>
+    public void SendToNewOwners(QuorumRequest write)
+    {
+        string key = write.Request.Key;
+        foreach (int owner in peers.WritersOf(key).Where(one => !write.HasContacted(one)))
+        {
+            peers.Send(owner, new Put(0, new StoredVersion(key, write.Version!), HintFor: -1));
+        }
     }
 
     private void SendTo(QuorumRequest coordination, int replica, int owner)

@@ -32,14 +32,16 @@ public static class QuorumStore
     /// <summary>Deploys one replica per node.</summary>
     public static IReadOnlyList<ProcessRef> Deploy(StoreDeployment deployment, QuorumOptions options)
     {
-        var lists = new PreferenceLists(deployment.Nodes, options, deployment.Placement);
+        var resharder = RingResharder.Of(deployment.World, deployment.Component ?? deployment.Name);
+        RingView ring =
+            resharder?.Ring ?? new(new PreferenceLists(deployment.Nodes, options, deployment.Placement));
         deployment.Truth.HomesOf = key =>
             [
-                .. lists
-                    .ForKey(deployment.Truth.StoreKeyOf(key))
-                    .Take(lists.Copies)
+                .. ring
+                    .Current.OwnersOf(deployment.Truth.StoreKeyOf(key))
                     .Select(place => deployment.Nodes[place].Index),
             ];
+        deployment.Truth.CurrentOwnersOf = resharder is null ? null : deployment.Truth.HomesOf;
         deployment.Truth.TombstoneLifetime = options.TombstonesFor;
         if (options.Legs is { } legs)
         {
@@ -51,8 +53,14 @@ public static class QuorumStore
 
         ShownWrites[] shown = [.. deployment.Nodes.Select(node => new ShownWrites(deployment, node))];
         var history = new UpdateHistory();
-        return deployment.DeployReplicas(
-            (place, peers) => new QuorumReplica(options, place, peers, lists, shown[place], history)
+        IReadOnlyList<ProcessRef> replicas = deployment.DeployReplicas(
+            (place, peers) =>
+                new QuorumReplica(options, place, peers, ring, shown[place], history)
+                {
+                    Resharder = resharder,
+                }
         );
+        resharder?.Processes = replicas;
+        return replicas;
     }
 }

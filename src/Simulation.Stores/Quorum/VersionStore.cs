@@ -73,7 +73,7 @@ internal sealed class VersionStore
         if (_tombstoneLifetime is not null)
         {
             stored =
-                shown is null && stored.Version.YieldsToPreloaded
+                shown is null && stored is { Version.YieldsToPreloaded: true, IsPurge: false }
                     ? stored with
                     {
                         Version = KeyVersion.Preloaded,
@@ -96,6 +96,16 @@ internal sealed class VersionStore
         Compact();
         return true;
     }
+
+    /// <summary>Merges a streamed version. A new owner has no preloaded value to undo a purged delete.</summary>
+    public void Import(StoredVersion stored) =>
+        Merge(
+            stored with
+            {
+                IsPurge = stored.Version.IsPurged && Find(stored.Key).Length == 0,
+            },
+            isAcceptance: false
+        );
 
     /// <summary>Stores the new version of this replica's own shard of a counter.</summary>
     /// <param name="isRepeat">Whether the increment has been applied before, which the ground truth records.</param>

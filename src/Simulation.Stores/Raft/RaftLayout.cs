@@ -11,7 +11,13 @@ internal static class RaftLayout
 
     /// <summary>Returns the nodes of one group, by replica index. The layout must fit the nodes.</summary>
     /// <param name="group">The group's number, which spreads shards and their leaders within each region.</param>
-    public static Node[] Place(this RaftLayoutOptions layout, IReadOnlyList<Node> nodes, int group = 0)
+    /// <param name="isApart">Whether each group starts after the nodes of the previous one.</param>
+    public static Node[] Place(
+        this RaftLayoutOptions layout,
+        IReadOnlyList<Node> nodes,
+        int group = 0,
+        bool isApart = false
+    )
     {
         var placement = new ReplicaPlacement(nodes, new PlacementOptions());
         List<string> regions = RegionsOfReplicas(layout, [.. nodes.Select(node => node.Place.Region)]);
@@ -24,7 +30,9 @@ internal static class RaftLayout
             [
                 .. Enumerable.Range(0, nodes.Count).Where(node => nodes[node].Place.Region == region),
             ];
-            int first = (group + Array.IndexOf(used, region)) % own.Length;
+            int taken = group * regions.Count(other => other == region);
+            int offset = isApart ? taken + (taken / own.Length) : group;
+            int first = (offset + Array.IndexOf(used, region)) % own.Length;
             chosen.Add(placement.ChooseNext(own[first..].Concat(own[..first]).Except(chosen), chosen));
         }
 

@@ -8,7 +8,7 @@ script: script.js
 params: {handler: claim}
 
 components:
-  db: {product: patroni}
+  db: {product: patroni}   # to limit its throughput, add cpu: {costs: typical, threads: 8}
   api:
     kind: service
     replicas: 2

@@ -20,7 +20,6 @@ public sealed class StorePlanTests
     [InlineData(Transactional + ", replication: {consistency: eventual}", "eventual' is ignored")]
     [InlineData("product: patroni, replication: {consistency: typo}", "selects the primary-backup protocol")]
     [InlineData(Asynchronous + ", index: {kind: global}", "not modelled for shards of the primary-backup")]
-    [InlineData(Asynchronous + ", partition: {by: range, automatic: {split-load: 5/s}}", "needs Raft shards")]
     [InlineData("kind: kv-store, protocol: quorum, replication: {factor: 5}", "only 3 of them")]
     public void An_ignored_value_gets_a_warning_that_the_report_repeats(string component, string message)
     {
@@ -66,10 +65,10 @@ public sealed class StorePlanTests
     [Theory]
     [InlineData(
         Transactional,
-        "faults: [{id: f, at: 1s, inject: add-shard, component: db}]",
+        "faults: [{id: f, at: 1s, inject: move-replica, component: db}]",
         "no 'isolation'"
     )]
-    [InlineData(Asynchronous, "swarm: {faults: [add-shard]}", "with Raft shards")]
+    [InlineData(Asynchronous, "swarm: {faults: [add-shard], chance: 100%}", "own faults do too")]
     [InlineData("product: etcd", "swarm: {version: 2, faults: [move-leaders]}", "never draws 'move-leaders'")]
     [InlineData("product: etcd", "swarm: {faults: [crash, pause], without: [crash]}", "'without' lists it")]
     public void A_fault_that_cannot_act_gets_a_warning(string component, string blocks, string message) =>

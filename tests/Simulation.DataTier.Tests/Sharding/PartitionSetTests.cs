@@ -73,7 +73,7 @@ public sealed class PartitionSetTests
         var map = new ShardMap(1, [0, 1, 0, 1], null);
         PartitionSet ofFirst = PartitionSet.Of(map).GroupByShard(map)[0].Parts;
 
-        ShardMap moved = map.Assign(2, 1);
+        ShardMap moved = map.Assign([2], 1);
 
         Assert.True(ofFirst.IsOwned(map, 0));
         Assert.False(ofFirst.IsOwned(moved, 0));

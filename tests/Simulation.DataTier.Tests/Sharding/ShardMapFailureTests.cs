@@ -102,19 +102,16 @@ public sealed class ShardMapFailureTests
     }
 
     [Fact]
-    public void Move_from_a_shard_with_a_lost_node_freezes_its_keys_only_once()
+    public void Move_from_a_shard_with_a_lost_node_finishes()
     {
         RunResult result = Run(
             FourShards,
             nodes: 6,
-            [
-                "at: 1s, inject: crash, nodes: [n6]",
-                $"at: 2s, optional: true, inject: remove-shard, shard: 3, {ThrottledMove}",
-            ]
+            ["at: 1s, inject: crash, nodes: [n6]", $"at: 2s, inject: remove-shard, shard: 3, {ThrottledMove}"]
         );
 
         TestScenario.AssertHeld(result);
-        Assert.Equal(1, CountOf(result, "hand-over-put-off"));
+        Assert.Equal(1, CountOf(result, "resharding-done"));
     }
 
     [Theory]

@@ -56,6 +56,33 @@ public sealed class RedisPersistenceTests
         }
     }
 
+    /// <summary>On Redis 7.0 with default settings, one client's SET rate was 0.66 to 0.94 of its GET rate.</summary>
+    [Theory]
+    [InlineData("appendonly: no", false)]
+    [InlineData("appendfsync: no", false)]
+    [InlineData("appendfsync: everysec", false)]
+    [InlineData("appendfsync: always", true)]
+    public void Only_appendfsync_always_makes_a_write_wait_for_the_disk(string keys, bool waits)
+    {
+        RunResult run = TestScenario.RunWithNamedModels(
+            TestScenario.Load(
+                $$"""
+                scenario: v1
+                name: set-rate
+                duration: 3050ms
+                warmup: 2950ms
+                topology: {regions: {dc: {nodes: 3} }, message-cost: 10us, links: [{within: [dc], latency: 10us}]}
+                components: {db: {product: redis-sentinel, {{keys}} } }
+                workload:
+                  - {name: u, target: db, clients: {dc: 1}, think: 1us, starts: 2900ms, mix: {write: 100%} }
+                expect: [{that: throughput {{(waits ? "< 2000/s" : "> 16000/s")}} }]
+                """
+            )[0]
+        );
+
+        TestScenario.AssertHeld(run);
+    }
+
     [Theory]
     [InlineData("save: 60", "needs pairs of integers")]
     [InlineData("save: 60 -1", "needs pairs of integers")]

@@ -41,6 +41,8 @@ public sealed partial class KindNameTests
         "Simulation.Results/Running/MetricDoubt.cs: latency",
         "Simulation.Kernel/Topologies/Topology.cs: bandwidth",
         "Simulation.Cli/Importing/ImportText.cs: service",
+        "Simulation.Scenarios/Loading/UnlimitedHardware.cs: latency",
+        "Simulation.Cli/Levels/CapacityFormula.cs: quorum",
         "Simulation.Cli/Levels/Level.cs: quorum",
         "Simulation.Cli/Levels/LevelDocument.cs: kv-store",
         "Simulation.Cli/Levels/LevelDocument.cs: latency",

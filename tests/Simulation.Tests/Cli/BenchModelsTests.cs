@@ -1,6 +1,8 @@
+using System.Globalization;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Levels;
 using Simulation.Components.Stores;
+using Simulation.Testing;
 
 namespace Simulation.Tests.Cli;
 
@@ -79,7 +81,7 @@ public sealed class BenchModelsTests
     public void Traffic_counts_only_the_bytes_between_clouds() =>
         Assert.InRange(CostOf("eventual", Triangle).CrossingBytes / (1024 / 2 * 4 / 3.0), 1, 1.45);
 
-    // A local read is one message of 1 ms, so each node serves 1,000 a second if the clients are spread evenly.
+    // A local read takes 2 ms, so each node serves 500 a second if the clients are spread evenly.
     [SlowTheory]
     [InlineData(5, 1)]
     [InlineData(3, 2)]
@@ -93,11 +95,32 @@ public sealed class BenchModelsTests
         };
 
         LevelCapacity capacity = new ThroughputSearch(setup, RunnerOf(setup)).Measure(
-            4_500,
+            2_250,
             addsFaults: false
         );
 
-        Assert.InRange(capacity.Rate, 880 * replicas * shards, 1_030 * replicas * shards);
+        Assert.InRange(capacity.Rate, 440 * replicas * shards, 515 * replicas * shards);
+    }
+
+    [Fact]
+    public void Each_published_median_is_within_the_tolerance_of_its_formula()
+    {
+        var setups = File.ReadLines(Repository.PathOf("results", "throughput", "bottlenecks.csv"))
+            .Skip(1)
+            .Select(line => line.Split(','))
+            .Where(row => row[10].Length > 0)
+            .ToLookup(
+                row => (Setup: string.Join(',', row[..8]), Formula: Number(row[10])),
+                row => Number(row[9])
+            );
+
+        Assert.Contains(setups, one => one.Key.Setup.EndsWith("16,0,a hot key", StringComparison.Ordinal));
+        Assert.All(
+            setups,
+            one => Assert.Equal(one.Key.Formula, one.Order().ElementAt(1), 0.15 * one.Key.Formula)
+        );
+
+        static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
     }
 
     [SlowFact]

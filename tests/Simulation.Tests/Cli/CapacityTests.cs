@@ -262,6 +262,7 @@ public sealed class CapacityTests
         );
 
         Assert.Equal(2, result.Exit);
+        Assert.Contains("'cpu'", result.Output, StringComparison.Ordinal);
         Assert.Contains("topology.message-cost", result.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("/s", result.Output, StringComparison.Ordinal);
     }
@@ -386,6 +387,9 @@ public sealed class CapacityTests
     [InlineData("capacity - --fault down", "unknown fault 'down'")]
     [InlineData("capacity - --max-errors 5", "takes a percentage")]
     [InlineData("capacity - --for 1ms", "at least 1s")]
+    [InlineData("capacity - --load 500", "such as 20000/s")]
+    [InlineData("capacity - --survive node", "needs --load")]
+    [InlineData("capacity - --load 5/s --stall 1s", "cannot be combined with --load")]
     [InlineData("bench models my.yaml", "simlab capacity my.yaml")]
     public void An_invalid_command_line_is_explained(string command, string expected)
     {

@@ -84,11 +84,11 @@ public sealed class ChangeCaptureTests
         );
 
     [Fact]
-    public void Resharding_a_captured_database_is_refused() =>
+    public void Moving_a_replica_of_a_captured_database_is_refused() =>
         Assert.Contains(
             TestScenario.Problems(
                 Capture("kind: database, change-log: 9")
-                    + "\nfaults: [{id: f, at: 6s, inject: add-shard, component: db}]"
+                    + "\nfaults: [{id: f, at: 6s, inject: move-replica, component: db}]"
             ),
             problem => problem.Contains("while its changes are captured", StringComparison.Ordinal)
         );

@@ -39,8 +39,8 @@ public sealed partial class TopicTests
     }
 
     [Theory]
-    [InlineData("shard-map", "the keeper suspends the move after 3 s")]
-    [InlineData("resharding", "the keeper suspends the move after 3 s")]
+    [InlineData("shard-map", "Changes run one at a time, in batches")]
+    [InlineData("resharding", "Changes run one at a time, in batches")]
     [InlineData("Bottlenecks", "The bottleneck is the saturated resource")]
     [InlineData("rto", "simlab explain recovery")]
     [InlineData("kubernetes", "simlab explain pods")]

@@ -3,14 +3,18 @@ using static Simulation.Tests.Placement.PlacementScenario;
 
 namespace Simulation.Tests.Placement;
 
-/// <summary>Checks what the manual says about replacing a lost node before and after resharding starts.</summary>
+/// <summary>Checks replacing a lost node before and after resharding starts.</summary>
 public sealed class BlockedReshardingTests
 {
     [Theory]
     [InlineData("2s", "", 2)]
-    [InlineData("6s", "", 0)]
+    [InlineData("6s", "", 2)]
     [InlineData("6s", ", for: 11s, restart-after: 11s", 2)]
-    public void Move_replica_waits_behind_a_blocked_change(string moveAt, string recovery, int changesDone)
+    public void Lost_node_blocks_neither_resharding_nor_its_replacement(
+        string moveAt,
+        string recovery,
+        int changesDone
+    )
     {
         // Shard 3 is on n4 to n6, and the map's group is on n1 to n3.
         RunResult run = Run(

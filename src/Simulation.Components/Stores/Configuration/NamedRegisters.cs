@@ -37,6 +37,8 @@ internal sealed class NamedRegisters
         int clients
     )
     {
+        // Leases must not wait behind the requests of a store's clients.
+        StoreCpu.Separate(world, name);
         var deployment = new StoreDeployment(world, name, nodes, new GroundTruth());
         return new NamedRegisters(
             RaftStore.Deploy(deployment, raft with { Reads = RaftReads.ReadIndex }),

@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Stores.Raft;
 
 /// <summary>A client request that a follower forwards to the leader.</summary>
-internal sealed record Forwarded(KvRequest Request) : ISized
+internal sealed record Forwarded(KvRequest Request) : ISized, IForwardedRequest
 {
     /// <inheritdoc/>
     public long PayloadBytes => Request.PayloadBytes;

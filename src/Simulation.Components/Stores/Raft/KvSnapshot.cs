@@ -11,6 +11,8 @@ internal sealed record KvSnapshot(ReadOnlyMemory<Register> Registers, ReadOnlyMe
     /// <summary>The change log.</summary>
     public ChangeLogImage Changes { get; init; }
 
+    internal ShardFences Fences { get; init; } = ShardFences.None;
+
     /// <inheritdoc/>
     public long PayloadBytes
     {

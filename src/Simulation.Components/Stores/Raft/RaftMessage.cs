@@ -48,7 +48,7 @@ internal abstract record RaftMessage(long Term) : ISized
         ReadOnlyMemory<LogEntry> Entries,
         long Commit,
         long Round
-    ) : RaftMessage(Term)
+    ) : RaftMessage(Term), ICarriesOperations
     {
         /// <summary>A time on the leader's clock at which nothing after the commit index was committed.</summary>
         public SimTime? SafeTime { get; init; }
@@ -76,6 +76,15 @@ internal abstract record RaftMessage(long Term) : ISized
                 $"AppendEntries term {Term} after {Previous} entries {Entries.Length} "
                     + $"commit {Commit} round {Round}"
             );
+
+        void ICarriesOperations.Count(OperationCounter counter)
+        {
+            long index = Previous.Index;
+            foreach (LogEntry entry in Entries.Span)
+            {
+                counter.AddRecord(entry.Term, ++index, entry.Command);
+            }
+        }
     }
 
     /// <summary>A follower's answer to <see cref="AppendEntries"/> or <see cref="InstallSnapshot"/>.</summary>

@@ -4,9 +4,12 @@ using Simulation.Kernel.Nodes;
 namespace Simulation.Components.Stores.Raft;
 
 /// <content>Forwarding of client requests from a follower to the leader.</content>
-internal partial class RaftReplica
+internal partial class RaftReplica : IExecutesOperations
 {
     private Forwarding? _forwarding;
+
+    bool IExecutesOperations.Redirects(KvRequest request) =>
+        !Core.IsLeader && _forwarding is null && Reads.NeedsLeader(request, _stalenessGuard is not null);
 
     /// <inheritdoc/>
     protected override void OnReplicaStart()

@@ -52,12 +52,12 @@ internal partial class RaftReplica
 
     private bool TryRevoke(KvRequest expiry)
     {
-        if (!CanPropose)
+        if (!CanPropose || _stateMachine.Fences.IsMoving(expiry.Key))
         {
             return false;
         }
 
-        // A shard keeps its copy of a lock that has moved away, so ending that lease must not count as a write.
+        // The lock may have moved to another shard, so ending its lease must not count as a write.
         bool isRelease =
             !group.IsPartOfComponent && LockFunctions.HolderOf(_stateMachine.Read(expiry.Key)) is not null;
         Propose(isRelease ? expiry with { OfState = null } : expiry);
@@ -66,7 +66,10 @@ internal partial class RaftReplica
 
     /// <summary>Renews a lease, once a majority has confirmed that this replica is the leader.</summary>
     public KvReply Renew(KvRequest request) =>
-        Lessor.TryRenew(request.Key, request.Argument)
-            ? KvReply.Done(request.Operation)
-            : KvReply.Mismatch(request.Operation);
+        _stateMachine.RedirectOf(Address, request)
+        ?? (
+            Lessor.TryRenew(request.Key, request.Argument)
+                ? KvReply.Done(request.Operation)
+                : KvReply.Mismatch(request.Operation)
+        );
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores.FollowerReads;
 using Simulation.Kernel;
@@ -27,19 +26,18 @@ internal partial class RaftReplica(
     /// <summary>The applied state.</summary>
     public KvStateMachine StateMachine => _stateMachine;
 
+    private MoveEndpoint Moves =>
+        field ??= new(
+            this,
+            () => CanPropose ? Term : null,
+            step => Propose(step),
+            step => _stateMachine.Export(step)
+        );
+
     private ReadServer Reads => field ??= new ReadServer(this, group.Replicas, Options);
 
     /// <inheritdoc/>
-    public override string Describe()
-    {
-        RaftState state = Core.State;
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"{state.Role} term {state.Term} commit {state.CommitIndex} applied {LastApplied} "
-                + $"log {state.Log.Base.Index + 1}..{state.Log.LastIndex} durable {state.Log.DurableIndex} "
-                + $"leader {Leader?.Node.Name ?? "unknown"}"
-        );
-    }
+    public override string Describe() => Core.State.Describe(LastApplied, Leader?.Node.Name);
 
     /// <inheritdoc/>
     protected override void OnRequest(ProcessRef source, object message)
@@ -68,6 +66,9 @@ internal partial class RaftReplica(
                         : _stateMachine.Changes!.Read(changes, _stateMachine)
                 );
                 break;
+            case MoveMessage move:
+                Moves.Handle(source, move);
+                break;
             case ChangeMembers change:
                 HandleMemberChange(source, change);
                 break;
@@ -94,6 +95,17 @@ internal partial class RaftReplica(
     /// <inheritdoc/>
     protected override void Apply(ISized command, long term)
     {
+        if (command is MoveStep step)
+        {
+            truth.OnMoved(_stateMachine.Apply(step));
+
+            // An import lacks the renewals of its leases, and a fence voids the expiries in flight.
+            bool restarts = HasLeases && step.Action is MoveAction.Import or MoveAction.Fence;
+            StartLeases(restarts ? _stateMachine.ExportRows(step.Keys) : []);
+            Moves.OnDurable(step);
+            return;
+        }
+
         var request = (KvRequest)command;
         Reads.Closed?.BeforeWrite(
             LastApplied,
@@ -108,12 +120,6 @@ internal partial class RaftReplica(
             {
                 Lessor.Track(request.Key, _stateMachine.Read(request.Key));
             }
-        }
-
-        if (result.Imported is { } imported)
-        {
-            truth.OnImported(imported);
-            StartLeases(imported);
         }
 
         // A follower answers a forwarded write as soon as it applies it, because the leader may have crashed.
@@ -161,10 +167,7 @@ internal partial class RaftReplica(
         _stalenessGuard?.Versions?.Begin(Now, Core.Leadership.TermStartIndex);
         if (Core.IsTransfer)
         {
-            Announce(
-                RaftStore.LeadershipTransferred,
-                string.Create(CultureInfo.InvariantCulture, $"term {Term}")
-            );
+            Announce(RaftStore.LeadershipTransferred, FormattableString.Invariant($"term {Term}"));
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Simulation.Kernel;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
@@ -294,4 +295,13 @@ internal sealed class RaftState(int self, int initialReplicas, RaftOptions optio
         Invariant.That(index <= Log.LastIndex);
         CommitIndex = Math.Max(CommitIndex, index);
     }
+
+    /// <summary>Describes the state for traces, given the last applied index and the leader's node.</summary>
+    public string Describe(long applied, string? leader) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Role} term {Term} commit {CommitIndex} applied {applied} "
+                + $"log {Log.Base.Index + 1}..{Log.LastIndex} durable {Log.DurableIndex} "
+                + $"leader {leader ?? "unknown"}"
+        );
 }

@@ -89,7 +89,9 @@ public static class RaftStore
                 while (truths.Count <= place)
                 {
                     Node node = group.Replicas[truths.Count].Node;
-                    truths.Add(new ReplicaTruth(deployment.Truth, deployment.World, node));
+                    truths.Add(
+                        new ReplicaTruth(deployment.Truth, deployment.World, node, deployment.Ownership)
+                    );
                 }
 
                 return new RaftReplica(place, group, options, truths[place], bound);

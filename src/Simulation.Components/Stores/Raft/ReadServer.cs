@@ -45,6 +45,11 @@ internal sealed class ReadServer(RaftReplica replica, IReadOnlyList<ProcessRef> 
             },
         };
 
+    private bool ServesAsFollower(KvRequest request) =>
+        request.Consistency is { From: not null } or { MaxStaleness: not null }
+        || options.Reads is RaftReads.FollowerReadIndex or RaftReads.FollowerLease
+        || options.FollowersCommit;
+
     /// <summary>Starts over after the replica's state was replaced. An empty state is complete at time zero.</summary>
     public void OnRestored(bool isEmpty) =>
         Closed =
@@ -70,12 +75,7 @@ internal sealed class ReadServer(RaftReplica replica, IReadOnlyList<ProcessRef> 
         }
         else if (level == LevelKind.Linearizable || !IsWithin(bound))
         {
-            bool servesAsFollower =
-                source is not null
-                || bound is not null
-                || options.Reads is RaftReads.FollowerReadIndex or RaftReads.FollowerLease
-                || options.FollowersCommit;
-            if (Core.IsLeader || !servesAsFollower)
+            if (Core.IsLeader || !ServesAsFollower(request))
             {
                 return false;
             }
@@ -97,6 +97,18 @@ internal sealed class ReadServer(RaftReplica replica, IReadOnlyList<ProcessRef> 
 
         return true;
     }
+
+    /// <summary>Returns whether a follower never serves a request, however current it is.</summary>
+    public bool NeedsLeader(KvRequest request, bool hasStalenessBound) =>
+        !KvFunctions.IsRead(request.Function)
+        || request.IsOfManyKeys
+        || (
+            !hasStalenessBound
+            && (
+                request.Consistency?.From == ReadFrom.Primary
+                || (LevelOf(request) == LevelKind.Linearizable && !ServesAsFollower(request))
+            )
+        );
 
     /// <summary>Handles a request for a read index. Only the leader replies.</summary>
     public void Handle(ProcessRef follower, ReadIndexRequest request)
@@ -163,7 +175,8 @@ internal sealed class ReadServer(RaftReplica replica, IReadOnlyList<ProcessRef> 
         Context.Send(
             client,
             earlier is { } old
-                ? ReadReply.Of(Context.Address, request, old.Value, old.Write, token)
+                ? replica.StateMachine.RedirectOf(Context.Address, request)
+                    ?? ReadReply.Of(Context.Address, request, old.Value, old.Write, token)
                 : replica.StateMachine.ReplyToRead(Context.Address, request, token)
         );
     }

@@ -8,7 +8,7 @@ namespace Simulation.Components.Stores.Raft;
 /// Reports a replica's visible values to the ground truth. It is not part of the simulated node, so it survives
 /// crashes.
 /// </summary>
-internal sealed class ReplicaTruth(GroundTruth truth, World world, Node node)
+internal sealed class ReplicaTruth(GroundTruth truth, World world, Node node, KeyOwnership? ownership = null)
 {
     private KvStateMachine? _reportedState;
     private readonly List<ulong> _acceptedClientOps = [];
@@ -20,6 +20,11 @@ internal sealed class ReplicaTruth(GroundTruth truth, World world, Node node)
     /// </summary>
     public void SwitchTo(KvStateMachine state)
     {
+        if (_reportedState is null)
+        {
+            ownership?.Subscribe(OnTransfer);
+        }
+
         IReadOnlyList<Register> before = _reportedState?.Registers ?? [];
         _reportedState = state;
         OnReplaced(before, state);
@@ -70,12 +75,31 @@ internal sealed class ReplicaTruth(GroundTruth truth, World world, Node node)
     public void OnReplicated(in Register register, int replaced) =>
         Report(register.Key, register.Write, replaced, isAcceptance: false);
 
-    /// <summary>Reports keys that were imported from another state machine.</summary>
-    public void OnImported(IEnumerable<Register> registers)
+    /// <summary>Reports the rows that a move has replaced, given their earlier state.</summary>
+    public void OnMoved(IEnumerable<Register> before)
     {
-        foreach (Register register in registers)
+        foreach (Register row in before)
         {
-            Report(register.Key, register.Write, Applied.Nothing, isAcceptance: false);
+            int write = _reportedState!.LastWriteOf(row.Key) ?? Applied.Nothing;
+            if (write != row.Write)
+            {
+                Report(row.Key, write, row.Write, isAcceptance: false);
+            }
+        }
+    }
+
+    private void OnTransfer(KeySelector keys, bool isGained)
+    {
+        foreach (
+            Register row in _reportedState!.RowsOf(
+                keys(_reportedState.Registers.Select(one => one.Key).Where(key => !Records.IsTerm(key)))
+            )
+        )
+        {
+            (int write, int replaced) = isGained
+                ? (row.Write, Applied.Nothing)
+                : (Applied.Nothing, row.Write);
+            truth.Apply(world.Loop.Now, node.Index, row.Key, write, replaced, isAcceptance: false);
         }
     }
 
@@ -102,7 +126,7 @@ internal sealed class ReplicaTruth(GroundTruth truth, World world, Node node)
     /// <summary>Reports a change, except for index keys, which no client writes.</summary>
     private void Report(string key, int write, int replaced, bool isAcceptance)
     {
-        if (!Records.IsTerm(key))
+        if (!Records.IsTerm(key) && ownership?.Owns(key) != false)
         {
             truth.Apply(world.Loop.Now, node.Index, key, write, replaced, isAcceptance);
         }

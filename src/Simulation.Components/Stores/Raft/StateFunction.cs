@@ -4,7 +4,7 @@ using Simulation.Kernel;
 namespace Simulation.Components.Stores.Raft;
 
 /// <summary>
-/// An internal operation on a replica's whole state, such as exporting or importing keys, for components built on a
+/// An internal operation on a replica's whole state, such as updating an index, for components built on a
 /// store. One instance serves all requests of its kind, which differ only in their argument.
 /// </summary>
 internal abstract class StateFunction
@@ -17,6 +17,9 @@ internal abstract class StateFunction
 
     /// <summary>Whether the operation involves several keys, so that only the leader can serve it.</summary>
     public virtual bool IsOfManyKeys => IsRead;
+
+    /// <summary>Whether the shard map chooses the shard, so that its fences apply.</summary>
+    public virtual bool IsRouted => false;
 
     /// <summary>Returns the result of a read-only operation.</summary>
     public virtual Value Answer(KvStateMachine state, KvRequest request) =>

@@ -24,6 +24,8 @@ internal static class IndexFunctions
     {
         public override string Name => "ReadIndex";
 
+        public override bool IsRouted => true;
+
         public override bool IsRead => true;
 
         public override bool IsOfManyKeys => false;
@@ -35,6 +37,8 @@ internal static class IndexFunctions
     private sealed class PutIntoTerm : StateFunction
     {
         public override string Name => "IndexPut";
+
+        public override bool IsRouted => true;
 
         public override bool IsRead => false;
 

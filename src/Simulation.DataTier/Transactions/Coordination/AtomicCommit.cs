@@ -42,6 +42,9 @@ internal sealed class AtomicCommit(
     /// <summary>The shard that stores all decisions, or null if each transaction's first shard does.</summary>
     public int? DecisionShard { get; init; }
 
+    /// <inheritdoc cref="Coordinator.Decisions"/>
+    public ShardState? Decisions { get; init; }
+
     /// <summary>Starts committing a transaction.</summary>
     public void Begin(Session session)
     {
@@ -64,10 +67,9 @@ internal sealed class AtomicCommit(
             return;
         }
 
-        if (
-            layout.Plan.SpansPrimaries
-            && (participants.Length == 1 || options.Commit == CommitProtocol.BestEffort)
-        )
+        // A move can leave a retry with one shard, which does not know of an earlier two-phase commit.
+        bool isAlone = participants.Length == 1 && Decisions?.DecisionOn(session.Id) is null;
+        if (layout.Plan.SpansPrimaries && (isAlone || options.Commit == CommitProtocol.BestEffort))
         {
             BestEffort.Continue(session);
             return;
@@ -75,7 +77,7 @@ internal sealed class AtomicCommit(
 
         session.HomeShard =
             DecisionShard ?? (participants.FirstOrDefault(part => part.HasWrites) ?? participants[0]).Shard;
-        if (participants.Length == 1)
+        if (isAlone)
         {
             sessions.EnterPhase(session, SessionPhase.CommittingAlone, options.RepeatAfter);
             ParticipantState alone = participants[0];

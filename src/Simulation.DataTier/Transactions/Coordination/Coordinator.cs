@@ -1,4 +1,3 @@
-using System.Globalization;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Transactions.Shards;
@@ -37,17 +36,16 @@ internal sealed class Coordinator(
     /// <summary>The state of the only shard if it is in the same process, and null otherwise.</summary>
     public ShardState? LocalShard { get; init; }
 
+    /// <summary>The local state of the coordinator group if the database can reshard, and null otherwise.</summary>
+    public ShardState? Decisions { get; init; }
+
+    /// <summary>The follower of the shard map, or null if the map cannot change.</summary>
+    public CoordinatorMap? Map { get; private set; }
+
     private SimTime Now => context.Now;
 
     /// <summary>Describes the open transactions.</summary>
-    public string Describe()
-    {
-        IEnumerable<string> open = _sessions.OpenSessions.Select(session => $"{session.Id} {session.Phase}");
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"coordinating {_sessions.OpenSessions.Count}: {string.Join(" ", open)}"
-        );
-    }
+    public string Describe() => _sessions.Describe();
 
     /// <summary>Starts the coordinator and recovers its logged decisions.</summary>
     public void Start()
@@ -70,7 +68,12 @@ internal sealed class Coordinator(
         {
             BestEffort = new BestEffortCommit(context, options, _sessions, _leaders, _rollback, metrics),
             DecisionShard = layout.DecisionShard,
+            Decisions = Decisions,
         };
+        Map = layout.Resharder is null
+            ? null
+            : new(context, layout, _sessions, _leaders, _stepDispatch, _rollback);
+        Map?.Start();
         LostMessages.Subscribe(context.Address, OnLost);
         int found = _atomicCommit.Recover();
         if (found > 0)
@@ -95,8 +98,12 @@ internal sealed class Coordinator(
                 {
                     part.Copies.Remove(source);
                     OnShardReply(session, part, source, reply);
+                    Map?.Review(session);
                 }
 
+                break;
+            case Sharding.ShardingMessage aboutMap:
+                Map!.Handle(source, aboutMap);
                 break;
             case ShardRequest.Inquire inquire:
                 _atomicCommit.ReplyToInquiry(source, inquire.Id);
@@ -115,6 +122,7 @@ internal sealed class Coordinator(
     public void OnSynced(long ticket)
     {
         _atomicCommit.OnSynced(ticket);
+        Map?.OnSynced(ticket);
         _sessions.UpdateTimer();
     }
 
@@ -299,6 +307,9 @@ internal sealed class Coordinator(
             case not null when session.Phase == SessionPhase.CommittingInTurn:
                 _atomicCommit.BestEffort.OnReply(session, part, source, reply);
                 break;
+            case ShardReply.Moved moved:
+                StepDispatch.Hold(session, part, moved);
+                break;
             case ShardReply.Declined declined:
                 _replicaReads.OnDeclined(session, part, source, declined);
                 break;
@@ -396,6 +407,7 @@ internal sealed class Coordinator(
     {
         switch (session.Phase)
         {
+            case SessionPhase.Executing when Map?.Review(session) == true:
             case SessionPhase.Idle when _idle.TryExtend(session):
                 break;
             case SessionPhase.Idle:

@@ -123,6 +123,8 @@ internal sealed class ParticipantState(int shard, RequestWaits waits)
 /// </remarks>
 internal sealed class Session(TransactionStart start, int client)
 {
+    private PriorityQueue<Session, SimTime>? _deadlines;
+
     private readonly List<ParticipantState> _participants = [];
 
     public TransactionStart Start { get; set; } = start;
@@ -164,6 +166,12 @@ internal sealed class Session(TransactionStart start, int client)
     /// <summary>The participant shards, in order of first use.</summary>
     public IReadOnlyList<ParticipantState> Participants => _participants;
 
+    /// <summary>The shard map that has routed the current batch.</summary>
+    public Sharding.ShardMap Map { get; set; } = null!;
+
+    /// <summary>The steps of the current batch that fences have rejected, or null if there are none.</summary>
+    public List<(int Turn, TransactionStep Step)>? HeldSteps { get; set; }
+
     /// <summary>The results of the current batch of parallel steps, in step order.</summary>
     public Value[] BatchResults { get; set; } = [];
 
@@ -191,7 +199,21 @@ internal sealed class Session(TransactionStart start, int client)
     public int ResendCount { get; set; }
 
     /// <summary>The next deadline, on the node's clock.</summary>
-    public SimTime Deadline { get; set; }
+    public SimTime Deadline
+    {
+        get;
+        set
+        {
+            field = value;
+            if (value != SimTime.MaxValue)
+            {
+                _deadlines?.Enqueue(this, value);
+            }
+        }
+    }
+
+    /// <summary>The position of the transaction in the order in which its coordinator opened them.</summary>
+    public long Number { get; private set; }
 
     /// <summary>The ticket of the disk sync that makes the decision durable.</summary>
     public long SyncTicket { get; set; }
@@ -251,6 +273,9 @@ internal sealed class Session(TransactionStart start, int client)
         return part;
     }
 
+    /// <summary>Forgets a shard that has executed nothing.</summary>
+    public void Remove(ParticipantState part) => _participants.Remove(part);
+
     /// <summary>Returns a shard's participant state, or null if it has none.</summary>
     public ParticipantState? Find(int shard) => _participants.Find(part => part.Shard == shard);
 
@@ -260,4 +285,11 @@ internal sealed class Session(TransactionStart start, int client)
 
     /// <summary>Whether all shards have replied.</summary>
     public bool HasAllReplies => _participants.TrueForAll(part => part.PendingRequest is null);
+
+    /// <summary>Numbers the transaction, and reports its current and later deadlines to a queue.</summary>
+    public void Track(long number, PriorityQueue<Session, SimTime> deadlines)
+    {
+        (Number, _deadlines) = (number, deadlines);
+        deadlines.Enqueue(this, Deadline);
+    }
 }

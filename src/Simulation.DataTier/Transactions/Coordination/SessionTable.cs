@@ -12,7 +12,10 @@ internal sealed class SessionTable
     private readonly ProcessTimer _timer;
     private readonly Dictionary<int, Session> _byClient = [];
     private readonly Dictionary<TransactionId, Session> _byId = [];
-    private readonly List<Session> _openSessions = [];
+
+    /// <summary>Has an entry for each open transaction's deadline. Outdated entries are skipped.</summary>
+    private readonly PriorityQueue<Session, SimTime> _deadlines = new();
+    private long _addedCount;
     private SimTime _timerDueAt;
 
     /// <summary>Creates an empty table.</summary>
@@ -25,8 +28,15 @@ internal sealed class SessionTable
         _timer = context.CreateTimer("sessions", Expire);
     }
 
-    /// <summary>The open transactions, oldest first.</summary>
-    public IReadOnlyList<Session> OpenSessions => _openSessions;
+    /// <summary>A copy of the open transactions, oldest first.</summary>
+    public IReadOnlyList<Session> OpenSessions => [.. _byId.Values.OrderBy(session => session.Number)];
+
+    /// <summary>Describes the open transactions.</summary>
+    public string Describe()
+    {
+        IEnumerable<string> open = OpenSessions.Select(session => $"{session.Id} {session.Phase}");
+        return FormattableString.Invariant($"coordinating {OpenSessions.Count}: {string.Join(" ", open)}");
+    }
 
     /// <summary>Returns a client's latest transaction, even if it has ended, or null for none.</summary>
     public Session? FindByClient(int client) => _byClient.GetValueOrDefault(client);
@@ -45,7 +55,7 @@ internal sealed class SessionTable
         }
 
         _byId.Add(session.Id, session);
-        _openSessions.Add(session);
+        session.Track(++_addedCount, _deadlines);
     }
 
     /// <summary>
@@ -65,7 +75,6 @@ internal sealed class SessionTable
         session.Phase = SessionPhase.Ended;
         session.AbortReasonText = reason;
         session.Deadline = SimTime.MaxValue;
-        _openSessions.Remove(session);
         _byId.Remove(session.Id);
     }
 
@@ -92,12 +101,7 @@ internal sealed class SessionTable
     /// <summary>Sets the timer to the earliest deadline. Must be called after every change.</summary>
     public void UpdateTimer()
     {
-        SimTime due = SimTime.MaxValue;
-        foreach (Session session in _openSessions)
-        {
-            due = session.Deadline < due ? session.Deadline : due;
-        }
-
+        SimTime due = NextDeadline();
         if (due == SimTime.MaxValue)
         {
             _timer.Cancel();
@@ -113,12 +117,37 @@ internal sealed class SessionTable
     private void Expire()
     {
         SimTime now = _context.Now;
-        Session[] due = [.. _openSessions.Where(session => session.Deadline <= now)];
-        foreach (Session session in due)
+        List<Session> due = [];
+        while (NextDeadline() <= now)
+        {
+            due.Add(_deadlines.Dequeue());
+        }
+
+        foreach (Session session in due.Distinct().OrderBy(session => session.Number))
         {
             _onDeadline(session);
+            if (session.Deadline <= now)
+            {
+                _deadlines.Enqueue(session, session.Deadline);
+            }
         }
 
         UpdateTimer();
+    }
+
+    /// <summary>Removes outdated entries from the front, and returns the earliest deadline.</summary>
+    private SimTime NextDeadline()
+    {
+        while (_deadlines.TryPeek(out Session? session, out SimTime deadline))
+        {
+            if (session.Deadline == deadline && ReferenceEquals(Find(session.Id), session))
+            {
+                return deadline;
+            }
+
+            _deadlines.Dequeue();
+        }
+
+        return SimTime.MaxValue;
     }
 }

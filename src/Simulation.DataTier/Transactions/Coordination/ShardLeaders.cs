@@ -6,10 +6,10 @@ namespace Simulation.Components.Transactions.Coordination;
 /// <summary>Tracks the leader of each shard and sends a coordinator's requests to it.</summary>
 /// <param name="context">The coordinator.</param>
 /// <param name="shards">The replicas of each shard.</param>
-internal sealed class ShardLeaders(IProcessContext context, IReadOnlyList<IReadOnlyList<ProcessRef>> shards)
+internal sealed class ShardLeaders(IProcessContext context, List<IReadOnlyList<ProcessRef>> shards)
 {
-    private readonly ProcessRef?[] _leaders = new ProcessRef?[shards.Count];
-    private readonly int[] _candidateIndexes = new int[shards.Count];
+    private ProcessRef?[] _leaders = new ProcessRef?[shards.Count];
+    private int[] _candidateIndexes = new int[shards.Count];
 
     private readonly HashSet<ProcessRef> _silentReplicas = [];
 
@@ -17,6 +17,14 @@ internal sealed class ShardLeaders(IProcessContext context, IReadOnlyList<IReadO
     public bool ChecksHealth { get; init; }
 
     public IReadOnlyList<ProcessRef> ReplicasOf(int shard) => shards[shard];
+
+    /// <summary>Starts tracking the shards that resharding has added.</summary>
+    public void AddNewShards(IReadOnlyList<IReadOnlyList<ProcessRef>> all)
+    {
+        shards.AddRange(all.Skip(shards.Count));
+        Array.Resize(ref _leaders, shards.Count);
+        Array.Resize(ref _candidateIndexes, shards.Count);
+    }
 
     /// <summary>Returns whether a replica has left a request unanswered and is still down or cut off.</summary>
     public bool IsAvoided(ProcessRef replica) => _silentReplicas.Contains(replica) && !IsReachable(replica);
@@ -98,7 +106,7 @@ internal sealed class ShardLeaders(IProcessContext context, IReadOnlyList<IReadO
     public void UpdateLeader(ProcessRef source, ShardReply reply)
     {
         _silentReplicas.Remove(source);
-        if (reply is ShardReply.Declined or ShardReply.Executed { Snapshot: not null })
+        if (reply is ShardReply.Declined or ShardReply.Moved or ShardReply.Executed { Snapshot: not null })
         {
             return;
         }

@@ -21,12 +21,19 @@ internal sealed class StepDispatch(
     bool isParallel
 )
 {
+    /// <summary>The coordinator's copy of the shard map, which may be stale.</summary>
+    public Sharding.ShardMap Map { get; set; } = layout.InitialMap;
+
+    /// <summary>The requests per partition, or null if the database never reshards.</summary>
+    public Sharding.ServerLoad? Load { get; } = layout.Resharder is null ? null : new();
+
     /// <summary>Starts a step, together with the following steps that can run in parallel with it.</summary>
     /// <param name="session">The transaction.</param>
     /// <param name="next">The step's index in the client's request.</param>
     public void Begin(Session session, int next)
     {
         IReadOnlyList<TransactionStep> steps = session.Request.Steps;
+        session.Map = Map;
         if (IsRange(steps[next]))
         {
             ReadRange(session, steps[next]);
@@ -45,12 +52,55 @@ internal sealed class StepDispatch(
         for (int batchIndex = 0; batchIndex < session.BatchResults.Length; batchIndex++)
         {
             TransactionStep step = steps[next + batchIndex];
-            ParticipantState part = session.GetParticipant(layout.ShardOf(step.Key));
-            part.HasWrites |= step.Function != TransactionFunction.Read;
+
             layout.Queries?.IndexWrites.Add(Records.IsTerm(step.Key) ? 1 : 0);
-            part.QueuedSteps.Enqueue((batchIndex, step));
+            Route(session, batchIndex, step);
         }
 
+        foreach (ParticipantState part in session.Participants)
+        {
+            TrySendNext(session, part);
+        }
+    }
+
+    /// <summary>Takes back a step that a fence has rejected, and the steps that were queued behind it.</summary>
+    public static void Hold(Session session, ParticipantState part, ShardReply.Moved moved)
+    {
+        if (
+            session.Phase != SessionPhase.Executing
+            || part.PendingRequest is not ShardRequest.Execute asked
+            || (asked.Index, asked.Route) != (moved.Index, moved.Route)
+        )
+        {
+            return;
+        }
+
+        session.HeldSteps =
+        [
+            .. session.HeldSteps ?? [],
+            (asked.Index - session.Results.Count, asked.Step),
+            .. part.QueuedSteps,
+        ];
+        part.QueuedSteps.Clear();
+        part.PendingRequest = null;
+        if (part is { StepCount: 0, Snapshot: null })
+        {
+            session.Remove(part);
+        }
+    }
+
+    /// <summary>Routes the held steps with the current map. A range read starts over.</summary>
+    public void Resume(Session session)
+    {
+        List<(int Turn, TransactionStep Step)> held = session.HeldSteps!;
+        (session.HeldSteps, session.Map) = (null, Map);
+        if (IsRange(held[0].Step))
+        {
+            ReadRange(session, held[0].Step);
+            return;
+        }
+
+        held.ForEach(one => Route(session, one.Turn, one.Step));
         foreach (ParticipantState part in session.Participants)
         {
             TrySendNext(session, part);
@@ -69,6 +119,7 @@ internal sealed class StepDispatch(
             session.Phase != SessionPhase.Executing
             || part.PendingRequest is not ShardRequest.Execute asked
             || asked.Index != executed.Index
+            || (!asked.IsRefresh && asked.Route != executed.Route)
             || (asked.IsRefresh && executed.ReadTimestamp < asked.Start.Snapshot)
             || (part.Leader is not null && !ReferenceEquals(part.Leader, source))
         )
@@ -99,7 +150,12 @@ internal sealed class StepDispatch(
             session.Start = session.Start with { Snapshot = executed.ReadTimestamp };
         }
 
-        if (TrySendNext(session, part) || !session.HasAllReplies || TryRefresh(session, asked))
+        if (
+            TrySendNext(session, part)
+            || !session.HasAllReplies
+            || session.HeldSteps is not null
+            || TryRefresh(session, asked)
+        )
         {
             return false;
         }
@@ -116,9 +172,26 @@ internal sealed class StepDispatch(
 
     private static bool IsRange(TransactionStep step) => step.Function == TransactionFunction.ReadRange;
 
-    private static Value MergeRanges(Session session)
+    private void Route(Session session, int batchIndex, TransactionStep step)
     {
-        IEnumerable<Value> found = session.Participants.SelectMany(part => part.Result.AsList ?? []);
+        int partition = Map.PartitionOf(step.Key);
+        Load?.RecordRequest(partition, Map.Ranges is null || Records.IsTerm(step.Key) ? null : step.Key);
+        ParticipantState part = session.GetParticipant(layout.IndexOf(Map.OwnerOf(partition)));
+        part.HasWrites |= step.Function != TransactionFunction.Read;
+        part.QueuedSteps.Enqueue((batchIndex, step));
+    }
+
+    /// <summary>Returns a shard's rows, without those that it has only because of a move.</summary>
+    private IEnumerable<Value> OwnedRows(Session session, ParticipantState part) =>
+        (part.Result.AsList ?? []).Where(row =>
+            layout.IndexOf(session.Map.OwnerOf(row.Items[0].AsText!)) == part.Shard
+        );
+
+    private Value MergeRanges(Session session)
+    {
+        IEnumerable<Value> found = session.Participants.SelectMany(part =>
+            layout.Resharder is null ? part.Result.AsList ?? [] : OwnedRows(session, part)
+        );
         return Value.Of([.. found.OrderBy(pair => pair.AsList![0].AsText, StringComparer.Ordinal)]);
     }
 
@@ -130,10 +203,10 @@ internal sealed class StepDispatch(
             part.Result = Value.Nil;
         }
 
-        foreach (int shard in layout.ShardsOf(step.Key, step.Argument.AsText!))
+        foreach (int shard in layout.ShardsOf(Map, step.Key, step.Argument.AsText!))
         {
             layout.Queries?.ShardRequests.Add();
-            SendStep(session, session.GetParticipant(shard), step, batchIndex: 0);
+            SendStep(session, session.GetParticipant(layout.IndexOf(shard)), step, batchIndex: 0);
         }
     }
 
@@ -182,7 +255,13 @@ internal sealed class StepDispatch(
             session.Results.Count + batchIndex,
             part.StepCount,
             step
-        );
+        )
+        {
+            IsOpening = session.Results.Count == 0 && part.StepCount == 0,
+        };
+        int shard = layout.NumberOf(part.Shard);
+        layout.CountRequest(shard);
+        request = session.Map.StampFor(shard) is { } stamp ? request with { Route = stamp } : request;
         if (request.IsReplicaRead)
         {
             replicaReads.Begin(session, part, request);

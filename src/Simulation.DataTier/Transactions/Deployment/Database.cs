@@ -110,8 +110,6 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
     public override IReadOnlyList<Func<ComponentNumbers, ComponentTable?>> Tables =>
         [ShardReport.CreateTable];
 
-    internal override IReadOnlyList<GapCondition> Gaps => [PreloadGap.Condition];
-
     internal override string ProtocolKey => "replication.protocol";
 
     public override ClientLanguage ExposedApi(DatabaseOptions options) =>
@@ -153,7 +151,7 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
     {
         var plan = DatabasePlan.Resolve(options);
         IEnumerable<string> absent = plan.Store.AbsentNames.Concat(
-            options.Isolation is null ? EventsOfTransactions : []
+            options.Isolation is null ? EventsOfTransactions : [RaftStore.LeadershipTransferred]
         );
 
         // Only shards that can migrate have a replicated map. Transactional shards report no transfers.
@@ -162,14 +160,29 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
             :
             [
                 .. absent,
-                .. EventsOfShardMap,
+                .. EventsOfShardMap.Except(OneGroupDatabase.EventsOf(options), StringComparer.Ordinal),
                 MapReplica.KeeperRole,
-                .. options.Isolation is null ? [] : (string[])[RaftStore.LeadershipTransferred],
             ];
     }
 
     internal override StoreAbilities? Abilities(DatabaseOptions options) =>
-        DatabasePlan.Resolve(options).Abilities;
+        DatabasePlan.Resolve(options).Abilities
+        | (OneGroupDatabase.IsRing(options) ? StoreAbilities.Resharding : StoreAbilities.None);
+
+    internal override ShardRoster? Shards(DatabaseOptions options, IReadOnlyList<NodeSite> nodes) =>
+        OneGroupDatabase.IsRing(options)
+            ? RingPlan.RosterOf(DatabasePlan.Resolve(options).Store.Settings, OwnNodes(options, nodes))
+        : DatabasePlan.Resolve(options).Abilities.HasFlag(StoreAbilities.Resharding)
+            ? DatabaseResharding.RosterOf(options, OwnNodes(options, nodes).Length)
+        : null;
+
+    internal override FaultShortfall? ReshardingRefusal(DatabaseOptions options)
+    {
+        var plan = DatabasePlan.Resolve(options);
+        return OneGroupDatabase.IsRing(options)
+            ? null
+            : DatabaseResharding.FindRefusal(options, plan.Shape, plan.Store);
+    }
 
     internal override IEnumerable<IgnoredOption> IgnoredOptions(DatabaseOptions options) =>
         IgnoredDatabaseOptions.Of(options);
@@ -278,16 +291,26 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
                     ? new QueryMetrics(deployment.World.Metrics, deployment.Name)
                     : null,
         };
+        if (DatabaseResharding.PlanOf(deployment, options) is { } resharding)
+        {
+            layout.Resharder = new(deployment, layout, resharding, layout.InitialMap)
+            {
+                Metrics = new(deployment.World.Metrics, deployment.Name),
+            };
+            layout.Resharder.Metrics.RegisterCounters(RoutingRule.Proxy, options.Partition.IsAutomatic);
+        }
+
         Component servers = plan.HasPrimaryTransactions
             ? PrimaryStandbyDatabase.Deploy(deployment, options, layout, nodes)
             : DeployOnRaft(deployment, options, layout, nodes);
+        layout.Resharder?.DeployMap(nodes, options.Replication.Factor ?? nodes.Length, plan.Store.Settings);
         Component database = servers with
         {
             ClientFactory = context => new DatabaseClient(servers.Replicas, context, options),
             AcceptsOnlyTransactions = true,
             AllowsLostUpdates = options.Level.AllowsLostUpdates,
             HasIndexRows = hasIndex,
-            ChangeLogs = [.. layout.Shards.Take(options.Shards)],
+            ChangeLogs = layout.DataShards,
         };
         return plan.HasFrontends ? KeyFrontend.Deploy(deployment.World, database, layout, options) : database;
     }
@@ -300,10 +323,18 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
     )
     {
         World world = deployment.World;
-        Node[][] replicaNodes = PlaceReplicas(nodes, options);
-        for (int shard = 0; shard < options.Shards; shard++)
+        var placement = new ShardPlacement(
+            nodes,
+            new() { Raft = options.Raft, Placement = options.Placement },
+            options.Replication.Factor ?? nodes.Length
+        );
+        Node[] spare = placement.ReserveNodes(deployment, layout.Resharder?.Plan.ProductRules);
+        IReadOnlyList<IReadOnlyList<Node>> replicaNodes = placement.PlaceShards(options.Shards);
+        layout.DeployNext = group =>
+            DeployShard(deployment, layout.ShardCount, group ?? placement.PlaceNext(), layout, options);
+        foreach (IReadOnlyList<Node> group in replicaNodes)
         {
-            DeployShard(deployment, shard, replicaNodes[shard], layout, options);
+            layout.DeployNext(group);
         }
 
         PlacedReplicas.Record(
@@ -315,13 +346,14 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
         CoordinatorProcess.Deploy(
             world,
             layout.Plan.HasFrontends ? deployment.Name + ".transactions" : deployment.Name,
-            nodes,
+            [.. nodes, .. spare],
             layout,
             options
         );
 
         deployment.Truth.ShardOf = key => $"shard {layout.ShardOf(key)} of {deployment.Name}";
-        deployment.Truth.HomesOf = key => [.. replicaNodes[layout.ShardOf(key)].Select(node => node.Index)];
+        deployment.Truth.HomesOf = key =>
+            [.. layout.ReplicasOf(layout.ShardOf(key)).Select(replica => replica.Node.Index)];
         return new Component(deployment.Name, Describe(nodes, options), layout.Coordinators, deployment.Truth)
         {
             BuffersWrites = options.IsSpanner,
@@ -329,17 +361,6 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
             IsSharded = layout.Shards.Count > 1,
         };
     }
-
-    /// <summary>Returns the nodes of each shard's replicas.</summary>
-    private static Node[][] PlaceReplicas(Node[] nodes, DatabaseOptions options) =>
-        options.Raft.Layout is { } layout
-            ? [.. Enumerable.Range(0, options.Shards).Select(shard => layout.Place(nodes, shard))]
-            :
-            [
-                .. new ReplicaPlacement(nodes, options.Placement)
-                    .ChooseGroups(options.Shards, options.Replication.Factor ?? nodes.Length, [])
-                    .Select(group => group.Select(node => nodes[node]).ToArray()),
-            ];
 
     private static void DeployShard(
         ComponentDeployment deployment,
@@ -354,7 +375,10 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
             $"{deployment.Name}.{shard}",
             replicaNodes,
             deployment.Truth
-        );
+        )
+        {
+            Ownership = layout.Resharder?.OwnershipOf(shard),
+        };
         if (options.HasProcessingLimits)
         {
             layout.AddMetrics(new ShardMetrics(deployment.World.Metrics, deployment.Name, shard));

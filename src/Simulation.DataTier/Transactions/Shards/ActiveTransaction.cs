@@ -49,6 +49,14 @@ internal sealed class ActiveTransaction(TransactionStart start, ProcessRef coord
     /// <summary>The writes on this shard, one per key, in order of first write.</summary>
     public IReadOnlyList<KeyWrite> Writes => _writes;
 
+    /// <summary>
+    /// The keys of its steps, with null for a range. Null if unknown, or if the database never reshards.
+    /// </summary>
+    public List<string?>? UsedKeys { get; set; }
+
+    /// <summary>The epoch of the shard map that routed the first step.</summary>
+    public long FirstEpoch { get; set; }
+
     /// <summary>The keys locked in shared mode.</summary>
     public List<string> SharedKeys { get; } = [];
 

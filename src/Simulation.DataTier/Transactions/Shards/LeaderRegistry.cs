@@ -4,14 +4,13 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Transactions.Shards;
 
 /// <summary>What the shard leaders of a product exchange in the background. Those messages are not simulated.</summary>
-internal sealed class LeaderRegistry(int groupCount)
+internal sealed class LeaderRegistry
 {
-    private readonly (ProcessRef Address, int Incarnation, StepScheduler Steps)?[] _leaders = new (
-        ProcessRef,
+    private readonly SortedDictionary<
         int,
-        StepScheduler
-    )?[groupCount];
-    private readonly long[] _oldestSnapshots = [.. Enumerable.Repeat(long.MaxValue, groupCount)];
+        (ProcessRef Address, int Incarnation, StepScheduler Steps)
+    > _leaders = [];
+    private readonly List<long> _oldestSnapshots = [];
 
     /// <summary>
     /// A bound on the timestamps that are ahead of all clocks because a new leader skipped to the
@@ -26,7 +25,7 @@ internal sealed class LeaderRegistry(int groupCount)
         string name = $"leaders beside {first.Name}";
         if (first.World.Installed<LeaderRegistry>(name) is not { } leaders)
         {
-            first.World.Install(name, leaders = new LeaderRegistry(layout.Shards.Count));
+            first.World.Install(name, leaders = new LeaderRegistry());
         }
 
         return leaders;
@@ -45,6 +44,11 @@ internal sealed class LeaderRegistry(int groupCount)
     /// <summary>Records a shard's oldest open snapshot, and returns the oldest on any shard.</summary>
     public long ExchangeOldestSnapshot(int shard, long timestamp)
     {
+        while (_oldestSnapshots.Count <= shard)
+        {
+            _oldestSnapshots.Add(long.MaxValue);
+        }
+
         _oldestSnapshots[shard] = timestamp;
         return _oldestSnapshots.Min();
     }
@@ -76,7 +80,7 @@ internal sealed class LeaderRegistry(int groupCount)
 
     private IEnumerable<StepScheduler> ReachableFrom(ProcessRef self)
     {
-        foreach ((ProcessRef, int, StepScheduler)? leader in _leaders)
+        foreach ((ProcessRef, int, StepScheduler) leader in _leaders.Values)
         {
             if (
                 leader is ({ IsUp: true } address, var incarnation, var steps)

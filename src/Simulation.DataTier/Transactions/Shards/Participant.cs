@@ -23,6 +23,11 @@ internal sealed class Participant(ShardContext self, StepScheduler steps, PaxosC
         }
 
         ActiveTransaction? transaction = steps.Find(id);
+        if (TryEndAsRetry(source, id, transaction))
+        {
+            return;
+        }
+
         if (transaction is null || transaction.StepCount != request.StepCount)
         {
             // Log an abort, because another leader may have accepted the same request.
@@ -65,6 +70,11 @@ internal sealed class Participant(ShardContext self, StepScheduler steps, PaxosC
         }
 
         ActiveTransaction? transaction = steps.Find(id);
+        if (TryEndAsRetry(source, id, transaction))
+        {
+            return;
+        }
+
         if (transaction is null || transaction.StepCount != request.StepCount)
         {
             if (self.Options.UsesPaxosCommit)
@@ -223,6 +233,33 @@ internal sealed class Participant(ShardContext self, StepScheduler steps, PaxosC
 
     /// <summary>Discards the pending requests when the replica loses leadership.</summary>
     public void Clear() => _waiters.Clear();
+
+    /// <summary>Ends a transaction if a former owner of this shard's keys has committed its operation.</summary>
+    private bool TryEndAsRetry(ProcessRef source, TransactionId id, ActiveTransaction? transaction)
+    {
+        // Without atomic commit, the former owner's commit is only one part of its attempt.
+        bool isAtomic = self.Options.Commit != CommitProtocol.BestEffort;
+        if (
+            transaction is { Phase: not TransactionPhase.Open }
+            || State.FindMovedCommit(id.Operation) is not { } commit
+            || (!isAtomic && commit.Id == id)
+        )
+        {
+            return false;
+        }
+
+        steps.Release(id, isRollback: true);
+        if (isAtomic)
+        {
+            self.SendDecision(source, id, commit);
+        }
+        else
+        {
+            self.SendAborted(source, id, AbortReason.InDoubt, answersCommit: true);
+        }
+
+        return true;
+    }
 
     private static PreparedTransaction CreatePrepareRecord(ActiveTransaction transaction) =>
         new(

@@ -46,7 +46,7 @@ internal sealed class ProductSweep(ShardContext self, StepScheduler steps, Trans
     /// <summary>Checks a wait after twice the deadlock timeout, which is the default factor in Citus.</summary>
     private bool IsDeadlockVictim(ActiveTransaction transaction) =>
         rules.DetectsGlobalDeadlocks
-        && self.Options.Shards > 1
+        && self.Layout.ShardCount > 1
         && steps.IsWaiting(transaction)
         && self.HasPassed(transaction.LastActivityAt, self.Options.DeadlockTimeout * 2)
         && self.Leaders.IsDeadlockVictim(self.Context.Address, transaction);

@@ -25,7 +25,9 @@ internal sealed class ReplicaReader(
     /// <summary>Returns the snapshot for a read, or declines the read and returns null.</summary>
     public ReplicaSnapshot? Admit(ProcessRef source, ShardRequest.Execute read)
     {
-        SnapshotChoice choice = findSnapshot(source, read);
+        SnapshotChoice choice = self.State.Fences.LacksImport(read.Route)
+            ? default
+            : findSnapshot(source, read);
         if (choice.Snapshot is null)
         {
             self.Send(source, new ShardReply.Declined(read.Id, self.Shard, read.Index, choice.IsWrongRole));
@@ -37,7 +39,7 @@ internal sealed class ReplicaReader(
     /// <summary>Replies to a read that has passed the queue, during which the state may have changed.</summary>
     public void Execute(ProcessRef source, ShardRequest.Execute read)
     {
-        if (Admit(source, read) is not { } snapshot)
+        if (Admit(source, read) is not { } snapshot || !FenceGuard.Admit(self, source, read, null))
         {
             return;
         }
@@ -67,6 +69,7 @@ internal sealed class ReplicaReader(
             )
             {
                 Snapshot = snapshot,
+                Route = read.Route,
                 Source = version.Operation,
             }
         );
@@ -95,6 +98,7 @@ internal sealed class ReplicaReader(
             new ShardReply.Executed(read.Id, self.Shard, 0, read.Index, Value.Of([.. rows]))
             {
                 Snapshot = snapshot,
+                Route = read.Route,
             }
         );
     }

@@ -20,7 +20,7 @@ internal abstract record ShardCommand : ISized
         long Timestamp,
         IReadOnlyList<KeyWrite> Writes,
         IReadOnlyList<Value> Results
-    ) : ShardCommand
+    ) : ShardCommand, ICarriesOperations
     {
         /// <summary>
         /// The locks and writes to hold during commit wait, or null if the writes become visible immediately.
@@ -28,13 +28,18 @@ internal abstract record ShardCommand : ISized
         public PreparedTransaction? PrepareRecord { get; init; }
 
         public override long PayloadBytes => Payload.Mark + SizeOf(Writes);
+
+        void ICarriesOperations.Count(OperationCounter counter) => counter.AddWrites(Writes.Count);
     }
 
     /// <summary>Prepares a transaction.</summary>
     /// <param name="PrepareRecord">The prepare record.</param>
-    public sealed record Prepare(PreparedTransaction PrepareRecord) : ShardCommand
+    public sealed record Prepare(PreparedTransaction PrepareRecord) : ShardCommand, ICarriesOperations
     {
         public override long PayloadBytes => Payload.Mark + SizeOf(PrepareRecord.Writes);
+
+        void ICarriesOperations.Count(OperationCounter counter) =>
+            counter.AddWrites(PrepareRecord.Writes.Count + 1);
     }
 
     /// <summary>Votes to abort a transaction, unless the shard has already voted.</summary>
@@ -68,6 +73,9 @@ internal abstract record ShardCommand : ISized
     /// <summary>Guarantees that all later commit and prepare records have a higher timestamp.</summary>
     /// <param name="Time">The time on the leader's clock, which the timestamp may be ahead of.</param>
     public sealed record Close(long Timestamp, SimTime Time) : ShardCommand;
+
+    /// <summary>A step of resharding.</summary>
+    public sealed record Move(MoveStep Step) : ShardCommand;
 
     private static long SizeOf(IReadOnlyList<KeyWrite> writes) =>
         Payload.Sum(writes, write => Payload.Of(write.Key, write.Value));
@@ -108,6 +116,9 @@ internal sealed record Decision(
     IReadOnlyList<Value> Results
 );
 
+/// <summary>The commits by operation that a shard knew when it gave up keys in an epoch.</summary>
+internal sealed record MovedCommits(int Shard, long Epoch, IReadOnlyDictionary<int, Decision> ByOperation);
+
 /// <summary>An immutable snapshot of a shard's replicated state.</summary>
 /// <param name="Keys">All keys with their versions, in order.</param>
 /// <param name="Decisions">The transaction outcomes, oldest first.</param>
@@ -127,6 +138,10 @@ internal sealed record ShardSnapshot(
 
     /// <summary>The Paxos Commit votes on transactions that are no longer prepared, oldest first.</summary>
     public ReadOnlyMemory<CastVote> Votes { get; init; }
+
+    internal ShardFences Fences { get; init; } = ShardFences.None;
+
+    internal IReadOnlyList<MovedCommits> MovedCommits { get; init; } = [];
 
     /// <inheritdoc/>
     public long PayloadBytes

@@ -61,6 +61,12 @@ internal sealed class ShardEngine
     /// <summary>Called periodically while this replica leads.</summary>
     public Action? OnSweep { get; init; }
 
+    /// <summary>The replica's part in resharding, or null before its first step.</summary>
+    public MoveEndpoint? Moves { get; set; }
+
+    /// <inheritdoc cref="FenceGuard.Export"/>
+    public MovedRows? Export(MoveStep step) => FenceGuard.Export(_context, _scheduler, step);
+
     /// <summary>Describes the open and blocked transactions.</summary>
     public string Describe() =>
         $"open {_scheduler.ActiveTransactions.Count} waiting {_scheduler.WaitingCount}";
@@ -140,13 +146,14 @@ internal sealed class ShardEngine
             case ShardCommand.Refuse refuse:
                 _voting.OnVoted(refuse.Id);
                 break;
-            case ShardCommand.RaiseCeiling or ShardCommand.Close:
+            case ShardCommand.RaiseCeiling or ShardCommand.Close or ShardCommand.Move:
                 break;
             default:
                 throw new InvariantViolation("unhandled command");
         }
 
         _scheduler.RetryWaiting();
+        Moves?.TryReply();
     }
 
     private void Dispatch(ProcessRef source, ShardRequest request)
@@ -160,6 +167,10 @@ internal sealed class ShardEngine
                 _participant.CommitAlone(source, commit);
                 break;
             case ShardRequest.Prepare prepare:
+                (_context.Context.Address.Cpu as ReplicaCpu)?.Store.Assume(
+                    "prepare-cpu",
+                    "A prepare record of a transaction costs as much CPU as one write. This was not measured."
+                );
                 _participant.Prepare(source, prepare);
                 break;
             case ShardRequest.Decide decide:
@@ -207,11 +218,13 @@ internal sealed class ShardEngine
     /// <summary>Aborts a transaction whose step was rejected by a full queue.</summary>
     private void Refuse(ProcessRef source, TransactionId id)
     {
-        if (_scheduler.Find(id) is { } open)
+        // A step of a transaction that is already committing is a duplicate, and must not release its locks.
+        ActiveTransaction? transaction = _scheduler.Find(id);
+        if (transaction is { Phase: TransactionPhase.Open })
         {
-            _scheduler.Abort(open, AbortReason.Overloaded);
+            _scheduler.Abort(transaction, AbortReason.Overloaded);
         }
-        else
+        else if (transaction is null)
         {
             _context.SendAborted(source, id, AbortReason.Overloaded);
         }
@@ -226,6 +239,7 @@ internal sealed class ShardEngine
             _expiryJob.Poll();
             _productSweep?.Run();
             OnSweep?.Invoke();
+            Moves?.TryReply();
             _sweepTimer.Set(SweepInterval);
         }
     }

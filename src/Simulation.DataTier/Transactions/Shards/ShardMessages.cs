@@ -1,4 +1,5 @@
 using Simulation.Components.Calls;
+using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
@@ -22,6 +23,12 @@ internal abstract record ShardRequest(TransactionId Id) : ICallMessage
 
         /// <summary>Whether the shard only moves the transaction's snapshot, because another shard has.</summary>
         public bool IsRefresh { get; init; }
+
+        /// <summary>The shard map that routed the step, or null for the initial one.</summary>
+        internal MapStamp? Route { get; init; }
+
+        /// <summary>Whether the transaction had received no result when it sent this shard its first step.</summary>
+        internal bool IsOpening { get; init; }
 
         /// <summary>The snapshot of a replica read, or null if the receiver chooses it.</summary>
         public ReplicaSnapshot? Snapshot { get; init; }
@@ -55,10 +62,13 @@ internal abstract record ShardRequest(TransactionId Id) : ICallMessage
         int HomeShard,
         IReadOnlyList<int> Voters,
         IReadOnlyList<Value> Results
-    ) : ShardRequest(Id), ISized
+    ) : ShardRequest(Id), ISized, ICarriesOperations
     {
         /// <inheritdoc/>
         public long PayloadBytes => (Payload.Number * Voters.Count) + Payload.Sum(Results, Payload.OfName);
+
+        void ICarriesOperations.Count(OperationCounter counter) =>
+            counter.SetExecuted(isWrite: true, CpuPriority.Replication);
     }
 
     /// <summary>Requests a shard's vote. A shard that has not voted yet irrevocably votes to abort.</summary>
@@ -119,6 +129,9 @@ internal abstract record ShardReply(TransactionId Id, int Shard, long Clock) : I
         /// <summary>The transaction's snapshot if the shard can move it, and otherwise 0.</summary>
         public long ReadTimestamp { get; init; }
 
+        /// <summary>The stamp of the step, which distinguishes the results of a repeated range read.</summary>
+        internal MapStamp? Route { get; init; }
+
         /// <summary>The snapshot that a replica read used, or null if the leader executed the step.</summary>
         public ReplicaSnapshot? Snapshot { get; init; }
 
@@ -129,6 +142,10 @@ internal abstract record ShardReply(TransactionId Id, int Shard, long Clock) : I
     /// <summary>Reports that this replica cannot serve a replica read.</summary>
     /// <param name="IsWrongRole">Whether the cause is the replica's role, as opposed to its data.</param>
     public sealed record Declined(TransactionId Id, int Shard, int Index, bool IsWrongRole)
+        : ShardReply(Id, Shard, 0);
+
+    /// <summary>Reports that a fence has rejected a step, which must be routed again with a newer map.</summary>
+    public sealed record Moved(TransactionId Id, int Shard, int Index, MapStamp? Route)
         : ShardReply(Id, Shard, 0);
 
     /// <summary>Reports that the shard has aborted the transaction.</summary>

@@ -10,7 +10,7 @@ using Simulation.Kernel.Nodes;
 namespace Simulation.Components.Transactions.Shards;
 
 /// <summary>One Raft replica of a transactional shard. A leader change aborts all open transactions.</summary>
-internal sealed class ShardReplica : ReplicatedProcess
+internal sealed class ShardReplica : ReplicatedProcess, IExecutesOperations
 {
     private readonly int _shard;
     private readonly DatabaseLayout _layout;
@@ -118,6 +118,15 @@ internal sealed class ShardReplica : ReplicatedProcess
             case ShardReply:
                 // Ignore other replies from shards. An unanswered request is resent by the sweep.
                 break;
+            case MoveMessage move:
+                _engine.Moves ??= new(
+                    this,
+                    () => IsLeading && !IsTransferring ? Term : null,
+                    step => Propose(new ShardCommand.Move(step)),
+                    _engine.Export
+                );
+                _engine.Moves.Handle(source, move);
+                break;
             case ChangesRequest changes:
                 Send(source, IsWitness ? changes.Decline() : State.Changes!.Read(changes, State));
                 break;
@@ -139,5 +148,10 @@ internal sealed class ShardReplica : ReplicatedProcess
         var own = (ShardCommand)command;
         State.Apply(own, _shard);
         _engine.OnApplied(own);
+        if (own is ShardCommand.Move move)
+        {
+            _groundTruth.RecordMoved(State);
+            _engine.Moves?.OnDurable(move.Step);
+        }
     }
 }

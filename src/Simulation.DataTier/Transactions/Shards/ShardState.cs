@@ -26,6 +26,9 @@ internal sealed class ShardState : IChangeSource
     private readonly Queue<Decision> _decisionOrder = new();
     private readonly List<PreparedTransaction> _preparedTransactions = [];
 
+    /// <summary>The latest commits of each former owner of this shard's keys.</summary>
+    private IReadOnlyList<MovedCommits> _movedCommits = [];
+
     /// <summary>The committed values.</summary>
     public VersionedKeys Keys { get; init; } = new();
 
@@ -66,6 +69,12 @@ internal sealed class ShardState : IChangeSource
 
     /// <inheritdoc/>
     public ChangeLog? Changes { get; init; }
+
+    /// <inheritdoc/>
+    public ShardFences Fences { get; private set; } = ShardFences.None;
+
+    /// <summary>The keys whose rows the last step of resharding has replaced.</summary>
+    public IReadOnlyList<string> LastMovedKeys { get; private set; } = [];
 
     /// <summary>Called for each write that becomes visible.</summary>
     public Action<string, KeyVersion>? OnVisible { get; set; }
@@ -151,6 +160,9 @@ internal sealed class ShardState : IChangeSource
             case ShardCommand.RaiseCeiling raise:
                 MaxSnapshotTimestamp = Math.Max(MaxSnapshotTimestamp, raise.Timestamp);
                 break;
+            case ShardCommand.Move move:
+                Apply(move.Step);
+                break;
             case ShardCommand.Close close:
                 Closed = close;
                 MaxSnapshotTimestamp = Math.Max(MaxSnapshotTimestamp, close.Timestamp);
@@ -172,6 +184,8 @@ internal sealed class ShardState : IChangeSource
         {
             Changes = Changes?.ToImage() ?? default,
             Votes = Votes?.ToArray(),
+            Fences = Fences,
+            MovedCommits = _movedCommits,
         };
 
     /// <summary>Replaces the whole state.</summary>
@@ -179,6 +193,8 @@ internal sealed class ShardState : IChangeSource
     public void Restore(ISized? state)
     {
         Closed = null;
+        Fences = (state as ShardSnapshot)?.Fences ?? ShardFences.None;
+        _movedCommits = (state as ShardSnapshot)?.MovedCommits ?? [];
         _decisions.Clear();
         _commitsByOperation.Clear();
         _decisionOrder.Clear();
@@ -202,6 +218,66 @@ internal sealed class ShardState : IChangeSource
 
         _preparedTransactions.AddRange(shard.Prepared.Span);
         (MaxSnapshotTimestamp, LastTimestamp) = (shard.Ceiling, shard.LastTimestamp);
+    }
+
+    /// <summary>Returns an operation's commit on a former owner of this shard's keys, or null.</summary>
+    public Decision? FindMovedCommit(int operation)
+    {
+        Decision? commit = null;
+        for (int index = 0; commit is null && index < _movedCommits.Count; index++)
+        {
+            commit = _movedCommits[index].ByOperation.GetValueOrDefault(operation);
+        }
+
+        return commit;
+    }
+
+    /// <summary>Returns a step's version chains, the commits that identify retries, and the leader's clock.</summary>
+    public MovedRows Export(MoveStep step, int self, long clock)
+    {
+        VersionedKey[] rows = Keys.ToArray(step.Keys);
+        return new(
+            [
+                .. from row in rows
+                let last = row.Versions.Span[^1]
+                select (row.Key, last.Operation, Payload.Of(row.Key, last.Value)),
+            ],
+            new ShardSnapshot(rows, default, default, 0, clock)
+        )
+        {
+            Sessions =
+                step.Action == MoveAction.Fence
+                    ? _movedCommits
+                        .Append(new(self, step.Epoch, _commitsByOperation.ToDictionary()))
+                        .ToArray()
+                    : null,
+            Changes = Changes?.Tail,
+        };
+    }
+
+    private void Apply(MoveStep step)
+    {
+        LastMovedKeys = [];
+        if (!Fences.IsNew(step))
+        {
+            return;
+        }
+
+        var moved = (ShardSnapshot?)step.Rows?.State;
+        Fences = Fences.After(step);
+        Changes?.Apply(step);
+        LastMovedKeys = step.ReplacesRows ? Keys.Replace(step.Keys, moved?.Keys.ToArray() ?? []) : [];
+        LastTimestamp = Math.Max(LastTimestamp, moved?.LastTimestamp ?? 0);
+        if (step.Rows?.Sessions is MovedCommits[] commits)
+        {
+            _movedCommits =
+            [
+                .. commits
+                    .Concat(_movedCommits)
+                    .OrderByDescending(one => one.Epoch)
+                    .DistinctBy(one => one.Shard),
+            ];
+        }
     }
 
     private void StoreDecision(Decision decision)

@@ -37,6 +37,15 @@ internal sealed class ShardTruth(StoreDeployment deployment, Node node)
         }
     }
 
+    /// <summary>Records the rows that a step of resharding has replaced.</summary>
+    public void RecordMoved(ShardState state)
+    {
+        foreach (string key in state.LastMovedKeys.Where(key => !Records.IsTerm(key)))
+        {
+            _visibleWrites.Show(key, state.Keys.LatestVersion(key).Operation, isAcceptance: false);
+        }
+    }
+
     /// <summary>Records which version a step read.</summary>
     /// <param name="step">The step's index in the transaction.</param>
     /// <param name="source">The operation that wrote the version.</param>

@@ -1,5 +1,6 @@
 using Simulation.Components.Sharding;
 using Simulation.Components.StorageEngines;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
@@ -13,6 +14,8 @@ internal sealed class StepQueue
     private readonly Action<ProcessRef, TransactionId> _onRejected;
     private readonly HashSet<(TransactionId Id, int Index)> _queuedSteps = [];
     private readonly ShardStation<QueuedStep>? _station;
+    private readonly ReplicaCpu? _cpu;
+    private readonly Queue<(QueuedStep Step, bool IsRefused)> _leftCpu = new();
 
     /// <summary>Creates an empty queue.</summary>
     /// <param name="self">The replica's context.</param>
@@ -29,6 +32,7 @@ internal sealed class StepQueue
         _context = self;
         _onProcessed = onProcessed;
         _onRejected = onRejected;
+        _cpu = self.Context.Address.Cpu as ReplicaCpu;
         ProcessingLimits plan = self.Options.Limits;
         if (!plan.IsUnlimited && self.Shard != self.Layout.DecisionShard)
         {
@@ -45,10 +49,17 @@ internal sealed class StepQueue
         }
     }
 
+    private ShardMetrics Metrics =>
+        field ??= _cpu is null
+            ? _context.Layout.MetricsOf(_context.Shard)
+            : new ShardMetrics(_context.Context.World.Metrics, _cpu.Store.Component, _context.Shard);
+
+    private ProcessTimer CpuTimer => field ??= _context.Context.CreateTimer("executed", ContinueAfterCpu);
+
     /// <summary>Enqueues a step, unless it is a retry of one that is already queued.</summary>
     public void Enqueue(ProcessRef source, ShardRequest.Execute request)
     {
-        if (_station is null)
+        if (_station is null && _cpu is null)
         {
             _onProcessed(source, request);
             return;
@@ -59,30 +70,86 @@ internal sealed class StepQueue
             return;
         }
 
-        QueuedStep? rejected = _station.Enqueue(
-            new QueuedStep(source, request, _context.Context.World.Loop.Now)
-        );
+        var step = new QueuedStep(source, request, _context.Context.World.Loop.Now);
+        if (_station is null)
+        {
+            Execute(step);
+            return;
+        }
+
+        QueuedStep? rejected = _station.Enqueue(step);
         request.Start.Waits.BeginQueue(_context.Context.Address, _station.Backlog);
         if (rejected is { } refused)
         {
-            _queuedSteps.Remove((refused.Request.Id, refused.Request.Index));
-            _context.Layout.MetricsOf(_context.Shard).Rejected.Add();
-            _onRejected(refused.Source, refused.Request.Id);
+            Reject(refused);
         }
     }
 
     private void End(ProcessTimer timer)
     {
-        if (!_station!.TryEnd(timer, out QueuedStep done))
+        if (_station!.TryEnd(timer, out QueuedStep done))
         {
+            Execute(done);
+        }
+    }
+
+    /// <summary>Spends a step's CPU time. Open transactions go first, because they hold locks.</summary>
+    private void Execute(QueuedStep step)
+    {
+        if (_cpu is null)
+        {
+            Complete(step);
             return;
         }
 
+        var demand = new CpuDemand(
+            step.Request.Step.IsWrite ? _cpu.Store.Plan.Write : _cpu.Store.Plan.Read,
+            step.Request.IsOpening ? CpuPriority.Request : CpuPriority.Admitted,
+            MayRefuse: true
+        );
+        _cpu.Unmodelled.OnOperation(step.Arrived, step.Request.Step.Key, step.Request.Step.IsWrite);
+        _cpu.SubmitRequest(new StepJob(this, step, demand), step.Request.Start.Waits);
+    }
+
+    private void ContinueAfterCpu()
+    {
+        while (_leftCpu.TryDequeue(out (QueuedStep Step, bool IsRefused) next))
+        {
+            if (next.IsRefused)
+            {
+                _cpu!.Store.OnRefused();
+                Reject(next.Step);
+            }
+            else
+            {
+                Complete(next.Step);
+            }
+        }
+    }
+
+    private void Reject(QueuedStep refused)
+    {
+        _queuedSteps.Remove((refused.Request.Id, refused.Request.Index));
+        Metrics.Rejected.Add();
+        _onRejected(refused.Source, refused.Request.Id);
+    }
+
+    private void Complete(QueuedStep done)
+    {
         _queuedSteps.Remove((done.Request.Id, done.Request.Index));
-        ShardMetrics metrics = _context.Layout.MetricsOf(_context.Shard);
-        metrics.Latency.Record(_context.Context.World.Loop.Now - done.Arrived);
-        (done.Request.Step.IsWrite ? metrics.Writes : metrics.Reads).Add();
+        Metrics.Latency.Record(_context.Context.World.Loop.Now - done.Arrived);
+        (done.Request.Step.IsWrite ? Metrics.Writes : Metrics.Reads).Add();
         _onProcessed(done.Source, done.Request);
+    }
+
+    private sealed class StepJob(StepQueue queue, QueuedStep step, CpuDemand demand)
+        : CpuJob(queue._cpu!, demand)
+    {
+        public override void OnEnded(bool isRefused)
+        {
+            queue._leftCpu.Enqueue((step, isRefused));
+            queue.CpuTimer.Set(SimDuration.Zero);
+        }
     }
 
     private readonly record struct QueuedStep(

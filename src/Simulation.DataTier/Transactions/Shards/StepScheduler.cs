@@ -112,6 +112,8 @@ internal sealed class StepScheduler
         if (
             transaction?.LastReply is { } last
             && last.Index >= request.Index
+            // A step that was routed again can follow one with a higher index.
+            && (request.IsRefresh || request.Route is null || request.PriorStepCount < transaction.StepCount)
             && !(request.IsRefresh && last.ReadTimestamp < start.Snapshot)
         )
         {
@@ -122,6 +124,11 @@ internal sealed class StepScheduler
         if ((transaction?.StepCount ?? 0) != request.PriorStepCount)
         {
             _context.SendAborted(source, start.Id, AbortReason.LeaderChanged);
+            return;
+        }
+
+        if (!FenceGuard.Admit(_context, source, request, transaction))
+        {
             return;
         }
 
@@ -306,6 +313,15 @@ internal sealed class StepScheduler
     private bool TryStep(in WaitingStep step, bool isFirstTime)
     {
         ActiveTransaction transaction = step.Transaction;
+        if (
+            !isFirstTime
+            && transaction.Start.IsReadOnly
+            && !FenceGuard.Admit(_context, transaction.Coordinator, step.Request, null)
+        )
+        {
+            return false;
+        }
+
         ActiveTransaction? awaited = transaction.WaitsFor is [var holder, ..] ? holder : null;
         switch (Attempt(transaction, step.Request, isFirstTime))
         {
@@ -347,6 +363,11 @@ internal sealed class StepScheduler
 
     private StepOutcome Attempt(ActiveTransaction transaction, ShardRequest.Execute request, bool isFirstTime)
     {
+        if (isFirstTime && !FenceGuard.TryUse(_context, transaction, request))
+        {
+            return new StepOutcome.Fails(ShardFences.Moved);
+        }
+
         bool readsSnapshot = transaction.Start.IsReadOnly || _isolation.Reads == ReadRule.Snapshot;
         if (readsSnapshot && !_snapshotCeiling.Covers(transaction.SnapshotTimestamp))
         {
@@ -395,6 +416,7 @@ internal sealed class StepScheduler
         )
         {
             Source = done.Source,
+            Route = step.Request.Route,
             ReadTimestamp = transaction.Uncertainty is null ? 0 : transaction.SnapshotTimestamp,
         };
         _context.Send(transaction.Coordinator, transaction.LastReply);

@@ -105,10 +105,10 @@ internal sealed class VersionedKeys
         }
     }
 
-    /// <summary>Returns a snapshot of all versions, in key order.</summary>
-    public VersionedKey[] ToArray() =>
+    /// <summary>Returns a snapshot of the versions of some or all keys, in key order.</summary>
+    public VersionedKey[] ToArray(Func<string, bool>? keys = null) =>
         [
-            .. _sortedKeys.Select(key => new VersionedKey(
+            .. (keys is null ? _sortedKeys : _sortedKeys.Where(keys)).Select(key => new VersionedKey(
                 key,
                 _versionChains[key].Versions.ToArray(),
                 _versionChains[key].IsTrimmed
@@ -124,14 +124,35 @@ internal sealed class VersionedKeys
         RetentionHorizon = 0;
         foreach (VersionedKey key in keys)
         {
-            var chain = new Chain { IsTrimmed = key.IsTrimmed };
-            chain.Versions.AddRange(key.Versions.Span);
-            _versionChains.Add(key.Key, chain);
-            _sortedKeys.Add(key.Key);
-            RetentionHorizon = key.IsTrimmed
-                ? Math.Max(RetentionHorizon, chain.Versions[0].Timestamp)
-                : RetentionHorizon;
+            AddChain(key);
         }
+    }
+
+    /// <summary>Replaces all versions of some keys, and returns the keys that had or now have any.</summary>
+    public IReadOnlyList<string> Replace(Func<string, bool> keys, VersionedKey[] rows)
+    {
+        List<string> affected = [.. _sortedKeys.Where(keys)];
+        affected.ForEach(key => _versionChains.Remove(key));
+        _sortedKeys.RemoveAll(key => affected.Count > 0 && !_versionChains.ContainsKey(key));
+        foreach (VersionedKey row in rows.Where(row => keys(row.Key)))
+        {
+            AddChain(row);
+            affected.Add(row.Key);
+        }
+
+        affected.ForEach(key => _index?.Add(key, LatestVersion(key)));
+        return affected;
+    }
+
+    private void AddChain(VersionedKey key)
+    {
+        var chain = new Chain { IsTrimmed = key.IsTrimmed };
+        chain.Versions.AddRange(key.Versions.Span);
+        _versionChains.Add(key.Key, chain);
+        _sortedKeys.Insert(~_sortedKeys.BinarySearch(key.Key, StringComparer.Ordinal), key.Key);
+        RetentionHorizon = key.IsTrimmed
+            ? Math.Max(RetentionHorizon, chain.Versions[0].Timestamp)
+            : RetentionHorizon;
     }
 
     private static KeyVersion EmptyVersion => new(0, Value.Nil, Applied.Nothing);

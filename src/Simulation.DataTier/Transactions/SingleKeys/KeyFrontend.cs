@@ -44,7 +44,7 @@ internal sealed class KeyFrontend(DatabaseLayout layout, DatabaseOptions options
         return database with
         {
             Replicas = frontends,
-            Holders = frontends,
+
             AcceptsOnlyTransactions = false,
             AllowsLostUpdates = false,
             // A frontend recognizes retries, which no product does.
@@ -126,7 +126,9 @@ internal sealed class KeyFrontend(DatabaseLayout layout, DatabaseOptions options
         _pendingOperations.Add(request.Operation, open);
         if (open.Transaction.Steps is [{ Function: TransactionFunction.ReadRange } range])
         {
-            metrics.ShardRequests.Add(layout.ShardsOf(range.Key, range.Argument.AsText!).Count);
+            metrics.ShardRequests.Add(
+                layout.ShardsOf(layout.CurrentMap, range.Key, range.Argument.AsText!).Count
+            );
         }
 
         SendSteps(open, coordinator: null);

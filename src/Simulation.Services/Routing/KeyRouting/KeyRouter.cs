@@ -1,6 +1,7 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Metrics;
+using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Routing.KeyRouting;
 
@@ -75,7 +76,7 @@ internal sealed class KeyRouterDefinition : ComponentDefinition<KeyRouterOptions
         )
         {
             ClientFactory = context => new KeyRouterClient(deployment.Name, routes, stores, context),
-            Holders = [.. stores.SelectMany(store => store.Holders)],
+            Holders = new AllHolders(stores),
             Routes = routes,
             RoutedStores = stores,
             IsDataStore = true,
@@ -92,4 +93,17 @@ internal sealed class KeyRouterDefinition : ComponentDefinition<KeyRouterOptions
                 $"'{target.Name}' is not a store that can be read",
                 "name a database, key-value store or cache, or route with a gateway instead"
             );
+
+    /// <summary>The holders of several stores, including those that resharding adds.</summary>
+    private sealed class AllHolders(IEnumerable<Component> stores) : IReadOnlyList<ProcessRef>
+    {
+        public int Count => stores.Sum(store => store.Holders.Count);
+
+        public ProcessRef this[int index] => stores.SelectMany(store => store.Holders).ElementAt(index);
+
+        public IEnumerator<ProcessRef> GetEnumerator() =>
+            stores.SelectMany(store => store.Holders).GetEnumerator();
+
+        System.Collections.IEnumerator System.Collections.IEnumerable.GetEnumerator() => GetEnumerator();
+    }
 }

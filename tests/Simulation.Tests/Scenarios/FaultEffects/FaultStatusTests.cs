@@ -52,9 +52,9 @@ public sealed class FaultStatusTests
     [InlineData(Raft, "at: 2s, for: 1s, inject: restart, drain: 2s", "still draining")]
     [InlineData(Raft, "at: 2s, for: 1s, inject: rolling-restart, drain: 2s", "before it restarted")]
     [InlineData("kind: service", "at: 2s, inject: disk-stall", "simulated disk")]
-    [InlineData("product: vitess", "at: 2s, inject: add-shard, component: db", "cannot move data")]
+    [InlineData("product: patroni", "at: 2s, inject: add-shard, component: db", "cannot move data")]
     [InlineData(
-        "product: cockroachdb, kind: database, shards: 2",
+        "kind: database, replication: {protocol: crdt}",
         "at: 2s, inject: add-shard, component: db",
         "cannot move data"
     )]

@@ -77,12 +77,6 @@ public sealed class KnownGapTests
                 "db.results > 0"
             )
             .MustReplace("{name: w, target: db,  }", ""),
-        ["preload"] = Scenario(
-            "kind: database, shards: 2",
-            "rate: 20/s, keys: {count: 1000000, preload: true}, value: 10KB",
-            "{id: f, at: 5s, inject: add-shard, component: db}",
-            "max(db.move-time) < 10s"
-        ),
     };
 
     [Theory]
@@ -100,8 +94,6 @@ public sealed class KnownGapTests
     [InlineData("classic", "classic-queue", "quorum-queue")]
     [InlineData("classic", "crash", "crash, lose-unsynced: false")]
     [InlineData("restart", "pipeline", "pipeline, restart: 1s")]
-    [InlineData("preload", "preload: true", "preload: false")]
-    [InlineData("preload", "max(db.move-time) < 10s", "p99(latency) < 1s, during: steady")]
     public void A_gap_makes_only_the_passes_that_it_bears_on_unknown(
         string name,
         string old,

@@ -1,0 +1,70 @@
+using System.ComponentModel;
+using Simulation.Kernel.Options;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Components.Stores;
+
+/// <summary>The source of the CPU times that a scenario does not state.</summary>
+public enum CpuCosts
+{
+    /// <summary>The times that were measured on the real product, with small values.</summary>
+    Typical,
+}
+
+/// <summary>Options for <c>cpu:</c>, the CPU time that a store or cache spends on operations.</summary>
+[DefaultProperty(nameof(Costs))]
+public sealed record CpuOptions
+{
+    internal const string Summary =
+        "The CPU time of operations, which limits throughput: typical, or {read: 140us, write: 260us}. It requires "
+        + "'cores' on the nodes, or 'threads'. If off, operations use no CPU. See 'simlab explain cpu-costs'.";
+
+    [Option(
+        "With typical, 'read' and 'write' default to times that were measured on the real product. They give only "
+            + "the order of magnitude. 'cpu: typical' is short for this key."
+    )]
+    public CpuCosts? Costs { get; init; }
+
+    [Option(
+        "The CPU time of one read on a fully loaded server without replicas: busy cores / reads per second.",
+        Min = "100ns",
+        Max = "10s",
+        Default = "determined by 'costs'"
+    )]
+    public SimDuration? Read { get; init; }
+
+    [Option(
+        "The CPU time of one write on a fully loaded server without replicas: busy cores / writes per second.",
+        Min = "100ns",
+        Max = "10s",
+        Default = "determined by 'costs'"
+    )]
+    public SimDuration? Write { get; init; }
+
+    [Option(
+        "The maximum number of cores that the component uses on each node.",
+        Min = "1",
+        Max = "4096",
+        Default = "the node's 'cores', or 1 for Redis"
+    )]
+    public int? Threads { get; init; }
+
+    [Option(
+        "How long a request may wait for a thread before the server refuses it, like PgBouncer's "
+            + "query_wait_timeout. Servers check this twice per period. A value above the callers' timeout models "
+            + "a server without admission control, whose goodput collapses under overload.",
+        Min = "1ms",
+        Default = "200ms, or half of a cache's 'timeout' if that is less; no limit with a database's 'queue.limit'"
+    )]
+    public SimDuration? MaxWait { get; init; }
+}
+
+/// <summary>The options of a component that accepts <c>cpu:</c>.</summary>
+internal interface ICpuOptions
+{
+    /// <summary>The value of <c>cpu</c>, or null if operations use no CPU.</summary>
+    CpuOptions? Cpu { get; }
+
+    /// <summary>The value of <c>cpu</c> with the component's defaults, or null if operations use no CPU.</summary>
+    CpuPlan? CpuPlan { get; }
+}

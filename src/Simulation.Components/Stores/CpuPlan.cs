@@ -1,0 +1,74 @@
+using Simulation.Components.Stores.Levels;
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Components.Stores;
+
+/// <summary>What is known about a product's CPU.</summary>
+internal sealed record ProductCpu
+{
+    /// <summary>The measured times and what they were measured on, or null if there is no measurement.</summary>
+    public (SimDuration Read, SimDuration Write, string Source)? Typical { get; init; }
+
+    /// <summary>The number of threads that execute operations, or null if the product uses all cores.</summary>
+    public int? Threads { get; init; }
+
+    /// <summary>Whether concurrent writers of one key cost the real server more than writers of many keys.</summary>
+    public bool HasRowContention { get; init; }
+
+    /// <summary>Describes what a write (true) or read (false) costs beyond the model, or returns null.</summary>
+    public Func<RequestConsistency, bool, string?> DescribeExtraCost { get; init; } = (_, _) => null;
+
+    /// <summary>Why <c>cpu</c> does not apply to the product, or null if it does.</summary>
+    public string? Refusal { get; init; }
+}
+
+/// <summary>A component's <c>cpu</c> with its defaults. Validation, deployment and reports read the plan.</summary>
+/// <param name="Written">The options as the user gave them.</param>
+/// <param name="Product">The product's defaults.</param>
+/// <param name="Places">The locations of the servers. An empty list means all nodes.</param>
+internal sealed record CpuPlan(CpuOptions Written, ProductCpu Product, IReadOnlyList<string> Places)
+{
+    /// <summary>The assumed limit. A request can wait this long at several servers within one second.</summary>
+    public static SimDuration DefaultMaxWait => 200.Milliseconds;
+
+    public SimDuration Read { get; } = Written.Read ?? Product.Typical?.Read ?? SimDuration.Zero;
+
+    public SimDuration Write { get; } = Written.Write ?? Product.Typical?.Write ?? SimDuration.Zero;
+
+    public int? Threads => Written.Threads ?? Product.Threads;
+
+    /// <summary>The admission limits. <c>max-wait</c> overrides the component's own.</summary>
+    public AdmissionLimits Limits
+    {
+        get => field with { MaxWait = Written.MaxWait ?? field.MaxWait };
+        init;
+    } = new(DefaultMaxWait);
+
+    /// <summary>Whether the component has the metrics <c>queue</c> and <c>rejected</c> for each shard.</summary>
+    public bool HasShardMetrics { get; init; }
+
+    /// <summary>The key that also gives each request a processing time, or null if there is none.</summary>
+    public string? ConflictingKey { get; init; }
+
+    /// <summary>Returns the errors in a component's <c>cpu</c>.</summary>
+    public static IEnumerable<(string Key, string Message)> Validate(ICpuOptions options) =>
+        options.CpuPlan?.FindError() is { } error ? [("cpu", error)] : [];
+
+    private string? FindError() =>
+        this switch
+        {
+            { Product.Refusal: { } reason } => $"'cpu' does not apply, because {reason}",
+            { ConflictingKey: { } key } =>
+                $"'cpu' and '{key}' both set the processing time of a request: remove one of them",
+            { Written.Costs: not null, Product.Typical: null } =>
+                "'typical' requires a 'product' whose costs have been measured, such as patroni, redis-sentinel or "
+                    + "etcd: write your own, as in 'cpu: {read: 140us, write: 260us}'",
+            { Written: { Costs: not null, Read: not null, Write: not null } } =>
+                "'costs' has no effect if both 'read' and 'write' are set: remove it",
+            { Written: { Costs: null } and ({ Read: null } or { Write: null }) } =>
+                "'cpu' requires both 'read' and 'write': set each to busy cores / operations per second"
+                    + (Product.Typical is null ? "" : ", or add 'costs: typical'"),
+            _ => null,
+        };
+}

@@ -1,0 +1,126 @@
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Components.Stores;
+
+/// <summary>A replica's part in resharding, for any protocol. It logs the mover's steps and relays its bytes.</summary>
+/// <param name="context">The replica.</param>
+/// <param name="leadingTerm">Returns the replica's term if it can log a record now, and otherwise null.</param>
+/// <param name="propose">Logs a step. The replica must then call <see cref="OnDurable"/>.</param>
+/// <param name="export">Returns a step's rows, or null while transactions hold them.</param>
+internal sealed class MoveEndpoint(
+    IProcessContext context,
+    Func<long?> leadingTerm,
+    Action<MoveStep> propose,
+    Func<MoveStep, MovedRows?> export
+)
+{
+    private static readonly SimDuration ProposeAgainAfter = 1.Seconds;
+
+    private readonly Queue<(MoveSlice Slice, SimTime DoneAt)> _slicesOnDisk = new();
+    private (ProcessRef Mover, MoveStep Step, long Term, SimTime ProposedAt)? _pending;
+    private bool _isDurable;
+
+    private ProcessTimer DiskTimer => field ??= context.CreateTimer("move-disk", OnDiskDone);
+
+    private SimTime Now => context.World.Loop.Now;
+
+    public void Handle(ProcessRef source, MoveMessage message)
+    {
+        if (message is MoveSlice slice)
+        {
+            UseDisk(slice);
+        }
+        else if (leadingTerm() is { } term)
+        {
+            Log(source, (MoveStep)message, term);
+        }
+    }
+
+    /// <summary>Handles a step that is applied and durable.</summary>
+    public void OnDurable(MoveStep step)
+    {
+        _isDurable |= ReferenceEquals(step, _pending?.Step);
+        TryReply();
+    }
+
+    /// <summary>Replies to the durable step, unless transactions still hold its keys.</summary>
+    public void TryReply()
+    {
+        if (!_isDurable || _pending is not var (mover, step, term, _) || term != leadingTerm())
+        {
+            return;
+        }
+
+        MovedRows? rows = step.ReturnsRows ? export(step) : null;
+        if (rows is not null || !step.ReturnsRows)
+        {
+            _pending = null;
+            context.Send(
+                mover,
+                new MoveStepReply(step.Epoch, step.Index, term, IsWaiting: false) { Rows = rows }
+            );
+        }
+    }
+
+    private void Log(ProcessRef mover, MoveStep step, long term)
+    {
+        bool isRepeat = ReferenceEquals(step, _pending?.Step) && term == _pending?.Term;
+        if (isRepeat && _isDurable)
+        {
+            context.Send(mover, new MoveStepReply(step.Epoch, step.Index, term, IsWaiting: true));
+            TryReply();
+        }
+        else if (!isRepeat || Now >= _pending?.ProposedAt + ProposeAgainAfter)
+        {
+            (_pending, _isDurable) = ((mover, step, term, Now), false);
+            propose(step);
+        }
+    }
+
+    private void UseDisk(MoveSlice slice)
+    {
+        Node node = context.Address.Node;
+        if (node.Device.IsStalled || (slice.Stage != SliceStage.Follower && leadingTerm() is null))
+        {
+            return;
+        }
+
+        SimDuration wait = slice.Route.UseDisk(node, slice.Bytes);
+        if (wait <= SimDuration.Zero)
+        {
+            Relay(slice);
+            return;
+        }
+
+        _slicesOnDisk.Enqueue((slice, Now + wait));
+        if (_slicesOnDisk.Count == 1)
+        {
+            DiskTimer.Set(wait);
+        }
+    }
+
+    private void OnDiskDone()
+    {
+        Relay(_slicesOnDisk.Dequeue().Slice);
+        if (_slicesOnDisk.TryPeek(out (MoveSlice, SimTime DoneAt) next))
+        {
+            DiskTimer.Set(next.DoneAt > Now ? next.DoneAt - Now : SimDuration.Zero);
+        }
+    }
+
+    private void Relay(MoveSlice slice)
+    {
+        if (slice.Stage == SliceStage.Source)
+        {
+            context.Send(slice.Route.Target, slice with { Stage = SliceStage.Target });
+            return;
+        }
+
+        context.Send(slice.Route.Mover, new SliceStored(slice.Id));
+        foreach (ProcessRef follower in slice.Stage == SliceStage.Target ? slice.Route.Followers : [])
+        {
+            context.Send(follower, slice with { Stage = SliceStage.Follower });
+        }
+    }
+}

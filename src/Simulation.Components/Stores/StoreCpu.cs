@@ -1,0 +1,137 @@
+using Simulation.Kernel;
+using Simulation.Kernel.Nodes;
+
+namespace Simulation.Components.Stores;
+
+/// <summary>
+/// Gives each process of a component its CPU when the process starts, so shards and replicas that are added during a
+/// run pay too.
+/// </summary>
+internal sealed class StoreCpu(World world, string component, CpuPlan plan)
+{
+    private const string OwnerPrefix = "cpu owner/";
+
+    private readonly OrderedDictionary<Node, ServerCpu> _servers = [];
+    private readonly Dictionary<Node, string> _firstShardByNode = [];
+    private readonly HashSet<string> _reportedAssumptions = new(StringComparer.Ordinal);
+
+    public string Component => component;
+
+    public CpuPlan Plan => plan;
+
+    /// <summary>Applies a component's <c>cpu</c>, if it has one. Call this before its processes start.</summary>
+    public static void Install(World world, string component, object options)
+    {
+        Separate(world, component);
+        if (options is not ICpuOptions { CpuPlan: { } plan })
+        {
+            return;
+        }
+
+        var cpu = new StoreCpu(world, component, plan);
+        world.ProcessCreated += cpu.Attach;
+        if (plan is { Written.Costs: not null, Product.Typical.Source: var source })
+        {
+            cpu.Assume(
+                "typical-cpu",
+                $"'{component}' spends {plan.Read} of CPU on a read and {plan.Write} on a write. The typical costs "
+                    + $"are those of {source}, and give only an order of magnitude. Set 'cpu.read' and 'cpu.write' "
+                    + "to your own."
+            );
+        }
+    }
+
+    /// <summary>Keeps a group's processes from paying the costs of a component whose name is a prefix.</summary>
+    public static void Separate(World world, string group)
+    {
+        if (world.Installed<string>(OwnerPrefix + group) is null)
+        {
+            world.Install(OwnerPrefix + group, group);
+        }
+    }
+
+    /// <summary>Reports the default admission limit, once it has had an effect.</summary>
+    public void OnRefused()
+    {
+        const string Id = "cpu-admission";
+        if (plan is { Written.MaxWait: null, Limits.MaxWait: { } wait } && !_reportedAssumptions.Contains(Id))
+        {
+            Assume(
+                Id,
+                $"'{component}' was overloaded, and refused requests that had waited {wait} for its CPU. A real "
+                    + "server without such a limit keeps queueing, and its goodput collapses. Set 'cpu.max-wait'"
+                    + (plan.HasShardMetrics ? " or 'queue.limit'" : "")
+                    + " to your limit."
+            );
+        }
+    }
+
+    /// <summary>Reports an assumption of the run, at most once for each id.</summary>
+    public void Assume(string id, string reason)
+    {
+        if (_reportedAssumptions.Add(id))
+        {
+            RunNotes.Of(world).Assumptions.Add((id, reason));
+        }
+    }
+
+    private void Attach(Process process)
+    {
+        // A process is named component[.shard][.part]@node.
+        ProcessRef address = process.Address;
+        if (OwnerOf(address.GroupName) != component || address.Node.IsClient)
+        {
+            return;
+        }
+
+        var replica = process as IExecutesOperations;
+        string[] path = address.GroupName[component.Length..].Split('.');
+        string? shard = path is [_, string number, ..] && number.All(char.IsAsciiDigit) ? number : null;
+        address.Cpu = new ReplicaCpu(process, ServerOn(address.Node), this, replica, shard ?? "0");
+        if (
+            replica is not null
+            && shard is not null
+            && !_firstShardByNode.TryAdd(address.Node, shard)
+            && _firstShardByNode[address.Node] != shard
+        )
+        {
+            Assume(
+                "shared-cpu",
+                $"Shards {_firstShardByNode[address.Node]} and {shard} of '{component}' share the CPU of "
+                    + $"{address.Node.Name}, so more shards add little capacity. For separate servers, provide "
+                    + "'replication.factor' nodes for each shard."
+            );
+        }
+    }
+
+    /// <summary>Returns the longest registered prefix of a dotted name, or null if there is none.</summary>
+    private string? OwnerOf(string name) =>
+        world.Installed<string>(OwnerPrefix + name)
+        ?? (name.LastIndexOf('.') is > 0 and int dot ? OwnerOf(name[..dot]) : null);
+
+    private ServerCpu ServerOn(Node node)
+    {
+        if (_servers.TryGetValue(node, out ServerCpu? server))
+        {
+            return server;
+        }
+
+        // A node that joins without 'cores' is like the first server.
+        int cores = node.Processor?.Cores ?? plan.Threads ?? _servers.Values.FirstOrDefault()?.Threads ?? 1;
+        _servers[node] = server = new ServerCpu(
+            world.Loop,
+            node,
+            Math.Min(plan.Threads ?? cores, cores),
+            plan.Limits
+        );
+        world.Resources?.Add(
+            new Resource("CPU", "cpu", server.Read)
+            {
+                Component = component,
+                Node = node,
+                Size = server.Threads,
+            }
+        );
+        return server;
+    }
+}

@@ -1,0 +1,280 @@
+using Simulation.Components.Placement;
+using Simulation.Components.Products;
+using Simulation.Components.Stores;
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Quantities;
+
+namespace Simulation.Components.Sharding;
+
+/// <summary>The settings with which a database reshards.</summary>
+/// <param name="RecordSize">The size of a copied row, or null to use its key and value.</param>
+internal sealed record ReshardingPlan(
+    PartitionOptions Partition,
+    MoveRules? ProductRules,
+    ByteSize? RecordSize,
+    PlantedDatabaseBug PlantedBug
+)
+{
+    public MoveRules Rules { get; } = ProductRules ?? new();
+}
+
+/// <summary>
+/// The operator's side of a database that can reshard: the queue of requested changes, and the Raft group that stores
+/// the shard map. The group's leader carries out one change at a time. This object survives simulated crashes.
+/// </summary>
+internal sealed class Resharder(
+    ComponentDeployment deployment,
+    IShardSet shards,
+    ReshardingPlan plan,
+    ShardMap initialMap
+) : IReshardable
+{
+    private readonly List<ReshardingRequest> _requests = [];
+    private readonly List<MoveProgress> _progress = [];
+    private readonly List<KeyOwnership> _ownerships = [];
+
+    public IShardSet Shards => shards;
+
+    public ReshardingPlan Plan => plan;
+
+    public required ReshardingMetrics Metrics { get; init; }
+
+    /// <summary>The location of each key if keys move one by one, and otherwise null.</summary>
+    public SlotTable? Slots =>
+        field ??= plan.ProductRules is { MovesKeyByKey: true } ? new(this, deployment) : null;
+
+    public StoredData Sizes => field ??= new(deployment, plan, Metrics);
+
+    /// <summary>The map that every router is configured with at the start of a run.</summary>
+    public ShardMap InitialMap { get; } = initialMap;
+
+    /// <summary>The latest committed map. Only for measurements and faults; routers use their own copies.</summary>
+    public ShardMap CurrentMap { get; private set; } = initialMap;
+
+    public IReadOnlyList<ProcessRef> MapReplicas { get; private set; } = [];
+
+    public IReadOnlyList<ReshardingRequest> RequestedChanges => _requests;
+
+    /// <summary>The checkpoint that the current batch's targets keep of their copy.</summary>
+    public CopyCheckpoint Checkpoint { get; set; } = new();
+
+    /// <summary>Whether the run is over, so that no further batch may start.</summary>
+    public bool IsSettling => deployment.Truth.HasAftermath;
+
+    /// <inheritdoc/>
+    public int ShardCount => shards.ShardCount;
+
+    /// <inheritdoc/>
+    public bool IsResharding => _progress is [.., { Ended: null }];
+
+    /// <inheritdoc/>
+    public MoveProgress LatestProgress => _progress[^1];
+
+    /// <summary>Deploys the map's Raft group, once the initial shards exist.</summary>
+    public void DeployMap(IReadOnlyList<Node> nodes, int replicationFactor, KvStoreOptions store)
+    {
+        var ledger = new MapLedger(InitialMap, [.. Enumerable.Range(0, ShardCount)], 0, Targets: []);
+        Node[] chosen = ReplicaPlacement.Choose(
+            nodes,
+            Math.Min(nodes.Count, replicationFactor < 5 ? 3 : 5),
+            store.Placement
+        );
+        PlacedReplicas.Record(
+            deployment.World,
+            deployment.Name,
+            "shard map",
+            ReplicaGroup.WithMajority(chosen)
+        );
+        MapReplicas = new StoreDeployment(
+            deployment.World,
+            $"{deployment.Name}.map",
+            chosen,
+            deployment.Truth
+        ).DeployReplicas((place, replicas) => new MapReplica(place, replicas, this, ledger, store.Raft));
+        IReshardable.Install(deployment.World, deployment.Name, this);
+    }
+
+    /// <summary>Returns the progress of a ledger's latest change.</summary>
+    public MoveProgress ProgressOf(MapLedger ledger) => _progress[ledger.ChangesStarted - 1];
+
+    /// <summary>Returns the shard whose copy of a key counts. Only for measurements.</summary>
+    public int OwnerOf(string key) => Slots?.OwnerOf(key) ?? CurrentMap.OwnerOf(key);
+
+    public KeyOwnership OwnershipOf(int shard)
+    {
+        while (_ownerships.Count <= shard)
+        {
+            _ownerships.Add(new KeyOwnership());
+        }
+
+        return _ownerships[shard];
+    }
+
+    /// <inheritdoc/>
+    public int AddShard(Bandwidth rate)
+    {
+        shards.DeployShard(beside: null);
+        RequestChange(new(ShardChange.Add, ShardCount - 1, ShardCount - 1, rate));
+        return ShardCount - 1;
+    }
+
+    /// <inheritdoc/>
+    public int SplitShard(int shard, Bandwidth rate)
+    {
+        // The new group's nodes depend on the shard, so the choice cannot wait for the controller's survey.
+        shard = shard < 0 && plan.Rules.SplitsInPlace ? EstimateBusiestShard() : shard;
+        shards.DeployShard(plan.Rules.SplitsInPlace ? shard : null);
+        RequestChange(
+            new(ShardChange.Split, shard, ShardCount - 1, rate) { IsInPlace = plan.Rules.SplitsInPlace }
+        );
+        return ShardCount - 1;
+    }
+
+    /// <inheritdoc/>
+    public void RemoveShard(int shard, Bandwidth rate) =>
+        RequestChange(new(ShardChange.Remove, shard, shard, rate));
+
+    /// <summary>Queues a change and notifies the map's replicas.</summary>
+    public void RequestChange(ReshardingRequest change)
+    {
+        foreach (int shard in Enumerable.Range(0, ShardCount))
+        {
+            OwnershipOf(shard).Keys ??= key => OwnerOf(key) == shard;
+            Slots?.Vacate(shard);
+        }
+
+        _requests.Add(change);
+        _progress.Add(
+            new(
+                deployment.World,
+                deployment.Name,
+                change.Describe(),
+                () => [.. Enumerable.Range(0, ShardCount).Select(shards.RequestsOf)]
+            )
+        );
+        NotifyController();
+    }
+
+    public void NotifyController()
+    {
+        foreach (ProcessRef replica in MapReplicas)
+        {
+            replica.Tell(new ShardingMessage.ChangeWanted(), Akka.Actor.ActorRefs.NoSender);
+        }
+    }
+
+    /// <summary>Records a ledger that a replica has applied. A group of one starts over if its disk is wiped.</summary>
+    public void OnCommitted(MapLedger ledger)
+    {
+        bool isNew = ledger.Map.Epoch > CurrentMap.Epoch;
+        CurrentMap = isNew || MapReplicas.Count == 1 ? ledger.Map : CurrentMap;
+        if (isNew && ledger.Batch is { } batch)
+        {
+            OnDecided(batch, ledger);
+        }
+
+        if (ledger.ChangesStarted == 0)
+        {
+            return;
+        }
+
+        MoveProgress progress = ProgressOf(ledger);
+        if (ledger is not { Targets.Count: 0, Relocation: null })
+        {
+            if (
+                progress.Begun is null
+                && (ledger.Relocation is not null || ledger.NextPartitionToMove() >= 0)
+            )
+            {
+                progress.Enter(MovePhase.Copy);
+            }
+        }
+        else if (progress.Begun is null)
+        {
+            progress.Skip(
+                "the database found nothing that it could move",
+                "select a shard that has keys and a destination for them"
+            );
+        }
+        else if (progress.Ended is null)
+        {
+            progress.Finish();
+            ResizeTables();
+        }
+    }
+
+    /// <summary>Records the commit that switches or cancels a batch. Its mover may not live to see it.</summary>
+    private void OnDecided(MoveBatch batch, MapLedger ledger)
+    {
+        if (Checkpoint.FencedAt is { } fencedAt)
+        {
+            Metrics.FreezeTime.Record(deployment.World.Loop.Now - fencedAt);
+            Checkpoint.FencedAt = null;
+        }
+
+        if (!batch.IsSwitchedIn(CurrentMap))
+        {
+            ProgressOf(ledger).Enter(MovePhase.Waiting);
+            return;
+        }
+
+        foreach (ShardTransfer transfer in batch.Transfers)
+        {
+            KeyOwnership.Transfer(
+                OwnershipOf(transfer.Source),
+                OwnershipOf(transfer.Target),
+                stored => stored.Where(CurrentMap.KeysOf(transfer.Parts))
+            );
+            Metrics.PartitionsMoved.Add(transfer.Parts.Count);
+        }
+
+        foreach (SourceCopy copy in Checkpoint.Sources.Values)
+        {
+            Metrics.KeysMoved.Add(copy.KeyCount);
+            Sizes.ScheduleCleanUp(copy.InitialBytes);
+        }
+
+        ProgressOf(ledger).Enter(MovePhase.CleanUp);
+        Checkpoint = new();
+    }
+
+    private void ResizeTables()
+    {
+        if (StorageEngines.DatabaseStorage.Of(deployment.World, deployment.Name) is not { } storage)
+        {
+            return;
+        }
+
+        if (CurrentMap.Ranges is null)
+        {
+            storage.Resize(
+                Enumerable
+                    .Range(0, ShardCount)
+                    .Select(shard =>
+                        (
+                            shards.ReplicasOf(shard),
+                            (double)CurrentMap.PartitionsOf(shard).Count / CurrentMap.PartitionCount
+                        )
+                    )
+            );
+        }
+        else
+        {
+            RunNotes
+                .Of(deployment.World)
+                .Add(
+                    $"The buffer pools of '{deployment.Name}' assume its initial ranges, although some have moved."
+                );
+        }
+    }
+
+    private int EstimateBusiestShard() =>
+        Enumerable
+            .Range(0, CurrentMap.PartitionCount)
+            .Select(CurrentMap.OwnerOf)
+            .Distinct()
+            .MaxBy(shard =>
+                (shards.RequestsOf(shard) + 1.0)
+                / (1 + _requests.Count(one => one.Kind == ShardChange.Split && one.Shard == shard))
+            );
+}

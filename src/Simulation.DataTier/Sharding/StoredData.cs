@@ -1,0 +1,141 @@
+using Simulation.Components.Sharding.Partitioning;
+using Simulation.Components.StorageEngines;
+using Simulation.Components.Stores;
+using Simulation.Components.Workloads;
+using Simulation.Kernel.Events;
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Components.Sharding;
+
+/// <summary>
+/// The size of the data that exists before the run, and the disks that a move uses. It is also the event that cleans
+/// up a former owner. Large key spaces are sampled, so the cost does not depend on the size.
+/// </summary>
+internal sealed class StoredData(
+    ComponentDeployment deployment,
+    ReshardingPlan plan,
+    ReshardingMetrics metrics
+) : SimEvent
+{
+    private const int SampleSize = 50_000;
+
+    private readonly DatabaseStorage? _storage = DatabaseStorage.Of(deployment.World, deployment.Name);
+    private readonly PreloadedKeys[] _preloaded =
+    [
+        .. PreloadedData.In(deployment.World)?.KeysOf(deployment.Name) ?? [],
+    ];
+    private (double Keys, double Bytes)[] _byPartition = [];
+    private RangeTable? _measuredRanges;
+
+    /// <summary>
+    /// Returns the preloaded keys of some partitions, and their part of the table or else their size.
+    /// </summary>
+    public (long Keys, long Bytes) Of(ShardMap map, IEnumerable<int> parts)
+    {
+        if (_byPartition.Length == 0 || !ReferenceEquals(_measuredRanges, map.Ranges))
+        {
+            (_byPartition, _measuredRanges) = (Measure(map), map.Ranges);
+        }
+
+        (double keys, double bytes) = (0, 0);
+        foreach (int part in parts)
+        {
+            (keys, bytes) = (keys + _byPartition[part].Keys, bytes + _byPartition[part].Bytes);
+        }
+
+        return ((long)Math.Round(keys), (long)Math.Round(bytes));
+    }
+
+    public bool IsPreloaded(string key) => Array.Exists(_preloaded, space => space.Keys.IndexOf(key) >= 0);
+
+    /// <summary>Returns the size of the exported rows that <see cref="Of"/> does not include.</summary>
+    public long WrittenBytes(MovedRows rows) => rows.Versions.Sum(row => WrittenBytes(row.Key, row.Bytes));
+
+    /// <summary>Returns the size of one row with some payload, or 0 if <see cref="Of"/> includes the row.</summary>
+    public long WrittenBytes(string key, long payloadBytes) =>
+        _storage is null && !IsPreloaded(key) ? plan.RecordSize?.Bytes ?? payloadBytes : 0;
+
+    /// <inheritdoc cref="SliceRoute.UseDisk"/>
+    public SimDuration UseDisk(Node node, long bytes)
+    {
+        if (_storage?.DiskOf(node) is not { } disk)
+        {
+            return node.Device.WriteRate is null
+                ? SimDuration.Zero
+                : node.Device.ReserveSync(bytes) - deployment.World.Loop.Now;
+        }
+
+        disk.Enqueue((double)bytes / DataDisk.SequentialBytes, DataDisk.SequentialBytes);
+        return disk.Backlog;
+    }
+
+    /// <summary>Counts the bytes that a former owner keeps until its product deletes them.</summary>
+    public void ScheduleCleanUp(long bytes)
+    {
+        metrics.OrphanedBytes.Add(plan.Rules.CleanUpDelay == SimDuration.Zero ? 0 : bytes);
+        if (
+            plan.Rules.CleanUpDelay is { Nanoseconds: > 0 } delay
+            && deployment.World.Loop.Now + delay < deployment.LoadEnd
+        )
+        {
+            deployment.World.Loop.After(delay, this, tag: bytes);
+        }
+    }
+
+    /// <inheritdoc/>
+    public override void Fire(object? message, object? sender, long tag) => metrics.OrphanedBytes.Add(-tag);
+
+    private static IEnumerable<(string Key, double Weight)> Sample(KeySpace space)
+    {
+        int count = Math.Min(space.Count, SampleSize);
+        double weight = (double)space.Count / count;
+        return Enumerable.Range(0, count).Select(index => (space.NameOf((long)(index * weight)), weight));
+    }
+
+    private (double Keys, double Bytes)[] Measure(ShardMap map)
+    {
+        var sizes = new (double Keys, double Bytes)[map.PartitionCount];
+        foreach (PreloadedKeys space in _preloaded)
+        {
+            foreach (
+                (string key, double weight) in Sample(space.Keys)
+                    .Where(one => space.IsRoutedElsewhere?.Invoke(deployment.Name, one.Key) != true)
+            )
+            {
+                ref (double Keys, double Bytes) size = ref sizes[map.PartitionOf(key)];
+                size = (
+                    size.Keys + weight,
+                    size.Bytes + (weight * (plan.RecordSize?.Bytes ?? Payload.Of(key, space.Value)))
+                );
+            }
+        }
+
+        return _storage is null
+            ? sizes
+            :
+            [
+                .. sizes.Zip(
+                    TableFractions(map),
+                    (size, fraction) => (size.Keys, fraction * _storage.Options.Data.Bytes)
+                ),
+            ];
+    }
+
+    /// <summary>Returns each partition's part of the table. A range has that of the workloads' keys.</summary>
+    private IEnumerable<double> TableFractions(ShardMap map)
+    {
+        double[] weights = new double[map.PartitionCount];
+        foreach (
+            (string key, double weight) in map.Ranges is null
+                ? []
+                : deployment.TableLoads.SelectMany(load => Sample(load.Plan.Keys))
+        )
+        {
+            weights[map.PartitionOf(key)] += weight;
+        }
+
+        double total = weights.Sum();
+        return weights.Select(weight => total > 0 ? weight / total : 1.0 / weights.Length);
+    }
+}

@@ -1,0 +1,26 @@
+using Simulation.Components.Sharding;
+using Simulation.Components.Stores;
+using Simulation.Components.Stores.Products;
+
+namespace Simulation.Components.Transactions;
+
+/// <summary>Interprets a database's <c>cpu</c>.</summary>
+internal static class DatabaseCpu
+{
+    /// <inheritdoc cref="ICpuOptions.CpuPlan"/>
+    public static CpuPlan? PlanOf(DatabaseOptions options) =>
+        options.Cpu is not { } cpu
+            ? null
+            : new(
+                cpu,
+                TypicalCpu.Of(options.ProductName),
+                options.Primary is { } primary ? [primary, .. options.Replicas] : options.RunsOn
+            )
+            {
+                Limits = options.Queue.Limit is { } length
+                    ? new(MaxWait: null, length, options.Queue.WhenFull != FullQueueRule.Reject)
+                    : new(CpuPlan.DefaultMaxWait),
+                HasShardMetrics = true,
+                ConflictingKey = options.ServiceTime is null ? null : "service-time",
+            };
+}

@@ -1,0 +1,64 @@
+using Simulation.Kernel.Topologies;
+using Simulation.Scenarios.Format;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Yaml;
+using static Simulation.Scenarios.Yaml.ScenarioDocument;
+
+namespace Simulation.Cli.Capacity;
+
+/// <summary>Lists the losses of one node, zone or region. Clients keep running.</summary>
+internal static class Outage
+{
+    /// <summary>The values of <c>--survive</c>.</summary>
+    public static IReadOnlyList<string> Domains { get; } = ["node", "zone", "region"];
+
+    /// <summary>Returns the loss of each member of a failure domain that runs a process, the busiest first.</summary>
+    /// <remarks>
+    /// The busiest one need not be the worst: an idle node may be the only standby, or complete a quorum.
+    /// </remarks>
+    /// <param name="healthy">A run without faults.</param>
+    public static IEnumerable<CapacityFault> AllOf(
+        string domain,
+        TopologyOptions topology,
+        LoadOutcome healthy
+    )
+    {
+        ILookup<string, double> busy = healthy.Resources.ToLookup(
+            one => one.Location.Split(',')[0],
+            one => one.Utilization,
+            StringComparer.Ordinal
+        );
+        (string Name, Place Place)[] hosts =
+        [
+            .. TopologyBuilder
+                .NodesOf(topology)
+                .Where(node => healthy.Hosts.Contains(node.Name, StringComparer.Ordinal))
+                .OrderByDescending(node => busy[node.Name].DefaultIfEmpty().Max()),
+        ];
+        return domain == "zone" && topology.Regions.All(region => region.Value.Zones.Count == 0)
+            ? []
+            : hosts
+                .Select(node => Of(domain, node.Name, node.Place))
+                .DistinctBy(one => one.Id, StringComparer.Ordinal);
+    }
+
+    /// <summary>Returns the loss of a node's domain. A region without zones counts as one zone.</summary>
+    private static CapacityFault Of(string domain, string node, Place place)
+    {
+        (string name, string keys) = domain switch
+        {
+            "node" => (node, $"crash, nodes: [{Quote(node)}]"),
+            "zone" when place.Zone.Length > 0 => (
+                $"{place.Region}/{place.Zone}",
+                $"zone-outage, zone: {Quote(place.Zone)}, regions: [{Quote(place.Region)}]"
+            ),
+            _ => (place.Region, $"region-outage, region: {Quote(place.Region)}"),
+        };
+        return new(
+            name,
+            () => [(YamlMap)ParseValue($"{{id: outage, inject: {keys}, clients: spared}}")],
+            LoadScenario.FailoverTimeMax
+        );
+    }
+}

@@ -1,0 +1,242 @@
+using Simulation.Components;
+using Simulation.Components.Workloads;
+using Simulation.Kernel.Metrics;
+using Simulation.Kernel.Quantities;
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Names;
+using Simulation.Scenarios.Problems;
+using Simulation.Scenarios.Products;
+using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Yaml;
+
+namespace Simulation.Scenarios.Loading;
+
+/// <summary>Finds the claims about throughput that rest on a component whose requests cost no CPU time.</summary>
+/// <param name="cell">A valid cell.</param>
+/// <param name="rateOf">Returns a workload's peak load, in operations per second.</param>
+internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions, double> rateOf)
+{
+    /// <summary>The rate that any server sustains.</summary>
+    private const double TrivialRate = 10;
+
+    /// <summary>A count that takes a lower rate only guards against an idle run.</summary>
+    private const double CountedRateMin = 100;
+
+    /// <summary>The load that takes about a quarter of a core at PostgreSQL's typical cost of a write.</summary>
+    private const double HeavyRate = 1_000;
+
+    /// <summary>The load that takes about a quarter of a core at the typical costs of Redis.</summary>
+    private const double HeavyCacheRate = 20_000;
+
+    /// <summary>The built-in metrics that overload makes worse.</summary>
+    private static readonly string[] OverloadMetrics =
+    [
+        "availability",
+        "budget_used",
+        "error_rate",
+        "latency",
+        "lost",
+        "operations",
+        "refused",
+        "rto",
+        "served",
+        "throughput",
+        "unavailability",
+    ];
+
+    /// <summary>The workloads that reach each component.</summary>
+    private ILookup<string, WorkloadOptions> Callers =>
+        field ??= cell
+            .Workloads.SelectMany(
+                workload =>
+                    WorkloadReach
+                        .Of(cell, workload)
+                        .Select(one => one.Component)
+                        .Distinct(StringComparer.Ordinal),
+                (workload, component) => (Workload: workload, Component: component)
+            )
+            .ToLookup(one => one.Component, one => one.Workload, StringComparer.Ordinal);
+
+    /// <summary>The components without a limit that a workload reaches.</summary>
+    public IReadOnlyList<UnlimitedComponent> Components =>
+        field ??= [
+            .. from component in cell.Components
+            let remedy = RemedyFor(component)
+            where remedy is not null && Callers.Contains(component.Name)
+            let heavy = component.Kind.Part == ComponentPart.Cache ? HeavyCacheRate : HeavyRate
+            select new UnlimitedComponent(
+                component.Name,
+                remedy,
+                Callers[component.Name].Sum(rateOf) >= heavy
+            ),
+        ];
+
+    /// <summary>Warns before the run, with the written rates. A component's first claim gets the warning.</summary>
+    public static void Check(ScenarioCell cell, YamlMap root, ProblemList problems)
+    {
+        UnlimitedHardware hardware = new(cell with { Written = root }, WrittenRateOf);
+        foreach (
+            var (claim, component) in hardware.ClaimsAmong(cell.Expectations.Where(one => one.File is null))
+        )
+        {
+            YamlNode? that = (root["expect"] as YamlList)
+                ?.Items.Select(entry => (entry as YamlMap)?["that"])
+                .FirstOrDefault(one =>
+                    one is YamlScalar text && (text.Span.Line, text.Text) == (claim.Line, claim.Text)
+                );
+            problems.Warning(
+                ProblemCode.DoesNotFit,
+                (that ?? root).Span,
+                component.DoubtAbout($"'{claim.Text}'"),
+                component.Remedy
+            );
+        }
+    }
+
+    /// <summary>Adds the warnings to a simulated run, whose rates include closed loops, scripts and spikes.</summary>
+    public static RunResult AddTo(RunResult run, ScenarioCell cell)
+    {
+        if (!run.IsRepeatable)
+        {
+            return run;
+        }
+
+        ILookup<string, WorkloadOutcome> outcomes = run.Workloads.ToLookup(
+            one => one.Name,
+            StringComparer.Ordinal
+        );
+        double PeakOf(WorkloadOptions workload) =>
+            outcomes[workload.Name]
+                .SelectMany(one => one.Seconds)
+                .Select(second => (double)second.Succeeded)
+                .Append(WrittenRateOf(workload))
+                .Max();
+        UnlimitedHardware hardware = new(cell, PeakOf);
+        string[] warnings =
+        [
+            .. hardware
+                .ClaimsAmong(cell.Expectations)
+                .Select(one => one.Component.WarningAbout($"'{one.Claim.Text}'")),
+        ];
+        if (warnings is [])
+        {
+            // The report shows throughput and latency even if nothing is expected of them.
+            warnings =
+            [
+                .. new UnlimitedHardware(cell, workload => PeakOf(workload) / 2)
+                    .Components.Where(one => one.IsHeavilyLoaded)
+                    .Select(one => one.WarningAbout("The throughput")),
+            ];
+        }
+
+        return run with
+        {
+            Unlimited = hardware.Components,
+            HardwareWarnings = warnings,
+            Notes = [.. run.Notes, .. warnings],
+        };
+    }
+
+    private static double WrittenRateOf(WorkloadOptions workload) =>
+        workload.Stages.Select(stage => stage.To.PerSecond).Append(workload.Rate?.PerSecond ?? 0).Max();
+
+    /// <summary>Returns the first expectation that relies on the speed of each unlimited component.</summary>
+    private IEnumerable<(PlannedExpectation Claim, UnlimitedComponent Component)> ClaimsAmong(
+        IEnumerable<PlannedExpectation> expectations
+    ) =>
+        expectations
+            .SelectMany(
+                claim => Components.Where(component => ReliesOn(claim.Expectation, component)),
+                (claim, component) => (Claim: claim, Component: component)
+            )
+            .DistinctBy(one => one.Component);
+
+    private bool ReliesOn(Expectation expectation, UnlimitedComponent component)
+    {
+        if (expectation is not Expectation.Compare { Metric: var call } compare)
+        {
+            return expectation is Expectation.AlertQuiet && component.IsHeavilyLoaded;
+        }
+
+        string owner = call.Metric.Split('.')[0];
+        bool isRelated = Callers[component.Name]
+            .Any(workload =>
+                call.Filters.All(filter => filter.Key != "workload" || filter.Value == workload.Name)
+                && (!Callers.Contains(owner) || Callers[owner].Contains(workload))
+            );
+        bool showsOverload = OverloadMetrics.Contains(call.Metric, StringComparer.Ordinal);
+        bool isCustom = owner != call.Metric;
+        bool isTimed = showsOverload || (isCustom && compare.Unit is MetricUnit.Duration or MetricUnit.Rate);
+        return isRelated
+            && (
+                (component.IsHeavilyLoaded && isTimed)
+                || ((showsOverload || isCustom) && DemandsRate(compare))
+            );
+    }
+
+    /// <summary>Returns whether a comparison is a lower bound on a rate, or on a count that implies one.</summary>
+    private bool DemandsRate(Expectation.Compare compare)
+    {
+        double limit = (double)(compare.Limit.Numerator / compare.Limit.Denominator);
+        return compare
+                is {
+                    Divisor: null,
+                    Operator: Comparison.Greater or Comparison.GreaterOrEqual or Comparison.Equal
+                }
+            && compare.Unit switch
+            {
+                MetricUnit.Rate => limit >= TrivialRate,
+                MetricUnit.Count when compare.Metric.Aggregate is null or Aggregate.Count => limit
+                    >= CountedRateMin * (cell.Options.Duration - cell.Options.Warmup).TotalSeconds,
+                _ => false,
+            };
+    }
+
+    /// <summary>Returns how to limit a component, or null if it has a limit or only forwards requests.</summary>
+    private string? RemedyFor(PlannedComponent component)
+    {
+        if (
+            cell.Options.Topology.MessageCost != SimDuration.Zero
+            || (cell.Written?["components"] as YamlMap)?[component.Name] is not YamlMap keys
+        )
+        {
+            return null;
+        }
+
+        bool Has(string key) =>
+            keys[key] is { } value
+            && !IsNothing(value)
+            && component.Kind.IgnoredOptionsOf(component.Options).All(one => one.Key != key);
+
+        // A database serves any number of requests at once, unless workers or cores limit it.
+        bool isBounded =
+            component.Kind.Part != ComponentPart.Store
+            || Has("workers")
+            || Has("storage")
+            || cell.Options.Topology.Regions.Any(region => region.Value.Cores is not null);
+        if (Has("cpu") || Has("capacity") || (Has("service-time") && isBounded))
+        {
+            return null;
+        }
+
+        return component.Kind switch
+        {
+            _ when NamedProduct.Of(keys, cell.Kinds)?.Model.PartitionLimit is { } limit =>
+                $"set 'kind: database' and 'capacity' to the rate of one partition, which is at most {limit}",
+            { Part: ComponentPart.Store or ComponentPart.Cache } =>
+                $"set 'cpu' on {component.Name}, such as 'cpu: {{read: 140us, write: 260us, threads: 8}}'",
+            { HoldsData: true } or { Programs: not null } => "set 'topology.message-cost', such as 100us",
+            _ when keys["service-time"] is not null && component.Endpoints is [] && component.Uses is [] =>
+                $"set the 'service-time' of {component.Name} above zero",
+            _ => null,
+        };
+    }
+
+    private static bool IsNothing(YamlNode value) =>
+        value is YamlScalar { Text: var text }
+        && (
+            text == "off"
+            || (QuantityText.TryDuration(text, out SimDuration time, out _) && time == SimDuration.Zero)
+        );
+}

@@ -1,0 +1,54 @@
+using Simulation.Components.Products;
+using Simulation.Kernel.Faults;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Components.Stores.Products;
+
+/// <summary>How each sharded product moves keys.</summary>
+internal static class StoreMoves
+{
+    /// <summary>The refusal of a product that has a single replica group.</summary>
+    public static FaultShortfall NotSharded(string engine, string sharded) =>
+        new($"{engine} itself cannot move keys between servers", $"use 'product: {sharded}'");
+
+    /// <summary>A Reshard workflow without buffering. The old shards stay until an operator completes it.</summary>
+    /// <remarks>
+    /// Source: Vitess, "Reshard" and "VTGate Buffering". The traffic switcher's stopSourceWrites disables the query
+    /// service of all source primaries.
+    /// </remarks>
+    public static MoveRules Vitess { get; } =
+        new()
+        {
+            RewritesSources = true,
+            HoldLimit = SimDuration.Zero,
+            CleanUpDelay = null,
+        };
+
+    /// <summary>The background rebalancer, with the default of 32 shards per table.</summary>
+    /// <remarks>
+    /// Source: Citus, src/backend/distributed/README.md, CalculateBackoffDelay and shared_library_init.c.
+    /// </remarks>
+    public static MoveRules Citus { get; } =
+        new()
+        {
+            BatchFraction = 1.0 / 32,
+            FenceAllowsReads = true,
+            RestartDelays = [5.Seconds, 20.Seconds, 60.Seconds],
+            CleanUpDelay = 15.Seconds,
+        };
+
+    /// <summary>The balancer's range migrations. The delay before a restart is assumed.</summary>
+    /// <remarks>Source: MongoDB, README_migrations.md, kDefaultMaxChunkSizeBytes and orphanCleanupDelaySecs.</remarks>
+    public static MoveRules MongoDb { get; } =
+        new()
+        {
+            BatchBytes = 128L << 20,
+            FenceAllowsReads = true,
+            RestartDelays = [1.Seconds],
+            CleanUpDelay = 900.Seconds,
+        };
+
+    /// <summary>CockroachDB's and Spanner's ranges.</summary>
+    /// <remarks>Source: Corbett et al., "Spanner", OSDI 2012, Movedir; CockroachDB, "Load-Based Splitting".</remarks>
+    public static MoveRules Ranges { get; } = new() { SplitsInPlace = true };
+}

@@ -1,0 +1,84 @@
+using Simulation.Components.Stores.Levels;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Components.Stores.Products;
+
+/// <summary>The CPU times behind <c>cpu: typical</c>, measured with small values on one fully loaded server.</summary>
+/// <remarks>results/validation/throughput.md has the measurements.</remarks>
+internal static class TypicalCpu
+{
+    private const string Machine = "on a 2 GHz Xeon";
+
+    private static readonly ProductCpu Redis = Measured(12_400, 12_700, "Redis 7.0 without persistence") with
+    {
+        Threads = 1,
+        DescribeExtraCost = (requested, isWrite) =>
+            isWrite && requested.WriteLevel is { } level && level != OperationLevel.One
+                ? "WAIT is a second command, which the model does not charge. Include a read in 'cpu.write'."
+                : null,
+    };
+
+    private static readonly ProductCpu Postgres = Measured(
+        138_000,
+        256_000,
+        "PostgreSQL 15 with unprepared one-row statements"
+    ) with
+    {
+        HasRowContention = true,
+    };
+
+    private static readonly ProductCpu MySql = Measured(
+        217_000,
+        424_000,
+        "MySQL 9.6 with unprepared one-row statements"
+    ) with
+    {
+        HasRowContention = true,
+        DescribeExtraCost = (requested, isWrite) =>
+            !isWrite && requested.From is ReadFrom.Replica or ReadFrom.Nearest
+                ? "A real MySQL replica pays about the full cost of each write, not 30%, which leaves less for reads."
+                : null,
+    };
+
+    private static readonly ProductCpu Mongo = Measured(
+        314_000,
+        854_000,
+        "MongoDB 8.0 with journaled one-document updates"
+    ) with
+    {
+        HasRowContention = true,
+        DescribeExtraCost = (requested, isWrite) =>
+            !isWrite && requested.ReadLevel?.Kind == LevelKind.Linearizable
+                ? "A real linearizable read also writes to the oplog. Give 'cpu.read' the cost of a write."
+                : null,
+    };
+
+    /// <summary>Returns what is known about the CPU of a product or failover preset.</summary>
+    public static ProductCpu Of(string? product) =>
+        product switch
+        {
+            "redis-sentinel" or "redis-cluster" => Redis,
+            "patroni" or "rds-multi-az" or "rds-multi-az-cluster" or "citus" => Postgres,
+            "aurora" or "aurora-global" => new() { HasRowContention = true },
+            "mysql-orchestrator" or "vitess" => MySql,
+            "mongodb" => Mongo,
+            "etcd" => Measured(179_000, 117_000, "etcd 3.4"),
+            "dynamodb-global-tables" or "cosmos-db" => new()
+            {
+                Refusal =
+                    "this service limits throughput with a quota of request units: "
+                    + "remove 'cpu', and write 'kind: database' with 'capacity'",
+            },
+            _ => new(),
+        };
+
+    private static ProductCpu Measured(long readNanoseconds, long writeNanoseconds, string server) =>
+        new()
+        {
+            Typical = (
+                new SimDuration(readNanoseconds),
+                new SimDuration(writeNanoseconds),
+                $"{server} {Machine}"
+            ),
+        };
+}

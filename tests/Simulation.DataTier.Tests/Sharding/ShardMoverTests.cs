@@ -1,0 +1,230 @@
+using Simulation.Components;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Running;
+using Simulation.Testing;
+using static Simulation.DataTier.Tests.Sharding.MoveScenario;
+
+namespace Simulation.DataTier.Tests.Sharding;
+
+/// <summary>Compares moves with arithmetic, and checks that each product's rules change a measurement.</summary>
+public sealed class ShardMoverTests
+{
+    private const string MongoDb = "product: mongodb, kind: database, replication: {factor: 3}";
+    private const string Spanner = "product: spanner, kind: database";
+    private const string CockroachDb = "product: cockroachdb, kind: database";
+    private const string Generic = "kind: database, partition: {by: directory}";
+
+    /// <summary>400 MB, of which a fourth shard takes 100 MB.</summary>
+    private const string Preloaded =
+        "rate: 10/s, keys: {count: 40000, preload: true, pick: zipf(0.99)}, value: 10KB";
+    private const string GrowAt10MB = Grow + ", move: {rate: 10MB/s}";
+    private const string SlowLinks =
+        "topology: {regions: {dc: {nodes: 9}}, links: [{within: [dc], latency: 10ms}]}";
+
+    [Theory]
+    [InlineData(MongoDb, 10)]
+    [InlineData("product: citus", 10)]
+    [InlineData("product: vitess", 40)]
+    [InlineData(CockroachDb, 10)]
+    [InlineData(Spanner, 10)]
+    [InlineData(Generic + ", replication: {protocol: chain}", 10)]
+    public void Copy_takes_its_bytes_over_its_rate(string database, int seconds) =>
+        new MoveScenario($"{database}, shards: 3", Preloaded, GrowAt10MB)
+        {
+            Seconds = seconds + 8,
+        }.AssertHolds(
+            "db.keys-moved > 9000",
+            "db.keys-moved < 11000",
+            $"max(db.move-time) > {seconds * 900}ms",
+            $"max(db.move-time) < {seconds * 1100}ms",
+            "lost_writes == 0",
+            "history(u) is linearizable"
+        );
+
+    [SlowTheory]
+    [InlineData("vitess", 1)]
+    [InlineData("stuck", 4)]
+    [InlineData("preloaded", 0)]
+    public void Regression_case_finishes_the_moves_that_fit_into_its_run(string name, int moves)
+    {
+        RunResult run = TestScenario.RunWithNamedModels(
+            TestScenario.Load(
+                File.ReadAllText(Repository.PathOf($"tests/data/cases/data-tier/reshard-{name}.yaml"))
+            )[0]
+        );
+
+        TestScenario.AssertHeld(run);
+        Assert.Equal(moves, CountOf(run, "resharding-done"));
+    }
+
+    [SlowFact]
+    public void Forgotten_ownership_is_found_although_shards_have_fences() =>
+        Assert.Contains(
+            TestScenario
+                .RunWithNamedModels(TestScenario.LoadFile("negative/database-forget-ownership.yaml")[0])
+                .Expectations,
+            one => one.Judgement == Judgement.Failed
+        );
+
+    [SlowTheory]
+    [InlineData("fence")]
+    [InlineData("waiting")]
+    [InlineData("sessions")]
+    public void Broken_mover_fails_where_the_correct_one_holds(string omission)
+    {
+        string broken = File.ReadAllText(
+            Repository.PathOf($"scenarios/negative/database-move-without-{omission}.yaml")
+        );
+        for (int seed = 1; seed <= 5; seed++)
+        {
+            RunResult Run(string yaml) =>
+                TestScenario.RunWithNamedModels(TestScenario.Load($"{yaml}seed: {seed}")[0]);
+
+            Assert.Contains(Run(broken).Expectations, one => one.Judgement == Judgement.Failed);
+            TestScenario.AssertHeld(Run(broken.MustReplace($"planted: move-without-{omission}", "")));
+        }
+    }
+
+    [SlowTheory]
+    [InlineData(", disk: {rate: 10MB/s}", "")]
+    [InlineData(
+        "",
+        "topology: {regions: {dc: {zones: [a, b, c], nodes: 12}}, links: [{within: [dc], latency: 1ms, bandwidth: 10MB/s}]}"
+    )]
+    public void Move_that_saturates_a_disk_or_link_delays_requests(string disk, string topology)
+    {
+        var fast = new MoveScenario($"{MongoDb}, shards: 3{disk}", Preloaded, Grow + ", move: {rate: 1GB/s}")
+        {
+            Extra = topology,
+            Seconds = 30,
+        };
+
+        fast.AssertHolds(
+            "max(db.move-time) > 9s",
+            "max(latency) > 40ms, during: 6s..14s",
+            "max(latency) < 40ms, during: 2s..4s"
+        );
+    }
+
+    [SlowFact]
+    public void Terabyte_takes_its_bytes_over_its_rate() =>
+        new MoveScenario(
+            MongoDb + ", shards: 3, storage: {data: 4TB, memory: 8GB}, disk: {iops: 1000000}",
+            "rate: 10/s",
+            Grow + ", move: {rate: 10GB/s}"
+        )
+        {
+            Seconds = 120,
+        }.AssertHolds("max(db.move-time) > 90s", "max(db.move-time) < 110s");
+
+    [SlowFact]
+    public void Table_that_fits_into_memory_after_a_move_needs_no_disk_reads() =>
+        new MoveScenario(
+            Generic + ", storage: {data: 1GB, memory: 900MB, prewarm: true}",
+            "rate: 100/s, mix: {read: 100%}, keys: {count: 1000000, pick: uniform}",
+            Grow + ", move: {rate: 200MB/s}"
+        ).AssertHolds("db.pages-read > 20, during: 1s..5s", "db.pages-read == 0, during: 12s..20s");
+
+    [SlowFact]
+    public void Move_never_ends_if_writes_outrun_it() =>
+        new MoveScenario(
+            Generic,
+            "rate: 100/s, mix: {write: 100%}, keys: {count: 100000, pick: uniform}, value: 10KB",
+            Grow + ", move: {rate: 400KB/s}"
+        )
+        {
+            Seconds = 40,
+        }.AssertHolds("never resharding-done", "availability > 99%, during: 5s..39s");
+
+    [SlowTheory]
+    [InlineData(CockroachDb)]
+    [InlineData(Spanner)]
+    public void Range_split_copies_nothing(string product)
+    {
+        new MoveScenario(product, Preloaded, "at: 5s, inject: split-shard, component: db").AssertHolds(
+            "db.bytes-moved == 0B",
+            "db.keys-moved > 10000",
+            "max(db.move-time) < 1s"
+        );
+        foreach (string threshold in (string[])["split-load: 60/s", "split-keys: 30"])
+        {
+            new MoveScenario(
+                $"{product}, partition: {{by: range, automatic: {{{threshold}}}}}",
+                "kind: list-append, rate: 50/s, keys: {count: 100, pick: uniform}"
+            ).AssertHolds(
+                "db.bytes-moved == 0B",
+                "db.ranges-split > 1",
+                "db.keys-moved > 0",
+                "history(u) is serializable"
+            );
+        }
+    }
+
+    [SlowTheory]
+    [InlineData("false", "availability < 99%")]
+    [InlineData("true", "availability == 100%")]
+    public void Vitess_fails_statements_during_the_switch_unless_it_buffers(string buffers, string outcome) =>
+        new MoveScenario(
+            $"product: vitess, enable_buffer: {buffers}",
+            "rate: 200/s, keys: {count: 5000, pick: uniform}",
+            Grow
+        )
+        {
+            Extra = SlowLinks,
+            Seconds = 9,
+        }.AssertHolds($"{outcome}, during: 5s..7s");
+
+    [SlowTheory]
+    [InlineData(MongoDb, "> 120MB")]
+    [InlineData(CockroachDb, "< 110MB")]
+    public void Failover_restarts_or_resumes_the_copy(string product, string bytes) =>
+        new MoveScenario(
+            $"{product}, shards: 3",
+            Preloaded,
+            GrowAt10MB,
+            "at: 8s, inject: crash, shards: [db.3], roles: [leader]"
+        )
+        {
+            Seconds = 45,
+        }.AssertHolds($"db.bytes-moved {bytes}", "db.keys-moved > 9000", "lost_writes == 0");
+
+    [SlowTheory]
+    [InlineData("product: vitess", "> 390MB", "> 390MB")]
+    [InlineData("product: citus", "> 90MB", "== 0B")]
+    [InlineData(MongoDb, "> 90MB", "> 90MB")]
+    [InlineData(Spanner, "== 0B", "== 0B")]
+    public void Former_owner_keeps_its_data_until_the_clean_up(string product, string early, string late) =>
+        new MoveScenario($"{product}, shards: 3", Preloaded, Grow + ", move: {rate: 1GB/s}")
+        {
+            Seconds = 30,
+        }.AssertHolds(
+            $"max(db.orphaned-bytes) {early}, during: 10s..15s",
+            $"max(db.orphaned-bytes) {late}, during: 25s..30s"
+        );
+
+    [Theory]
+    [InlineData("product: patroni, kind: database", Grow, "PostgreSQL itself cannot move keys")]
+    [InlineData("product: redis-sentinel", Grow, "Redis Sentinel itself cannot move keys")]
+    [InlineData("kind: database, runs-on: [a, b]", Grow, "on two nodes")]
+    [InlineData("product: mongodb", Grow, "kind: database")]
+    [InlineData("product: vitess, shards: 1", Grow, "shards: 2")]
+    [InlineData("kind: database, replication: {protocol: crdt}", Grow, "no single log")]
+    [InlineData(Spanner, "at: 5s, inject: remove-shard, component: db, shard: 0", "is the last one")]
+    public void Impossible_change_is_reported_with_its_reason(string database, string fault, string reason) =>
+        Assert.Contains(
+            reason,
+            string.Concat(
+                ScenarioLoader
+                    .Load(
+                        "test.yaml",
+                        new MoveScenario(database, "rate: 1/s", fault)
+                        {
+                            Extra = "topology: {regions: {dc: {nodes: [a, b, c]}}}",
+                        }.ToYaml(),
+                        new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null }
+                    )
+                    .Problems
+            ),
+            StringComparison.Ordinal
+        );
+}

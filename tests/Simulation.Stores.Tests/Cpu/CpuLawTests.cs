@@ -1,0 +1,104 @@
+using Simulation.Components.Stores;
+using Simulation.Components.Stores.Products;
+using Simulation.Scenarios.Running;
+using Simulation.Testing;
+using static Simulation.Stores.Tests.Cpu.CpuScenario;
+
+namespace Simulation.Stores.Tests.Cpu;
+
+/// <summary>Checks the utilization law on every product, protocol and database shape that accepts <c>cpu</c>.</summary>
+public sealed class CpuLawTests
+{
+    private static readonly string[] Stores =
+    [
+        .. from model in StoreModels.All()
+        where TypicalCpu.Of(model.Name).Refusal is null
+        from kind in model.Kinds
+        select $"product: {model.Name}, kind: {kind}",
+        .. StoreProtocol.All.Select(protocol => $"kind: kv-store, protocol: {protocol.Name}"),
+        .. StoreProtocol.All.Select(protocol =>
+            $"kind: database, replication: {{protocol: {protocol.Name}}}"
+        ),
+        "kind: database, primary: a, replicas: [b, c]",
+        "kind: database, primary: a, replicas: [b, c], isolation: serializable",
+        "kind: database, shards: 2, isolation: serializable",
+        "kind: database, shards: 2, isolation: strict-serializable, protocol: spanner",
+        "product: mongodb, kind: database, shards: 2",
+        "product: patroni, storage: {data: 1MiB, memory: 8MiB}",
+    ];
+
+    public static TheoryData<string> All => [.. Stores];
+
+    [SlowTheory]
+    [MemberData(nameof(All))]
+    public void Overload_keeps_the_goodput_near_capacity_without_elections(string store)
+    {
+        CpuScenario scenario = Of(store);
+        double capacity = 1_000 / scenario.Demands()[0];
+        foreach (double load in (double[])[1.1, 3])
+        {
+            RunResult run = scenario.Run(load * capacity);
+
+            // The busiest of several servers, in a sample of 300 requests, understates their joint capacity.
+            Assert.InRange(Goodput(run) / capacity, 0.9, 1.3);
+            Assert.DoesNotContain(
+                run.Happenings,
+                one => one.Name.EndsWith("stepped-down", StringComparison.Ordinal) || one.Name == "failover"
+            );
+        }
+    }
+
+    [SlowTheory]
+    [MemberData(nameof(All))]
+    public void Doubling_both_costs_halves_the_capacity(string store)
+    {
+        CpuScenario fast = Of(store) with { Load = "target: db, mix: {read: 50%, write: 50%}" };
+        CpuScenario slow = fast with { Cpu = "{read: 4ms, write: 8ms, threads: 1}" };
+
+        Assert.InRange(Goodput(fast.Run(2_000)) / Goodput(slow.Run(1_000)), 1.8, 2.2);
+    }
+
+    [SlowTheory]
+    [MemberData(nameof(All))]
+    public void Every_replica_pays_for_each_write_once(string store)
+    {
+        double[] demands = Of(store).Demands();
+
+        // One replica executes the write. One to three others each add 10% to send it, and 30% to receive it.
+        Assert.True(demands.Length >= 2);
+        Assert.InRange(demands.Sum() / 4, 0.98 * 1.4, 1.02 * 2.2);
+    }
+
+    [SlowTheory]
+    [InlineData("protocol: raft, kind: kv-store")]
+    [InlineData("protocol: primary-backup, kind: kv-store")]
+    [InlineData("kind: database")]
+    [InlineData("kind: database, isolation: serializable")]
+    [InlineData("product: patroni")]
+    [InlineData("product: mongodb")]
+    [InlineData("product: redis-sentinel")]
+    [InlineData("product: mysql-orchestrator")]
+    public void Each_replica_lowers_a_leaders_write_capacity(string store)
+    {
+        foreach (int replicas in (int[])[3, 5, 7])
+        {
+            RunResult run = new CpuScenario($"{store}, replication: {{factor: {replicas}}}")
+            {
+                Extra = "topology: {regions: {dc: {nodes: 7}}}",
+            }.Run(400);
+
+            Assert.Equal(250 / (1 + (0.1 * (replicas - 1))), Goodput(run), tolerance: 5);
+        }
+    }
+
+    private static CpuScenario Of(string store) =>
+        new(store)
+        {
+            Extra =
+                store.Contains("aurora-global", StringComparison.Ordinal)
+                    ? "topology: {regions: {east: {nodes: 2}, west: {nodes: 1}}}"
+                : store.Contains("primary: a", StringComparison.Ordinal)
+                    ? "topology: {regions: {dc: {nodes: [a, b, c]}}}"
+                : "",
+        };
+}
