@@ -1,6 +1,5 @@
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 

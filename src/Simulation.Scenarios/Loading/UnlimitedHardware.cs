@@ -4,7 +4,6 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Names;
 using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Products;
 using Simulation.Scenarios.Running;

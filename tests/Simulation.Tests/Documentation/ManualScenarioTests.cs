@@ -13,6 +13,7 @@ public sealed class ManualScenarioTests
     [InlineData("src/docs/connecting-components.md")]
     [InlineData("src/docs/capacity.md")]
     [InlineData("src/docs/message-cost.md")]
+    [InlineData("src/docs/resharding.md")]
     [InlineData("src/docs/survey.md")]
     [InlineData("src/docs/tenants.md")]
     [InlineData("src/docs/scenario-format.md")]

@@ -1,6 +1,5 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Placement;
-using Simulation.Components.Products;
 using Simulation.Components.Sharding;
 using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.StorageEngines;
