@@ -10,28 +10,38 @@ tags: [sharding, resharding, failover]
 
 duration: 150s
 
-components:
-  db: {kind: database, shards: 4, storage: {data: 2GB}}
-
 designs:
-  vitess: {components: {db: {product: vitess, durability-policy: semi_sync}}}
-  citus: {components: {db: {product: citus, synchronous_mode: true}}}
-  mongodb: {components: {db: {product: mongodb, replication: {factor: 3}}}}
-  cockroachdb: {components: {db: {product: cockroachdb}}}
-  redis-cluster: {components: {db: {product: redis-cluster}}}
+  vitess:
+    components: {db: {product: vitess, shards: 4, durability-policy: semi_sync}}
+  citus:
+    components: {db: {product: citus, shards: 4, synchronous_mode: true}}
+  mongodb:
+    components: {db: {product: mongodb, kind: database, shards: 4, replication: {factor: 3}}}
+  cockroachdb:
+    components: {db: {product: cockroachdb, kind: database, shards: 4}}
+  redis-cluster:
+    components: {db: {product: redis-cluster, shards: 4}}
 
 workload:
-  - {name: users, kind: counter, target: db, rate: 40/s, keys: {count: 1000}, timeout: 2s}
+  - {name: users, target: db, rate: 20/s, keys: {count: 100000, preload: true}, value: 20KB, timeout: 2s}
 
 faults:
-  - {id: fifth, at: 15s, inject: add-shard, component: db, move: {rate: 100MB/s}, optional: true}
-  - {id: sixth, at: 15s, inject: add-shard, component: db, move: {rate: 100MB/s}, optional: true}
-  - {id: seventh, at: 15s, inject: add-shard, component: db, move: {rate: 100MB/s}, optional: true}
-  - {id: eighth, at: 15s, inject: add-shard, component: db, move: {rate: 100MB/s}, optional: true}
+  - {id: fifth, at: 15s, inject: add-shard, component: db, move: {rate: 100MB/s}}
+  - {id: sixth, at: 15s, inject: add-shard, component: db, move: {rate: 100MB/s}}
+  - {id: seventh, at: 15s, inject: add-shard, component: db, move: {rate: 100MB/s}}
+  - {id: eighth, at: 15s, inject: add-shard, component: db, move: {rate: 100MB/s}}
   - {id: primary-dies, at: 15.5s, inject: crash, shards: [db.0], roles: [primary]}
 
+# A move that does not finish makes the verdict unknown, unless an expectation says that it will not.
 expect:
-  - {that: lost_writes == 0, when: {design: [vitess, citus, mongodb, cockroachdb]}}
+  - {that: lost_writes == 0, when: {design: vitess}}
+  - {that: lost_writes == 0, when: {design: citus}}
+  - {that: lost_writes == 0, when: {design: mongodb}}
+  - {that: lost_writes == 0, when: {design: cockroachdb}}
+  - {that: never resharding-done, when: {design: redis-cluster}}
+  # Moving only the necessary keys copies 2 GB x (1/5 + 1/6 + 1/7 + 1/8) = 1.27 GB. Vitess copies all 2 GB each time.
+  - {that: db.bytes-moved < 1.4GB, when: {design: cockroachdb}}
+  - {that: db.bytes-moved > 7.2GB, when: {design: vitess}}
 
 report:
   store: lean
