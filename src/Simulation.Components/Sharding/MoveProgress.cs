@@ -60,6 +60,8 @@ internal sealed class MoveProgress
     /// <summary>The latest estimate of the bytes that the whole move copies.</summary>
     public long TotalBytes { get; set; }
 
+    public long RemainingBytes => FindShortfall() is null ? 0 : Math.Max(0, TotalBytes - _copiedBytes);
+
     /// <summary>The phase and the copied bytes after each change of either.</summary>
     public IReadOnlyList<MoveSample> Samples => _samples;
 

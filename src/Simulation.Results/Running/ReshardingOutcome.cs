@@ -22,6 +22,9 @@ internal sealed record ReshardingOutcome(
     /// <summary>The lost writes of those workloads in the whole run, or null if they are not all known.</summary>
     public int? LostWrites { get; init; }
 
+    /// <summary>The estimated bytes that the unfinished moves had yet to copy.</summary>
+    public long RemainingBytes { get; init; }
+
     /// <summary>The first move that did not finish, or null.</summary>
     public MoveOutcome? FirstUnfinished => Moves.FirstOrDefault(move => move.Shortfall is not null);
 

@@ -30,7 +30,10 @@ internal static class ReshardingMeasurer
                     moves.All(move => move.Ended is not null)
                         ? RequestsSince(moves.MaxBy(move => move.Ended)!)
                         : []
-                )),
+                )
+                {
+                    RemainingBytes = moves.Sum(move => move.RemainingBytes),
+                }),
         ];
 
     /// <summary>Adds the failures and losses of the workloads that reach each component.</summary>

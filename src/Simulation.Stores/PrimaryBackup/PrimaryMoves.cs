@@ -30,7 +30,7 @@ internal static class PrimaryMoves
         {
             { ElectsByMajority: true, Mode: not ReplicationMode.Sync } => new(LevelKind.Majority),
 
-            // One record stands for the whole copy, of which a failover could really lose only the end.
+            // One record represents the whole copy, of which a failover could really lose only the end.
             { Mode: ReplicationMode.Async } when step.Action == MoveAction.Copy => new(
                 LevelKind.Count,
                 1

@@ -91,6 +91,7 @@ public sealed class ReshardingReportTests
         );
 
         // 8 MB of 33 MB.
+        Assert.InRange(run.Reshardings[0].RemainingBytes, 22e6, 29e6);
         Assert.Matches(@"(?s)1 of 2.*unfinished: 2\d% copied", SummaryMarkdown.Write(new Report([run]), []));
     }
 

@@ -7,7 +7,7 @@ namespace Simulation.Components.Transactions.Shards;
 /// <summary>Applies a shard's fences to transactions. Those that already use fenced keys may finish.</summary>
 internal static class FenceGuard
 {
-    /// <summary>Returns whether a step may run, and otherwise tells its coordinator to route it again.</summary>
+    /// <summary>Returns whether a step may run, and otherwise asks its coordinator to route it again.</summary>
     /// <param name="self">The replica.</param>
     /// <param name="coordinator">The step's sender.</param>
     /// <param name="request">The step.</param>

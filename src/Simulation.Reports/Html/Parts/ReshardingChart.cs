@@ -50,11 +50,7 @@ internal static class ReshardingChart
             html.Raw($"<g transform=\"translate({Margin} {(index * LaneHeight) + PlotTop})\"><text y=\"-6\">")
                 .Text($"{label}, seed {run.Seed}: {Figures.Size(outcome.Slices[^1].CopiedBytes)}")
                 .Raw("</text>");
-            DrawLane(
-                html,
-                outcome.Slices,
-                run.Duration.TotalSeconds * pixelsPerSecond / outcome.Slices.Count
-            );
+            DrawLane(html, outcome, run.Duration.TotalSeconds * pixelsPerSecond / outcome.Slices.Count);
             DrawFaults(html, run, pixelsPerSecond);
             html.Raw("</g>\n");
         }
@@ -72,8 +68,9 @@ internal static class ReshardingChart
         html.Raw("</svg></div>\n");
     }
 
-    private static void DrawLane(HtmlText html, IReadOnlyList<ReshardingSlice> slices, double step)
+    private static void DrawLane(HtmlText html, ReshardingOutcome outcome, double step)
     {
+        IReadOnlyList<ReshardingSlice> slices = outcome.Slices;
         void Fill(Func<ReshardingSlice, bool> isFilled, int top, int height, string style)
         {
             string path = string.Concat(
@@ -91,7 +88,7 @@ internal static class ReshardingChart
         }
 
         Fill(slice => slice.WasBlocked, PlotHeight + 2, MarkHeight, "fill:var(--bad)");
-        double most = Math.Max(1, slices.Max(slice => slice.CopiedBytes));
+        double most = Math.Max(1, slices.Max(slice => slice.CopiedBytes) + outcome.RemainingBytes);
         IEnumerable<string> points = slices.Select(
             (slice, index) =>
                 $"{HtmlText.Number((index + 1) * step)},{HtmlText.Number(PlotHeight * (1 - (slice.CopiedBytes / most)))}"
