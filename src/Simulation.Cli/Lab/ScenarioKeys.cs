@@ -16,10 +16,10 @@ internal sealed record ScenarioKey(string Path, string Summary)
     /// <summary>The last segment of the path.</summary>
     public string Name => Path[(Path.LastIndexOf('.') + 1)..];
 
-    /// <summary>Returns whether the word is this key's name or path.</summary>
+    /// <summary>Returns whether the word is this key's name, its path or the end of its path.</summary>
     public bool HasName(string word) =>
         string.Equals(Name, word, StringComparison.OrdinalIgnoreCase)
-        || string.Equals(Path, word, StringComparison.OrdinalIgnoreCase);
+        || $".{Path}".EndsWith($".{word}", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns whether this key is a direct child of the other.</summary>
     public bool IsChildOf(ScenarioKey other) => Path == $"{other.Path}.{Name}";

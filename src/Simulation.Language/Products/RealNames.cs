@@ -243,7 +243,9 @@ internal sealed class RealNames(KindCatalog kinds, ProblemList problems)
             ([var real, ..], []) => ($"{real.Product.Name}'s '{name}' is not modelled", "remove it"),
             (_, [var real, ..]) when real.Setting.Owner != scope.Owner => (
                 $"{real.Product.Name}'s '{name}' belongs to {real.OwnerDescription}",
-                $"there, {real.AdviceFor(value)}"
+                FindNearestName(leaf, scope) is { } local
+                    ? $"did you mean '{local}'?"
+                    : $"there, {real.AdviceFor(value)}"
             ),
             (_, [var real]) => (
                 real.Setting.IsAccepted

@@ -163,6 +163,13 @@ public sealed class NewUserMessageTests
         Assert.Contains("lag (metric of consumers)", output.ToString(), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Another_products_spelling_of_a_setting_suggests_the_local_one() =>
+        Assert.Equal(
+            "did you mean 'replication_factor'?",
+            Assert.Single(Problems("{db: {product: cassandra, replication.factor: 3}}")).Suggestion
+        );
+
     private static IReadOnlyList<Problem> Problems(string components, string workload = "[]") =>
         Scenarios.Loading.ScenarioFiles.Load("test.yaml", Text(components, workload)).Problems;
 

@@ -49,6 +49,14 @@ public sealed class TerminalOutputTests : IDisposable
                 )
         );
 
+    [Fact]
+    public void The_end_of_a_path_finds_its_key() =>
+        Assert.Contains(
+            "components[database].partition.by (scenario key)",
+            Run(200, "explain", "partition.by"),
+            StringComparison.Ordinal
+        );
+
     [SlowFact]
     public void The_scenario_of_the_readme_fits_on_one_screen()
     {

@@ -86,16 +86,15 @@ public sealed class RecordTests
         Write(source, "k1", Records.Of(2, 2));
         var target = new KvStateMachine(new ChangeRetention(0, FeedsIndex: true));
 
-        Value part = new ShardMap(1, [0], null).DescribePartition(0);
-        Value content = source.Answer(FunctionRequest(PartitionFunctions.Export, "", part));
-        target.Apply(PartitionFunctions.Import.CreateRequest(-9, client: -1, sequence: 1, "", content));
+        MoveStep step = new(Epoch: 1, Index: 0, MoveAction.Export) { Keys = _ => true };
+        target.Apply(step with { Action = MoveAction.Import, Rows = source.Export(step) });
         Write(target, "k1", Records.Of(3, 3));
 
         Value change = Assert.Single(target.Answer(FunctionRequest(IndexFunctions.ReadChanges, "")).AsList!);
         Assert.Equal(3, Change.Unpack(change).Version);
         Assert.Equal(
             Value.Of(Value.Of(1), Value.Nil),
-            target.Answer(FunctionRequest(PartitionFunctions.Measure, "", part))
+            target.Answer(FunctionRequest(PartitionFunctions.Measure, ""))
         );
     }
 
