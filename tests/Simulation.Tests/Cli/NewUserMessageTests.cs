@@ -167,7 +167,7 @@ public sealed class NewUserMessageTests
     public void Another_products_spelling_of_a_setting_suggests_the_local_one() =>
         Assert.Equal(
             "did you mean 'replication_factor'?",
-            Assert.Single(Problems("{db: {product: cassandra, replication.factor: 3}}")).Suggestion
+            Assert.Single(Problems("db: {product: cassandra, replication.factor: 3}")).Suggestion
         );
 
     private static IReadOnlyList<Problem> Problems(string components, string workload = "[]") =>
