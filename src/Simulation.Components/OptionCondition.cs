@@ -17,6 +17,9 @@ internal interface IConditionalOptions
 /// <param name="Remedy">The change that gives the keys an effect, in the imperative.</param>
 internal sealed record OptionCondition(bool IsMet, IReadOnlyList<string> Keys, string Cause, string Remedy)
 {
+    /// <summary>Whether the keys also have an effect if a fault reshards the component.</summary>
+    public bool IsMetByResharding { get; init; }
+
     /// <summary>Returns the condition for keys that have no effect without another setting.</summary>
     public static OptionCondition Requires(string setting, bool isSet, params string[] keys) =>
         new(isSet, keys, $"without {setting}", $"set {setting}");

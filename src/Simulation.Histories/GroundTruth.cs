@@ -62,7 +62,7 @@ public sealed class GroundTruth
     /// <summary>The time after which replicas purge a delete's tombstone, or null if they never do.</summary>
     public SimDuration? TombstoneLifetime { get; set; }
 
-    /// <summary>Whether one shard can roll back its part of a transaction that the other shards keep.</summary>
+    /// <summary>Whether one shard can lose its part of a transaction that the other shards keep.</summary>
     public bool HasIndependentShards
     {
         get => field || _shards.Exists(shard => shard.Truth.HasIndependentShards);
@@ -76,6 +76,9 @@ public sealed class GroundTruth
 
     /// <summary>Like <see cref="HomesOf"/> but never frozen. Null unless former owners keep their copies.</summary>
     public Func<string, IReadOnlyList<int>>? CurrentOwnersOf { get; set; }
+
+    /// <summary>The writes that a shard accepted for keys that had moved away, which are not in the log.</summary>
+    public ISet<(string Key, int Write)> AcceptedByFormerOwners { get; } = new HashSet<(string, int)>();
 
     /// <summary>Returns the name of the shard that owns a client's key. Null if the store has no shards.</summary>
     public Func<string, string>? ShardOf { get; set; }

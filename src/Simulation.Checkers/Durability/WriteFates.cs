@@ -178,7 +178,11 @@ public sealed class WriteFates(
 
         return
         [
-            .. replaced.Where(version => !kept.Contains(version.Key)).Select(version => version.Key.Write),
+            .. replaced
+                .Select(version => version.Key)
+                .Concat(truth.AcceptedByFormerOwners)
+                .Where(version => !kept.Contains(version))
+                .Select(version => version.Write),
         ];
     }
 

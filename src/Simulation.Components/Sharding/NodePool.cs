@@ -10,6 +10,7 @@ internal sealed class NodePool
     private readonly List<Node> _nodes;
     private readonly NodeRoster _rules;
 
+    /// <summary>Creates a pool without reserved nodes.</summary>
     /// <param name="initial">The nodes that the component starts with.</param>
     /// <param name="roster">A new roster of those nodes.</param>
     public NodePool(IReadOnlyList<Node> initial, NodeRoster roster)

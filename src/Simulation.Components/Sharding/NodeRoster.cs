@@ -8,6 +8,7 @@ internal sealed class NodeRoster : ShardRoster
 {
     private readonly List<Place> _places;
 
+    /// <summary>Creates the roster of the initial nodes.</summary>
     /// <param name="places">The locations of the initial nodes.</param>
     public NodeRoster(IReadOnlyList<Place> places)
         : base(places.Count)

@@ -21,6 +21,9 @@ internal class ShardRoster(int shards)
     /// <summary>Why a change copies no data, as a lower-case clause, or null if <c>move.rate</c> applies.</summary>
     public string? NoCopyReason { get; init; }
 
+    /// <summary>Whether a split copies no data, although other changes do.</summary>
+    public bool SplitsInPlace { get; init; }
+
     /// <summary>Whether the component can reshard even if only a swarm requests it.</summary>
     public bool FollowsSwarms { get; init; }
 

@@ -17,23 +17,21 @@ internal sealed class MoveEndpoint(
 {
     private static readonly SimDuration ProposeAgainAfter = 1.Seconds;
 
-    private readonly Queue<(MoveSlice Slice, SimTime DoneAt)> _slicesOnDisk = new();
+    private readonly SliceRelay _slices = new(context);
     private (ProcessRef Mover, MoveStep Step, long Term, SimTime ProposedAt)? _pending;
     private bool _isDurable;
-
-    private ProcessTimer DiskTimer => field ??= context.CreateTimer("move-disk", OnDiskDone);
 
     private SimTime Now => context.World.Loop.Now;
 
     public void Handle(ProcessRef source, MoveMessage message)
     {
-        if (message is MoveSlice slice)
+        if (message is MoveSlice slice && (slice.Stage == SliceStage.Follower || leadingTerm() is not null))
         {
-            UseDisk(slice);
+            _slices.Handle(slice);
         }
-        else if (leadingTerm() is { } term)
+        else if (message is MoveStep step && leadingTerm() is { } term)
         {
-            Log(source, (MoveStep)message, term);
+            Log(source, step, term);
         }
     }
 
@@ -75,52 +73,6 @@ internal sealed class MoveEndpoint(
         {
             (_pending, _isDurable) = ((mover, step, term, Now), false);
             propose(step);
-        }
-    }
-
-    private void UseDisk(MoveSlice slice)
-    {
-        Node node = context.Address.Node;
-        if (node.Device.IsStalled || (slice.Stage != SliceStage.Follower && leadingTerm() is null))
-        {
-            return;
-        }
-
-        SimDuration wait = slice.Route.UseDisk(node, slice.Bytes);
-        if (wait <= SimDuration.Zero)
-        {
-            Relay(slice);
-            return;
-        }
-
-        _slicesOnDisk.Enqueue((slice, Now + wait));
-        if (_slicesOnDisk.Count == 1)
-        {
-            DiskTimer.Set(wait);
-        }
-    }
-
-    private void OnDiskDone()
-    {
-        Relay(_slicesOnDisk.Dequeue().Slice);
-        if (_slicesOnDisk.TryPeek(out (MoveSlice, SimTime DoneAt) next))
-        {
-            DiskTimer.Set(next.DoneAt > Now ? next.DoneAt - Now : SimDuration.Zero);
-        }
-    }
-
-    private void Relay(MoveSlice slice)
-    {
-        if (slice.Stage == SliceStage.Source)
-        {
-            context.Send(slice.Route.Target, slice with { Stage = SliceStage.Target });
-            return;
-        }
-
-        context.Send(slice.Route.Mover, new SliceStored(slice.Id));
-        foreach (ProcessRef follower in slice.Stage == SliceStage.Target ? slice.Route.Followers : [])
-        {
-            context.Send(follower, slice with { Stage = SliceStage.Follower });
         }
     }
 }

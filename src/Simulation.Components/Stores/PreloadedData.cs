@@ -22,6 +22,13 @@ internal sealed record PreloadedKeys(
 {
     /// <summary>Returns, given a component and a key, whether a key router keeps the key in another store.</summary>
     public Func<string, string, bool>? IsRoutedElsewhere { get; init; }
+
+    /// <summary>Whether reads, and not only sizes, must check <see cref="IsRoutedElsewhere"/>.</summary>
+    public bool HidesKeysRoutedElsewhere { get; init; }
+
+    /// <summary>Returns the keys of <see cref="KeySpace.Sample"/> that a component stores.</summary>
+    public IEnumerable<(string Key, double Weight)> SampleIn(string component) =>
+        Keys.Sample().Where(one => IsRoutedElsewhere?.Invoke(component, one.Key) != true);
 }
 
 /// <summary>
@@ -65,11 +72,16 @@ internal sealed class PreloadedData(
     /// <summary>Returns the number of a component's keys, and their size with their values.</summary>
     public (long Keys, long Bytes) SizeOf(string component)
     {
-        PreloadedKeys[] distinct = [.. KeysOf(component)];
-        return (
-            distinct.Sum(one => (long)one.Keys.Count),
-            distinct.Sum(one => one.Keys.Count * Payload.Of(one.Keys.NameOf(one.Keys.Count / 2), one.Value))
-        );
+        (double keys, double bytes) = (0, 0);
+        foreach (PreloadedKeys space in KeysOf(component))
+        {
+            foreach ((string key, double weight) in space.SampleIn(component))
+            {
+                (keys, bytes) = (keys + weight, bytes + (weight * Payload.Of(key, space.Value)));
+            }
+        }
+
+        return ((long)Math.Round(keys), (long)Math.Round(bytes));
     }
 
     /// <summary>Returns a component's key spaces, without those that a larger one contains.</summary>
@@ -120,7 +132,10 @@ internal sealed class PreloadedData(
             if (
                 workloads[index].Keys.IndexOf(key) >= 0
                 && workloads[index].Components.Contains(component)
-                && workloads[index].IsRoutedElsewhere?.Invoke(component, key) != true
+                && (
+                    !workloads[index].HidesKeysRoutedElsewhere
+                    || workloads[index].IsRoutedElsewhere?.Invoke(component, key) != true
+                )
             )
             {
                 return _keysByReplica.GetValueOrDefault(replica.Index)?.Invoke(key) == false

@@ -49,6 +49,10 @@ public sealed class ShownWrites(StoreDeployment deployment, Node node)
         {
             _truth.Apply(Time, node.Index, key, write, followed ?? replaced, isAcceptance);
         }
+        else if (isAcceptance)
+        {
+            _truth.AcceptedByFormerOwners.Add((key, write));
+        }
     }
 
     /// <summary>

@@ -34,4 +34,16 @@ internal readonly record struct KeySpace(string Stem, int Count)
         && index < Count
             ? index
             : -1;
+
+    /// <summary>Returns a bounded number of evenly spaced keys, each with the number that it represents.</summary>
+    public IEnumerable<(string Key, double Weight)> Sample()
+    {
+        const int SampleSize = 50_000;
+        int count = Math.Min(Count, SampleSize);
+        double weight = (double)Count / count;
+        for (int index = 0; index < count; index++)
+        {
+            yield return (NameOf((long)(index * weight)), weight);
+        }
+    }
 }

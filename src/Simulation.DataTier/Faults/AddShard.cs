@@ -18,7 +18,7 @@ public sealed record ShardMoveOptions
 /// <summary>The options of <c>inject: add-shard</c>.</summary>
 public sealed record AddShardOptions : IReshardingOptions
 {
-    [Option("The sharded database to add a shard to.", Names = NameKind.Component)]
+    [Option("The database, ring or cache to add a shard to.", Names = NameKind.Component)]
     public required string Component { get; init; }
 
     [Option("How data moves to the new shard.")]

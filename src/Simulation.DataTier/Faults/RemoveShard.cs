@@ -10,7 +10,7 @@ namespace Simulation.Components.Faults;
 /// <summary>The options of <c>inject: remove-shard</c>.</summary>
 public sealed record RemoveShardOptions : IReshardingOptions
 {
-    [Option("The sharded database to remove a shard from.", Names = NameKind.Component)]
+    [Option("The database, ring or cache to remove a shard from.", Names = NameKind.Component)]
     public required string Component { get; init; }
 
     [Option("The zero-based index of the shard to remove.", Min = "0")]

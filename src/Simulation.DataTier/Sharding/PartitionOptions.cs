@@ -33,7 +33,7 @@ public sealed record PartitionOptions
     )]
     public IReadOnlyList<string> SplitAt { get; init; } = [];
 
-    [Option("The thresholds for splitting and merging ranges automatically. Requires 'by: range' .")]
+    [Option("The thresholds for splitting and merging ranges automatically. Requires 'by: range'.")]
     public AutomaticRanges? Automatic { get; init; }
 
     /// <summary>Whether ranges are split or merged automatically.</summary>

@@ -98,7 +98,12 @@ internal sealed class RangeMonitor(
 
     private void OnSizeMeasured(long count, string? median)
     {
-        _rangeSizes.Add((count, median));
+        // Most written keys are among the preloaded ones, if there are any.
+        int part = _rangeSizes.Count;
+        long preloaded = resharder.Sizes.Of(Map, [part]).Keys;
+        _rangeSizes.Add(
+            preloaded > count ? (preloaded, resharder.Sizes.MedianKeyOf(Map.Ranges![part])) : (count, median)
+        );
         MeasureNext();
     }
 

@@ -1,3 +1,4 @@
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
@@ -13,7 +14,7 @@ namespace Simulation.Components.Sharding;
 /// <param name="store">The sharded store.</param>
 /// <param name="mapStore">Persists and publishes the shard map.</param>
 /// <param name="logs">Measures the size of a shard.</param>
-/// <param name="pause">Simulates the transfer time.</param>
+/// <param name="slices">Sends the data over links and disks.</param>
 /// <param name="done">Called after each step that changes the map.</param>
 /// <param name="finish">Called with the final ledger when the move completes.</param>
 /// <remarks>
@@ -25,7 +26,7 @@ internal sealed class ReplicaRelocation(
     ShardedStore store,
     ShardMapStore mapStore,
     ShardLogClient logs,
-    DelayedAction pause,
+    SliceSender slices,
     Action done,
     Action<MapLedger> finish
 )
@@ -136,29 +137,49 @@ internal sealed class ReplicaRelocation(
         }
     }
 
+    /// <summary>Sends the missing bytes from the replica that reported the size. Later writes use the log.</summary>
     private void CopyData(Value size)
     {
-        // Most written keys are among the preloaded ones, if there are any.
-        (long keys, long bytes) = store.Resharder!.Sizes.Of(
-            Ledger.Map,
-            Ledger.Map.PartitionsOf(Ledger.Relocation!.Shard)
-        );
-        keys = Math.Max(keys, size.Items[0].AsNumber);
-        bytes = Math.Max(bytes, size.Items[0].AsNumber * store.Plan.RecordSize.Bytes);
-        MoveProgress progress = store.Resharder.ProgressOf(Ledger);
-        progress.TotalBytes = bytes;
-        store.ReshardingMetrics.ReplicaKeysMoved.Add(keys);
-        store.ReshardingMetrics.BytesMoved.Add(bytes);
+        Resharder resharder = store.Resharder!;
+        (int change, Relocation relocation) = (Ledger.ChangesStarted, Ledger.Relocation!);
+        Dictionary<int, long> missing = resharder.MissingReplicaBytes;
+        MoveProgress progress = resharder.ProgressOf(Ledger);
 
-        // Writes made during the copy arrive through the log.
-        pause.Schedule(
-            mapStore.CurrentChange.Rate.TimeFor(bytes),
-            () =>
-            {
-                progress.AddCopied(bytes);
-                ChangeGroup(Ledger.Relocation!, isJoining: true);
-            }
+        // Most written keys are among the preloaded ones, if there are any.
+        long writtenKeys = size.Items[0].AsNumber;
+        (long keys, long bytes) = resharder.Sizes.Of(Ledger.Map, Ledger.Map.PartitionsOf(relocation.Shard));
+        if (missing.TryAdd(change, Math.Max(bytes, writtenKeys * store.Plan.RecordSize.Bytes)))
+        {
+            progress.TotalBytes = missing[change];
+            store.ReshardingMetrics.ReplicaKeysMoved.Add(Math.Max(keys, writtenKeys));
+        }
+
+        if (missing[change] <= 0)
+        {
+            ChangeGroup(relocation, isJoining: true);
+            return;
+        }
+
+        ProcessRef target = store.Servers[relocation.ToServer];
+        progress.WaitingFor = $"the copy to {target.Node.Name}";
+        slices.Begin(
+            new(
+                store.ServerOn(logs.Responder!.Node)!,
+                new SliceRoute(term.Address, target, [], resharder.Sizes.UseDisk),
+                mapStore.CurrentChange.Rate,
+                OnStored,
+                OnEnded: () => Continue(relocation)
+            ),
+            missing[change],
+            Ledger.ChangeBegun
         );
+
+        void OnStored(long stored)
+        {
+            missing[change] -= stored;
+            store.ReshardingMetrics.BytesMoved.Add(stored);
+            progress.AddCopied(stored);
+        }
     }
 
     private void PublishReplicas(int shard, IReadOnlyList<int> serverIndexes)

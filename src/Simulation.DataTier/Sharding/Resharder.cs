@@ -58,6 +58,9 @@ internal sealed class Resharder(
     /// <summary>The checkpoint that the current batch's targets keep of their copy.</summary>
     public CopyCheckpoint Checkpoint { get; set; } = new();
 
+    /// <summary>The bytes that each moving replica's new node still lacks, by the number of its change.</summary>
+    public Dictionary<int, long> MissingReplicaBytes { get; } = [];
+
     /// <summary>Whether the run is over, so that no further batch may start.</summary>
     public bool IsSettling => deployment.Truth.HasAftermath;
 

@@ -34,6 +34,9 @@ internal sealed class ShardLogClient
         _timeout = store.Plan.QueryTimeout;
     }
 
+    /// <summary>The replica that sent the latest result, or null before the first.</summary>
+    public ProcessRef? Responder { get; private set; }
+
     /// <summary>Runs a function on a shard's state machine.</summary>
     /// <param name="function">The function to run.</param>
     /// <param name="argument">The function's argument.</param>
@@ -59,6 +62,7 @@ internal sealed class ShardLogClient
     {
         if (_activeCaller is not null && _activeCaller.TryHandle(source, reply, out KvCallResult end))
         {
+            Responder = source;
             OnCallEnded(end);
         }
     }

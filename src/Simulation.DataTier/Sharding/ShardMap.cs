@@ -96,7 +96,9 @@ internal sealed record ShardMap(long Epoch, IReadOnlyList<int> Slots, RangeTable
 
     /// <summary>Returns the stamp for a request to a shard, or null if this is the initial map.</summary>
     public MapStamp? StampFor(int shard) =>
-        Epoch == MapStamp.Initial.Epoch ? null : new(Epoch, ImportEpochs.GetValueOrDefault(shard));
+        Epoch == MapStamp.Initial.Epoch
+            ? null
+            : new(Epoch, ImportEpochs.TryGetValue(shard, out long imported) ? imported : 0);
 
     /// <summary>Returns the shard that owns a partition.</summary>
     public int OwnerOf(int part) => Ranges?[part].Owner ?? Slots[part];

@@ -41,6 +41,7 @@ internal sealed class ShardMapController
     private readonly ShardLogClient? _logClient;
     private readonly MoveStepClient _rangeReader;
     private readonly LoadSurvey _loadSurvey;
+    private readonly SliceSender _slices;
     private readonly IPartitionMover _mover;
     private readonly ReplicaRelocation? _relocation;
     private readonly RangeMonitor _rangeMonitor;
@@ -55,9 +56,10 @@ internal sealed class ShardMapController
         _resharder = resharder;
         _mapStore = new ShardMapStore(term, resharder, committed);
         _loadSurvey = new LoadSurvey(term, resharder.Shards.Routers, _mapStore, ResendInterval * 2);
+        _slices = new SliceSender(term);
         _mover = resharder is { Slots: { } slots, Shards: ShardedStore cluster }
             ? new SlotMover(cluster, slots, _mapStore, OnStepDone)
-            : new ShardMover(term, resharder, _mapStore, OnStepDone);
+            : new ShardMover(term, resharder, _mapStore, _slices, OnStepDone);
         if (resharder.Shards is ShardedStore { SupportsMigration: true } store)
         {
             _logClient = new ShardLogClient(term, store);
@@ -66,7 +68,7 @@ internal sealed class ShardMapController
                 store,
                 _mapStore,
                 _logClient,
-                new DelayedAction(term, "step"),
+                _slices,
                 OnStepDone,
                 FinishChange
             );
@@ -106,6 +108,9 @@ internal sealed class ShardMapController
             case MoveStepReply { Epoch: 0 } measured:
                 _rangeReader.OnReply(source, measured);
                 break;
+            case SliceStored stored:
+                _slices.OnStored(stored);
+                break;
             case var _ when _mover.TryHandle(source, message):
                 break;
             case ShardingMessage.TellLoad report:
@@ -134,6 +139,7 @@ internal sealed class ShardMapController
     {
         _mapStore.SendToStaleServers();
         _mover.OnTick();
+        _slices.OnTick();
         _rangeReader.Resend();
         _loadSurvey.Resend();
         _relocation?.Resend();

@@ -16,6 +16,7 @@ internal sealed class ShardMover(
     IProcessContext context,
     Resharder resharder,
     ShardMapStore mapStore,
+    SliceSender slices,
     Action done
 ) : IPartitionMover
 {
@@ -27,7 +28,6 @@ internal sealed class ShardMover(
 
     private readonly Routine _routine = new();
     private readonly MoveStepClient _steps = new(context, resharder.Shards);
-    private readonly SliceSender _slices = new(context);
     private readonly DelayedAction _pause = new(context, "retry");
     private readonly Dictionary<int, (ProcessRef Address, long Term)> _leaders = [];
     private readonly Dictionary<int, MovedRows> _exports = [];
@@ -66,12 +66,8 @@ internal sealed class ShardMover(
         {
             _steps.OnReply(source, reply);
         }
-        else if (message is SliceStored stored)
-        {
-            _slices.OnStored(stored);
-        }
 
-        return message is MoveStepReply or SliceStored;
+        return message is MoveStepReply;
     }
 
     /// <inheritdoc/>
@@ -83,7 +79,6 @@ internal sealed class ShardMover(
         }
 
         _steps.Resend();
-        _slices.OnTick();
         if (_steps.WaitingFor is { } awaited)
         {
             Progress.WaitingFor = awaited;
@@ -136,11 +131,11 @@ internal sealed class ShardMover(
     {
         for (MovePhase phase = MovePhase.Copy; ; phase = MovePhase.CatchUp)
         {
-            (SimDuration queued, long copied) = (_slices.ThrottledTime, Checkpoint.CopiedBytes);
+            (SimDuration queued, long copied) = (slices.ThrottledTime, Checkpoint.CopiedBytes);
             Progress.Enter(phase);
             yield return new(CopyRound(MoveAction.Export));
             if (
-                _slices.ThrottledTime - queued < CaughtUp
+                slices.ThrottledTime - queued < CaughtUp
                 && mapStore.CurrentChange.Rate.TimeFor(Checkpoint.CopiedBytes - copied) < CaughtUp
             )
             {
@@ -228,7 +223,7 @@ internal sealed class ShardMover(
                 ),
         ];
         var route = new SliceRoute(context.Address, leader, followers, resharder.Sizes.UseDisk);
-        _slices.Begin(
+        slices.Begin(
             new(_leaders[source].Address, route, mapStore.CurrentChange.Rate, OnStored, _routine.Resume),
             copy.PendingBytes[target],
             Ledger.ChangeBegun
@@ -262,7 +257,7 @@ internal sealed class ShardMover(
     private IEnumerable<Wait> Cancel()
     {
         _steps.Cancel();
-        _slices.Stop();
+        slices.Stop();
         context.Announce(ShardMapController.MigrationPostponed);
         yield return Commit(Ledger with { Map = Map with { Epoch = Map.Epoch + 1 } });
         yield return new(CleanUp());

@@ -29,6 +29,9 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
 
     private ShardMap Map => _mapView.Map!;
 
+    /// <summary>Sends or receives the data of a replica that moves between nodes.</summary>
+    private SliceRelay ReplicaCopy => field ??= new(this);
+
     private ProcessTimer RefreshTimer => field ??= CreateTimer("refresh-map", RefreshMap);
 
     /// <inheritdoc/>
@@ -95,6 +98,9 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
                 break;
             case ShardingMessage.AskLoad ask:
                 Send(source, _load.CreateReport(ask.Round));
+                break;
+            case MoveSlice slice:
+                ReplicaCopy.Handle(slice);
                 break;
             case var _ when _slots?.Migrator.TryHandle(message) == true:
                 break;

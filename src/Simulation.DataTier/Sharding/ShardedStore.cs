@@ -53,7 +53,7 @@ internal sealed record ShardedStorePlan
     public ReshardingPlan? Resharding { get; init; }
 
     /// <summary>Whether the only shard has a replica on every node, and its protocol places the keys.</summary>
-    public bool IsOneGroup => Store.Product?.Model is { IsOneGroup: true };
+    public bool IsOneGroup { get; init; }
 }
 
 /// <summary>

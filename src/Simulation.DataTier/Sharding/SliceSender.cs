@@ -161,7 +161,7 @@ internal sealed class SliceSender
     }
 }
 
-/// <summary>A copy between two leaders.</summary>
+/// <summary>A copy between two processes.</summary>
 /// <param name="OnStored">Called with the size of each slice that the target has stored.</param>
 /// <param name="OnEnded">Called when all bytes are stored, or when a slice is lost.</param>
 internal sealed record SliceStream(

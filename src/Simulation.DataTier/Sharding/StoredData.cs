@@ -1,7 +1,6 @@
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.StorageEngines;
 using Simulation.Components.Stores;
-using Simulation.Components.Workloads;
 using Simulation.Kernel.Events;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -18,8 +17,6 @@ internal sealed class StoredData(
     ReshardingMetrics metrics
 ) : SimEvent
 {
-    private const int SampleSize = 50_000;
-
     private readonly DatabaseStorage? _storage = DatabaseStorage.Of(deployment.World, deployment.Name);
     private readonly PreloadedKeys[] _preloaded =
     [
@@ -27,6 +24,14 @@ internal sealed class StoredData(
     ];
     private (double Keys, double Bytes)[] _byPartition = [];
     private RangeTable? _measuredRanges;
+
+    private List<string> SortedSample =>
+        field ??= [
+            .. _preloaded
+                .SelectMany(space => space.SampleIn(deployment.Name))
+                .Select(one => one.Key)
+                .Order(StringComparer.Ordinal),
+        ];
 
     /// <summary>
     /// Returns the preloaded keys of some partitions, and their part of the table or else their size.
@@ -45,6 +50,20 @@ internal sealed class StoredData(
         }
 
         return ((long)Math.Round(keys), (long)Math.Round(bytes));
+    }
+
+    /// <summary>Returns the median of a range's sampled preloaded keys, or null if it has fewer than two.</summary>
+    public string? MedianKeyOf(KeyRange range)
+    {
+        int CountBefore(string key)
+        {
+            int index = SortedSample.BinarySearch(key, StringComparer.Ordinal);
+            return index < 0 ? ~index : index;
+        }
+
+        int first = CountBefore(range.First);
+        int end = range.End is null ? SortedSample.Count : CountBefore(range.End);
+        return end - first < 2 ? null : SortedSample[(first + end) / 2];
     }
 
     public bool IsPreloaded(string key) => Array.Exists(_preloaded, space => space.Keys.IndexOf(key) >= 0);
@@ -86,22 +105,12 @@ internal sealed class StoredData(
     /// <inheritdoc/>
     public override void Fire(object? message, object? sender, long tag) => metrics.OrphanedBytes.Add(-tag);
 
-    private static IEnumerable<(string Key, double Weight)> Sample(KeySpace space)
-    {
-        int count = Math.Min(space.Count, SampleSize);
-        double weight = (double)space.Count / count;
-        return Enumerable.Range(0, count).Select(index => (space.NameOf((long)(index * weight)), weight));
-    }
-
     private (double Keys, double Bytes)[] Measure(ShardMap map)
     {
         var sizes = new (double Keys, double Bytes)[map.PartitionCount];
         foreach (PreloadedKeys space in _preloaded)
         {
-            foreach (
-                (string key, double weight) in Sample(space.Keys)
-                    .Where(one => space.IsRoutedElsewhere?.Invoke(deployment.Name, one.Key) != true)
-            )
+            foreach ((string key, double weight) in space.SampleIn(deployment.Name))
             {
                 ref (double Keys, double Bytes) size = ref sizes[map.PartitionOf(key)];
                 size = (
@@ -129,7 +138,7 @@ internal sealed class StoredData(
         foreach (
             (string key, double weight) in map.Ranges is null
                 ? []
-                : deployment.TableLoads.SelectMany(load => Sample(load.Plan.Keys))
+                : deployment.TableLoads.SelectMany(load => load.Plan.Keys.Sample())
         )
         {
             weights[map.PartitionOf(key)] += weight;

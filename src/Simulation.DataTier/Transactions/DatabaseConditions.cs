@@ -34,7 +34,7 @@ internal static class DatabaseConditions
         return
         [
             Requires("'isolation'", hasTransactions, TransactionKeys),
-            Excludes("'isolation'", hasTransactions, "record-size"),
+            ForRecordSize("'isolation'", hasTransactions && !options.Partition.IsAutomatic),
             Excludes(
                 "'primary'",
                 hasPrimary && !hasTransactions,
@@ -82,9 +82,23 @@ internal static class DatabaseConditions
                 "partition.automatic.cool-down",
                 "partition.automatic.rate"
             ),
+            new(
+                options.Features.Moves is not { MovesKeyByKey: true }
+                    || options.Partition.Slots != new Sharding.PartitionOptions().Slots,
+                ["partition.slots"],
+                "at its default, with which Redis Cluster moves its 16,384 slots one at a time",
+                "set another number"
+            ),
             .. ForReplication(options, plan),
         ];
     }
+
+    private static OptionCondition ForRecordSize(string setting, bool isSet) =>
+        Excludes(setting, isSet, "record-size") with
+        {
+            Remedy = "reshard the database",
+            IsMetByResharding = true,
+        };
 
     /// <summary>Returns the sections that a protocol ignores, except the one that validation checks.</summary>
     private static IEnumerable<string> SectionsOfOtherProtocols(StoreProtocol protocol) =>
@@ -110,10 +124,10 @@ internal static class DatabaseConditions
             // Only an index makes the servers of one group call each other.
             DatabaseShape.ShardedKeys when plan.IsSingleGroup && options.Index is null =>
             [
+                ForRecordSize($"{options.Product}", isSet: true),
                 Excludes(
                     $"{options.Product}",
                     isSet: true,
-                    "record-size",
                     "repeat-after",
                     "planted",
                     "failover-wait",

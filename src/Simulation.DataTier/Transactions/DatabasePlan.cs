@@ -1,4 +1,5 @@
 using Simulation.Components.Sharding.Indexing;
+using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Failover;
 using Simulation.Components.Stores.PrimaryBackup;
@@ -22,7 +23,7 @@ internal enum DatabaseShape
     /// <summary>Transactions on one primary with standbys, which is also their coordinator.</summary>
     PrimaryTransactions,
 
-    /// <summary>Transactions across shards that each have a primary with standbys.</summary>
+    /// <summary>Transactions through routers, on one or more shards that each have a primary with standbys.</summary>
     ShardedPrimaryTransactions,
 }
 
@@ -74,6 +75,8 @@ internal sealed record DatabasePlan(
             { Isolation: null } => DatabaseShape.PrimaryKeys,
             _ when standbyKey is null => DatabaseShape.RaftTransactions,
             { Shards: > 1, Primary: null } => DatabaseShape.ShardedPrimaryTransactions,
+            { Partition.By: not PartitionRule.Hash, Primary: null, Features.ReshardingRefusal: null } =>
+                DatabaseShape.ShardedPrimaryTransactions,
             _ => DatabaseShape.PrimaryTransactions,
         };
         var requested = StorePlan.Resolve(ShardOptions(options));

@@ -30,7 +30,7 @@ internal static class DatabaseResharding
             ),
             DatabaseShape.PrimaryTransactions => new(
                 "its one primary also coordinates the transactions, so no router could follow a move",
-                "start with 'shards: 2'"
+                "set 'partition: {by: directory}', which adds routers"
             ),
             DatabaseShape.ShardedKeys when options.Product?.Model is { IsOneGroup: true } => new(
                 "its product partitions the keys itself",
@@ -40,7 +40,9 @@ internal static class DatabaseResharding
                 when !store.Protocol.ReplaysLeaderLog
                     && !store.Protocol.Roles.Contains(ChainStore.HeadRole) => new(
                 $"a shard of the {store.Protocol.Name} protocol has no single log that could order a move",
-                "use raft, chain or primary-backup shards"
+                Stores.RingPlan.IsRing(store)
+                    ? "remove 'shards', 'partition' and 'routing' to get one ring, which grows by nodes"
+                    : "use raft, chain or primary-backup shards"
             ),
             _ => null,
         };
@@ -51,6 +53,7 @@ internal static class DatabaseResharding
         {
             FollowsSwarms =
                 DatabasePlan.Resolve(options).AlwaysReplicatesMap || options.Partition.IsAutomatic,
+            SplitsInPlace = options.Features.Moves is { SplitsInPlace: true },
             Risk =
                 nodes == 2
                     ? new(
@@ -83,7 +86,7 @@ internal static class DatabaseResharding
         return new(
             isEven ? options.Partition with { By = PartitionRule.Directory } : options.Partition,
             rules,
-            options.Isolation is null ? options.RecordSize : null,
+            options.Isolation is null ? options.RecordSize : options.WrittenRecordSize,
             options.Planted
         );
     }

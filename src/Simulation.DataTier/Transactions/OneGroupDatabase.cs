@@ -10,12 +10,13 @@ using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Transactions;
 
-/// <summary>A database whose product partitions the keys itself, on a ring or as a managed service.</summary>
+/// <summary>A database whose protocol partitions the keys itself, on a ring or as a managed service.</summary>
 internal static class OneGroupDatabase
 {
     /// <summary>Returns whether the database is one ring, whose nodes faults can add and remove.</summary>
     public static bool IsRing(DatabaseOptions options) =>
-        options.Product?.Model is { IsOneGroup: true }
+        options is { Shards: 1, Routing: not RoutingRule.Client }
+        && options.Partition == new PartitionOptions()
         && RingPlan.IsRing(DatabasePlan.Resolve(options).Store);
 
     /// <summary>Returns whether <c>capacity</c> applies to the ranges of a managed service.</summary>
@@ -91,6 +92,7 @@ internal static class OneGroupDatabase
         store = store with { Settings = store.Settings with { RunsOn = options.RunsOn } };
         plan = (IsThrottled(options) ? WithThrottling(deployment, options, plan) : plan) with
         {
+            IsOneGroup = true,
             Routing = RoutingRule.AnyNode,
         };
         Node[] nodes = KvStore.ChooseNodes(deployment.World, store);

@@ -137,6 +137,9 @@ internal sealed class StoreScan
 
             copy.HomesOf = truth.HomesOf;
             copy.CurrentOwnersOf = truth.CurrentOwnersOf;
+            copy.AcceptedByFormerOwners.UnionWith(
+                truth.AcceptedByFormerOwners.Select(one => (one.Key, OriginOf(one.Write)))
+            );
             copy.Merged = truth.Merged is null ? null : CopyOf(truth.Merged);
             return copy;
         }

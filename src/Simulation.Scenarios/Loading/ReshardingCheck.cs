@@ -79,7 +79,11 @@ internal sealed class ReshardingCheck(ScenarioCell cell, YamlMap root, ProblemLi
             );
         foreach ((YamlMap entry, PlannedFault fault, IReshardingOptions options) in changes)
         {
-            if (roster.NoCopyReason is { } reason && entry.EntryOf("move") is { } move)
+            string? reason =
+                roster.SplitsInPlace && options.Command.Operation == ShardOperation.Split
+                    ? "its product splits a shard without copying it"
+                    : roster.NoCopyReason;
+            if (reason is not null && entry.EntryOf("move") is { } move)
             {
                 problems.Warning(
                     ProblemCode.DoesNotFit,

@@ -99,6 +99,8 @@ public sealed class ScenarioLoader
     private readonly ScriptReader _scripts;
     private BindContext _context;
     private Designs? _designs;
+    private bool _mayPartition;
+    private bool _hasPartitioned;
 
     private ScenarioLoader(LoadOptions options, Func<string, string?> textOf)
     {
@@ -121,8 +123,19 @@ public sealed class ScenarioLoader
     /// <param name="options">The load options.</param>
     public static LoadResult Load(string file, string text, LoadOptions options)
     {
-        var loader = new ScenarioLoader(options, path => path == file ? text : options.ReadFile(path));
-        return loader._extensions.Gate.Enforce(() => loader.Load(file, text));
+        string? TextOf(string path) => path == file ? text : options.ReadFile(path);
+        LoadResult LoadWith(ScenarioLoader loader) =>
+            loader._extensions.Gate.Enforce(() => loader.Load(file, text));
+
+        var first = new ScenarioLoader(options, TextOf) { _mayPartition = true };
+        LoadResult result = LoadWith(first);
+
+        // A scenario that is valid only without the default loads with a warning that its database cannot reshard.
+        return
+            first is { _hasPartitioned: true, _problems.HasErrors: true }
+            && LoadWith(new(options, TextOf)) is { Cells.Count: > 0 } asWritten
+            ? asWritten
+            : result;
     }
 
     private LoadResult Load(string file, string text)
@@ -341,7 +354,9 @@ public sealed class ScenarioLoader
             )
         );
         var programs = new ProgramBinder(_extensions.Gate, _context.Kinds, _problems);
-        YamlMap plain = programs.Bind(WithDefaults(new Totals(_problems).Check(products.Expand(written))));
+        YamlMap plain = programs.Bind(
+            WithDefaults(new Totals(_problems).Check(products.Expand(WithPartitioning(written))))
+        );
         ulong? seed = _options.Seed ?? SeedOf(cell);
         plain = _options.IsSwarm ? SwarmExpansion.WithBlock(plain, _options.SwarmVersion) : plain;
         bool hasSwarm = plain["swarm"] is not null;
@@ -408,6 +423,13 @@ public sealed class ScenarioLoader
             _context.Kinds,
             _problems
         ).Normalize();
+
+    private YamlMap WithPartitioning(YamlMap written)
+    {
+        YamlMap? partitioned = _mayPartition ? DefaultPartitioning.AddDefaults(written, _context) : null;
+        _hasPartitioned |= partitioned is not null;
+        return partitioned ?? written;
+    }
 
     /// <summary>Fills in the default names, topology, sizes and transport.</summary>
     private YamlMap WithDefaults(YamlMap written)

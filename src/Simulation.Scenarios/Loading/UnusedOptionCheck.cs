@@ -1,5 +1,6 @@
 using System.Collections;
 using Simulation.Components;
+using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Scenarios.Options;
@@ -44,7 +45,8 @@ internal sealed class UnusedOptionCheck
             Visit(
                 (written["components"] as YamlMap)?[component.Name],
                 component.Options,
-                [.. UnusedKeys([readsPages])]
+                [.. UnusedKeys([readsPages])],
+                cell.Faults.Any(fault => (fault.Options as IReshardingOptions)?.Component == component.Name)
             );
         }
 
@@ -63,14 +65,19 @@ internal sealed class UnusedOptionCheck
         select new UnusedKey(key.Split('.'), condition);
 
     /// <summary>Visits the keys of a record, given the keys that the enclosing records do not use.</summary>
-    private void Visit(YamlNode? node, object? record, UnusedKey[] inherited)
+    private void Visit(YamlNode? node, object? record, UnusedKey[] inherited, bool isResharded = false)
     {
         if (node is not YamlMap map || record is null)
         {
             return;
         }
 
-        UnusedKey[] unused = [.. inherited, .. UnusedKeys((record as IConditionalOptions)?.Conditions ?? [])];
+        UnusedKey[] unused =
+        [
+            .. inherited,
+            .. UnusedKeys((record as IConditionalOptions)?.Conditions ?? [])
+                .Where(key => !(isResharded && key.Condition.IsMetByResharding)),
+        ];
         foreach (OptionProperty option in OptionProperty.Of(record.GetType()))
         {
             if (map.EntryOf(option.Key) is not { } entry)

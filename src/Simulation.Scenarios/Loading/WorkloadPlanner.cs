@@ -88,7 +88,8 @@ internal static class WorkloadPlanner
         )
         {
             // A script can also read the stores behind its router directly.
-            IsRoutedElsewhere = cell.Script is null ? null : IsRoutedElsewhere,
+            HidesKeysRoutedElsewhere = cell.Script is not null,
+            IsRoutedElsewhere = routers.Length == 0 ? null : IsRoutedElsewhere,
         };
     }
 

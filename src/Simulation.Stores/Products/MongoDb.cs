@@ -313,7 +313,9 @@ internal static class MongoDb
         Array.Exists(["raft", "consistency", "replication.consistency"], values.IsSet)
         || (values.Written("protocol") ?? values.Written("replication.protocol")) == "raft";
 
-    private static bool IsSharded(ProductValues values) => (values.Written("shards") ?? "1") != "1";
+    private static bool IsSharded(ProductValues values) =>
+        (values.Written("shards") ?? "1") != "1"
+        || (values.IsSet("isolation") && values.PartitionsTransactions());
 
     /// <summary>Returns the write concern. With arbiters, the implicit default is that of a three-member set.</summary>
     private static string WriteConcernOf(ProductValues values) =>

@@ -35,6 +35,10 @@ internal static class StoreKeys
     public static bool RunsTransactions(this ProductValues values) =>
         values.Kind == "database" && values.Written("isolation") != "none";
 
+    /// <summary>Returns whether transactions pass through routers even if there is only one shard.</summary>
+    public static bool PartitionsTransactions(this ProductValues values) =>
+        values.RunsTransactions() && values.Written("partition.by") is not (null or "hash" or "off");
+
     /// <summary>Returns the error for an isolation level that the product lacks, or nothing.</summary>
     public static IEnumerable<(string Key, string Message)> CheckIsolation(
         this ProductValues values,

@@ -220,11 +220,12 @@ internal static class Vitess
             Handover = new HandoverOptions { Takes = Timing.Between(1.Seconds, 2.Seconds) },
         };
         int shards = values.WrittenCount("shards") ?? 2;
+        bool hasGateways = shards > 1 || values.PartitionsTransactions();
         return new(PrimaryBackupStore.Name, options)
         {
             Transactions = TransactionsWithin(values.Duration(TransactionTimeout)),
             ProtocolRules =
-                values.Flag("enable_buffer") && shards > 1
+                values.Flag("enable_buffer") && hasGateways
                     ? StoreMoves.Vitess with
                     {
                         HoldLimit = values.Duration("buffer_window"),
@@ -236,7 +237,7 @@ internal static class Vitess
                 ("shards", $"{shards}"),
                 .. values.FactorKey(3),
                 .. TabletKeys(values),
-                .. shards > 1 ? GatewayKeys(values) : [],
+                .. hasGateways ? GatewayKeys(values) : [],
             ],
         };
     }

@@ -1,3 +1,5 @@
+using Simulation.Components;
+using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
@@ -33,6 +35,13 @@ faults: [{{string.Join(", ", Faults.Select((fault, index) => $"{{id: f{index}, {
 expect: [{{string.Join(", ", expectations.Select(one => $"{{that: {one}}}"))}}]
 {{Extra}}
 """;
+
+    public LoadResult Validate() =>
+        ScenarioLoader.Load(
+            "test.yaml",
+            ToYaml(),
+            new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null }
+        );
 
     public RunResult AssertHolds(params string[] expectations)
     {

@@ -54,6 +54,7 @@ public sealed class MovesUnderFaultsTests
         Appends,
         "serializable"
     )]
+    [InlineData("kind: database, isolation: serializable, replication: {factor: 2}", Appends, "serializable")]
     [InlineData(Serializable + ", commit: paxos-commit", Appends, "serializable")]
     [InlineData(Serializable + ", concurrency: optimistic", Appends, "serializable")]
     [InlineData(

@@ -1,4 +1,3 @@
-using Simulation.Components;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
@@ -106,6 +105,110 @@ public sealed class ShardMoverTests
         );
     }
 
+    [SlowTheory]
+    [InlineData("10MB/s", "1GB/s", "1GB/s")]
+    [InlineData("1GB/s", "10MB/s", "1GB/s")]
+    [InlineData("1GB/s", "1GB/s", "10MB/s")]
+    public void Replica_moves_at_the_lowest_of_its_rate_link_and_disk(
+        string rate,
+        string link,
+        string disk
+    ) =>
+        new MoveScenario(
+            $"{Generic}, shards: 4, replication: {{factor: 3}}, disk: {{rate: {disk}}}",
+            Preloaded,
+            $"at: 5s, inject: move-replica, component: db, shard: 0, move: {{rate: {rate}}}"
+        )
+        {
+            Extra =
+                $"topology: {{regions: {{dc: {{nodes: 4}}}}, links: [{{within: [dc], latency: 1ms, bandwidth: {link}}}]}}",
+        }.AssertHolds("max(db.move-time) > 9s", "max(db.move-time) < 12s", "lost_writes == 0");
+
+    [SlowTheory]
+    [InlineData(Generic, 400 / 2 / 2)]
+    [InlineData("product: cassandra, replication_factor: 4, replication: {factor: 4}", 400 / 2 * 4 / 5)]
+    public void Store_behind_a_key_router_moves_only_its_own_keys(string database, int megabytes) =>
+        AssertMoves(
+            new MoveScenario(database, Preloaded, Grow + ", move: {rate: 100MB/s}")
+            {
+                Target = "app",
+                Others =
+                    "app: {kind: service, calls: [keys]}, "
+                    + "other: {kind: database}, keys: {kind: key-router, routes: [{to: [db, other]}]}",
+                Seconds = 9,
+            },
+            megabytes
+        );
+
+    [SlowTheory]
+    [InlineData("product: vitess, shards: 1, enable_buffer: true", "list-append", "read-committed")]
+    [InlineData(MongoDb + ", isolation: snapshot-isolation", "list-append", "snapshot-isolation")]
+    [InlineData(
+        "kind: database, isolation: serializable, replication: {mode: sync}",
+        "list-append",
+        "serializable"
+    )]
+    [InlineData("kind: database, replication: {protocol: quorum}", "register", "read-your-writes")]
+    public void Single_shard_grows_within_seconds(string database, string kind, string model)
+    {
+        var scenario = new MoveScenario(
+            database,
+            $"kind: {kind}, rate: 30/s, keys: {{count: 200, pick: uniform}}",
+            Grow
+        )
+        {
+            Seconds = 8,
+        };
+
+        Assert.Empty(scenario.Validate().Problems);
+        scenario.AssertHolds(
+            "db.keys-moved > 20",
+            "availability > 95%",
+            "lost_writes == 0",
+            $"history(u) is {model}"
+        );
+    }
+
+    [Fact]
+    public void Single_shard_whose_workload_cannot_use_routers_still_loads()
+    {
+        LoadResult result = new MoveScenario(
+            MongoDb + ", isolation: snapshot-isolation",
+            "rate: 1/s, writes: {ack: 1}",
+            Grow
+        ).Validate();
+
+        Assert.NotEmpty(result.Cells);
+        Assert.Contains("adds routers", string.Concat(result.Problems), StringComparison.Ordinal);
+    }
+
+    [SlowTheory]
+    [InlineData(Spanner)]
+    [InlineData("kind: database, shards: 4")]
+    public void Preloaded_range_is_halved_until_its_parts_are_below_the_limit(string database) =>
+        new MoveScenario(
+            database + ", partition: {by: range, automatic: {split-keys: 300000}}",
+            "rate: 10/s, keys: {count: 1000000, preload: true}, value: 100B"
+        )
+        {
+            Seconds = 30,
+        }.AssertHolds("db.ranges-split == 3", "db.keys-moved == 1000000");
+
+    [SlowTheory]
+    [InlineData("product: citus, shards: 3", 200 / 4)]
+    [InlineData("product: cassandra", 200 * 3 / 4)]
+    public void Written_record_size_is_the_size_of_each_moved_row(string database, int megabytes)
+    {
+        var scenario = new MoveScenario(
+            database + ", record-size: 20KB",
+            "rate: 10/s, keys: {count: 10000, preload: true}",
+            Grow
+        );
+
+        Assert.Empty(scenario.Validate().Problems);
+        AssertMoves(scenario, megabytes);
+    }
+
     [SlowFact]
     public void Terabyte_takes_its_bytes_over_its_rate() =>
         new MoveScenario(
@@ -207,24 +310,32 @@ public sealed class ShardMoverTests
     [InlineData("product: redis-sentinel", Grow, "Redis Sentinel itself cannot move keys")]
     [InlineData("kind: database, runs-on: [a, b]", Grow, "on two nodes")]
     [InlineData("product: mongodb", Grow, "kind: database")]
-    [InlineData("product: vitess, shards: 1", Grow, "shards: 2")]
+    [InlineData("kind: database, shards: 2, replication: {protocol: quorum}", Grow, "one ring")]
+    [InlineData("product: redis-cluster, partition: {slots: 1024}", Grow, "16,384 slots")]
+    [InlineData(
+        Spanner,
+        "at: 5s, inject: split-shard, component: db, move: {rate: 1MB/s}",
+        "without copying"
+    )]
     [InlineData("kind: database, replication: {protocol: crdt}", Grow, "no single log")]
     [InlineData(Spanner, "at: 5s, inject: remove-shard, component: db, shard: 0", "is the last one")]
-    public void Impossible_change_is_reported_with_its_reason(string database, string fault, string reason) =>
+    public void Change_or_key_without_effect_is_reported(string database, string fault, string reason) =>
         Assert.Contains(
             reason,
             string.Concat(
-                ScenarioLoader
-                    .Load(
-                        "test.yaml",
-                        new MoveScenario(database, "rate: 1/s", fault)
-                        {
-                            Extra = "topology: {regions: {dc: {nodes: [a, b, c]}}}",
-                        }.ToYaml(),
-                        new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null }
-                    )
+                new MoveScenario(database, "rate: 1/s", fault)
+                {
+                    Extra = "topology: {regions: {dc: {nodes: [a, b, c]}}}",
+                }
+                    .Validate()
                     .Problems
             ),
             StringComparison.Ordinal
+        );
+
+    private static void AssertMoves(MoveScenario scenario, int megabytes) =>
+        scenario.AssertHolds(
+            $"db.bytes-moved > {megabytes * 9 / 10}MB",
+            $"db.bytes-moved < {megabytes * 11 / 10}MB"
         );
 }

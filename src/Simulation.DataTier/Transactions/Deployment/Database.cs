@@ -350,6 +350,8 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
             options
         );
 
+        // Raft never rolls back, but a move can leave a part of a transaction behind.
+        deployment.Truth.HasIndependentShards = layout.Resharder is not null;
         deployment.Truth.ShardOf = key => $"shard {layout.ShardOf(key)} of {deployment.Name}";
         deployment.Truth.HomesOf = key =>
             [.. layout.ReplicasOf(layout.ShardOf(key)).Select(replica => replica.Node.Index)];
@@ -357,7 +359,7 @@ internal sealed class DatabaseDefinition : ComponentDefinition<DatabaseOptions>
         {
             BuffersWrites = options.IsSpanner,
             IsDataStore = true,
-            IsSharded = layout.Shards.Count > 1,
+            IsSharded = layout.Shards.Count > 1 || layout.Resharder is not null,
         };
     }
 

@@ -25,7 +25,15 @@ internal sealed class ShardReplica : ReplicatedProcess, IExecutesOperations
         DatabaseOptions options,
         ShardTruth truth
     )
-        : base(place, layout.Shards[shard].Count, layout.Shards[shard], options.Raft)
+        : base(
+            place,
+            layout.Shards[shard].Count,
+            layout.Shards[shard],
+            options.Raft with
+            {
+                Preset = options.Product?.Name,
+            }
+        )
     {
         _shard = shard;
         _layout = layout;
