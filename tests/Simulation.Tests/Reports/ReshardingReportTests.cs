@@ -17,8 +17,8 @@ public sealed class ReshardingReportTests
         scenario: v1
         name: grow
         duration: 20s
-        components: {db: {kind: database, shards: 1, replication: {factor: 3}, storage: {data: 100MB}}}
-        workload: [{name: users, target: db, rate: 50/s, keys: {count: 1000}, timeout: 1s, starts: 1s}]
+        components: {db: {kind: database, shards: 1, replication: {factor: 3}, record-size: 10KB}}
+        workload: [{name: users, target: db, rate: 50/s, keys: {count: 10000, preload: true}, timeout: 1s, starts: 1s}]
         faults:
           - {id: grow, at: 4s, inject: add-shard, component: db, move: {rate: 10MB/s}}
 
