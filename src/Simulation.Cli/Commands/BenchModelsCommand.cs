@@ -22,7 +22,7 @@ internal sealed class BenchModelsCommand : Command
 
         Examples:
           simlab bench models --topology raft-across-three-clouds
-          simlab bench models --out results/throughput
+          simlab bench models --method cpu --out results/throughput
           simlab bench models --model linearizable --quick --out /tmp/one
         """;
 
@@ -51,7 +51,9 @@ internal sealed class BenchModelsCommand : Command
     private readonly Option<string?> _method = new("--method")
     {
         Description =
-            "What bounds the capacity: queue-length or latency-limit. latency-limit measures only throughput, with "
+            "How capacity is measured: queue-length, cpu or latency-limit. queue-length charges CPU time for each "
+            + "message. cpu charges it for each operation, which is closer to real servers, and adds bottlenecks, a "
+            + "replica down and the scaling to 16 shards. latency-limit measures only throughput, with "
             + "linearizable reads on the leader, for every combination of replicas and reads. Default: queue-length.",
         HelpName = "NAME",
     };
@@ -78,7 +80,7 @@ internal sealed class BenchModelsCommand : Command
         _laboratory = laboratory;
         string[] names = [.. Level.All.Select(level => level.Name)];
         _models.AcceptOnly(names);
-        _method.AcceptOnly("queue-length", "latency-limit");
+        _method.AcceptOnly("queue-length", "cpu", "latency-limit");
         Array.ForEach<Option>(
             [
                 _topology,
@@ -108,7 +110,7 @@ internal sealed class BenchModelsCommand : Command
         {
             IgnoredOptions.Reject(
                 parsed,
-                "needs --method queue-length",
+                "needs --method queue-length or cpu",
                 "--topology",
                 "--seeds",
                 "--extension",
@@ -191,7 +193,7 @@ internal sealed class BenchModelsCommand : Command
                 models.Length == 0
                     ? topology.RegionCount > 1 || !level.HasGroupPerRegion
                     : models.Contains(level.Name)
-            select new LevelSetup(topology, level),
+            select new LevelSetup(topology, level) { ChargesOperations = parsed.GetValue(_method) == "cpu" },
         ];
     }
 

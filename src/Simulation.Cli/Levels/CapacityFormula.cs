@@ -21,7 +21,7 @@ internal static class CapacityFormula
     /// <summary>The mean number of steps in a transaction of the usual workload.</summary>
     private const int Steps = 2;
 
-    /// <summary>Returns the operations per second, or null if they depend on a hash ring or on distances.</summary>
+    /// <summary>Returns the operations per second, or null if the setup has no formula.</summary>
     public static double? RateOf(LevelSetup setup)
     {
         int live = setup.Replicas - (setup.HasReplicaDown ? 1 : 0);
@@ -31,6 +31,7 @@ internal static class CapacityFormula
         double atAll = 1 + ((Sent + Received) * (live - 1));
         double? milliseconds = setup switch
         {
+            { ChargesOperations: false } => null,
             { Pattern: not null } => PerShard(
                 setup,
                 reads + (writes * atLeader),

@@ -31,42 +31,45 @@ internal static class CapacityTables
     {
         static Cell Down(LevelResult row, Func<LevelCapacity[], string> format) =>
             format(Select(row, setup => setup.HasReplicaDown));
-        string[] variants =
+        Column[] variants =
         [
             .. rows.SelectMany(row => row.Capacities)
                 .Select(one => one.Setup)
                 .Where(setup => setup is { IsUsual: false, IsHealthyLevel: true })
                 .Select(HeadingOf)
-                .Distinct(StringComparer.Ordinal),
+                .Distinct(StringComparer.Ordinal)
+                .Select(heading =>
+                    Column.Numbers(
+                        heading,
+                        rows,
+                        row => Simulated(Select(row, setup => HeadingOf(setup) == heading))
+                    )
+                ),
         ];
         Column names = Column.Names("level", rows, row => row.Setup.Level.Name);
+        Column usual = Column.Numbers("95% reads", rows, row => Simulated(Usual(row)));
+        Caption caption = new(rows[0].Setup.Topology.Name + ":");
+        Block ties = BulletList.Of(
+            LevelTies.Explain(rows, "capacity at 95% reads", row => [Median(Usual(row)).Rate])
+        );
+        if (!rows[0].Setup.ChargesOperations)
+        {
+            return [caption, new ReportTable([names, usual, .. variants]), ties];
+        }
+
         return
         [
-            new Caption(rows[0].Setup.Topology.Name + ":"),
+            caption,
             new ReportTable([
                 names,
-                Column.Numbers("95% reads", rows, row => Simulated(Usual(row))),
+                usual,
                 Column.Numbers("formula", rows, row => Calculated(Usual(row))),
                 Column.Text("bottleneck", rows, row => Median(Usual(row)).Bottleneck),
                 Column.Numbers("one replica down", rows, row => Down(row, Simulated)),
                 Column.Numbers("its formula", rows, row => Down(row, Calculated)),
             ]),
-            BulletList.Of(LevelTies.Explain(rows, "capacity at 95% reads", row => [Median(Usual(row)).Rate])),
-            variants.Length == 0
-                ? null
-                : new ReportTable([
-                    names,
-                    .. variants.Select(heading =>
-                        Column.Numbers(
-                            heading,
-                            rows,
-                            row =>
-                                Simulated(
-                                    Select(row, setup => setup.IsHealthyLevel && HeadingOf(setup) == heading)
-                                )
-                        )
-                    ),
-                ]),
+            ties,
+            variants.Length == 0 ? null : new ReportTable([names, .. variants]),
         ];
     }
 

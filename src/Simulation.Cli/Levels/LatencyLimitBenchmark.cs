@@ -58,7 +58,10 @@ internal sealed class LatencyLimitBenchmark(Shell shell, ILaboratory laboratory,
         return
             models.Except(levels.Select(level => level.Name), StringComparer.Ordinal).FirstOrDefault()
                 is { } other
-            ? throw new CommandFailure(ExitCode.WrongCommand, $"--model {other} needs --method queue-length")
+            ? throw new CommandFailure(
+                ExitCode.WrongCommand,
+                $"--model {other} needs --method queue-length or cpu"
+            )
             : levels.Where(level => models.Length == 0 || models.Contains(level.Name));
     }
 }

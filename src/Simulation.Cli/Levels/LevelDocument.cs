@@ -15,43 +15,13 @@ internal static class LevelDocument
             + "(healthy) and during the partition (cut). Lost writes are destroyed or concurrently overwritten.",
     ];
 
-    private static readonly string[] Method =
-    [
-        "Replicas are assigned to the regions in turn, or to the zones of a single region. Across regions, "
-            + "local-quorum has three in each. Quorum stores read from the nearest replicas, and the last writer wins.",
-        $"For the costs, each location sends {LevelCost.RatePerSite} operations/s for {LevelCost.Seconds} s to "
-            + $"{LevelCost.KeyCount} keys with 1 KiB values, half of them reads. A disk sync takes 1 ms. Raft has "
-            + "etcd's timers and sends each write at once. Traffic includes heartbeats and repairs.",
-        "For capacity, the store has the setting 'cpu'. A replica pays 30% of an operation's cost to receive it and "
-            + "10% to send it. The costs are about 15 times PostgreSQL's, so compare the ratios. Raft batches, and "
-            + "every node has four clients. A shard has 1,000 keys, and a transaction has one to three steps.",
-        "Each further column differs from '95% reads' in one setting, and each shard adds its own nodes. With one "
-            + "replica down, the last replica is lost before the load starts, and the others share the clients "
-            + "evenly. Writes that need all replicas then fail at any load.",
-        $"A rate is sustained if at most {ThroughputSearch.QueueMax} jobs wait at any node or link near the end of "
-            + $"the run, 99% of the operations get a reply, and p99 latency is at most {ThroughputSearch.LatencyMax}. "
-            + "The rates that are tried are 4.4% apart.",
-        "A replica has one read index request in flight, as in etcd, so a linearizable read may first wait for the "
-            + "previous request. That request costs no CPU time, which favors these reads: etcd publishes 76% of the "
-            + "local read rate for them. 'simlab validate-real real-etcd-reads' measures that ratio.",
-        "A quorum store's clients do not know where a key is, so with shards its coordinators forward more requests. "
-            + "The clients of the other consistency levels go directly to the key's shard.",
-        "Across shards, strict-serializable, serializable and repeatable-read also prepare the shards that a "
-            + "transaction only read. A prepare record is assumed to cost a"
-            + " write, so a second shard gains them nothing.",
-        "Lost writes include concurrent overwrites, which need no fault ('simlab explain lost-writes').",
-        "Costs are means over the seeds, and capacities are medians with the largest deviation of any seed. Values "
-            + "within 5% count as tied. costs.csv and capacity.csv have each seed's values. points.csv has the first "
-            + "seed's runs without shards, including one at half load in which three replicas fail in turn. "
-            + "bottlenecks.csv adds the runs with a replica down, the scaling, the formulas and the bottlenecks.",
-    ];
-
     /// <summary>Returns the report.</summary>
     /// <param name="results">The results, in table order.</param>
     /// <param name="seedCount">The number of seeds.</param>
     public static Document Of(IReadOnlyList<LevelResult> results, int seedCount)
     {
         LevelResult[] costs = [.. results.Where(result => result.Costs.Count > 0)];
+        bool chargesOperations = results.Any(result => result.Setup.ChargesOperations);
         return new Document(
             "The cost of each consistency level",
             [
@@ -68,8 +38,14 @@ internal static class LevelDocument
                     .GroupBy(result => result.Setup.Level.Family, StringComparer.Ordinal)
                     .Select(Capacity),
                 CapacityTables.Scaling(results),
-                CapacityTables.Check(results),
-                new Section("Method", [BulletList.Of(Method), .. ByTopology(results).Select(Links)])
+                chargesOperations ? CapacityTables.Check(results) : null,
+                new Section(
+                    "Method",
+                    [
+                        BulletList.Of(LevelMethod.Describe(chargesOperations)),
+                        .. ByTopology(results).Select(Links),
+                    ]
+                )
                 {
                     In = Formats.Files,
                 },
@@ -127,11 +103,7 @@ internal static class LevelDocument
         new(
             $"Capacity of each {family.Key} level",
             [
-                new Paragraph(
-                    "Sustained operations per second, if each node has one core, a read takes "
-                        + $"{CapacityFormula.ReadMilliseconds} ms of it "
-                        + $"and a write {CapacityFormula.WriteMilliseconds} ms."
-                ),
+                .. CapacityLegend(family).Select(text => new Paragraph(text)),
                 .. ByTopology(family).SelectMany(CapacityTables.Of),
                 LevelFiles.ChartedCurves(family).Length == 0
                     ? null
@@ -141,6 +113,23 @@ internal static class LevelDocument
                     ),
             ]
         );
+
+    private static IEnumerable<string> CapacityLegend(IGrouping<string, LevelResult> family)
+    {
+        if (family.First().Setup.ChargesOperations)
+        {
+            yield return "Sustained operations per second, if each node has one core, a read takes "
+                + $"{CapacityFormula.ReadMilliseconds} ms of it and a write {CapacityFormula.WriteMilliseconds} ms.";
+            yield break;
+        }
+
+        yield return "Sustained operations per second, if a node takes 1 ms per message.";
+        if (family.Any(result => result.Capacities.Any(one => !one.Setup.IsUsual)))
+        {
+            yield return "Each column differs from the first in one setting, and each shard adds its own nodes. With "
+                + "100% reads, all levels that read locally tie, because a read is then a single message.";
+        }
+    }
 
     private static Details Links(LevelResult[] rows) =>
         new(

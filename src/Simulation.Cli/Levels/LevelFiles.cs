@@ -13,6 +13,9 @@ internal static class LevelFiles
         LevelCapacity[] all = [.. results.SelectMany(result => result.Capacities)];
         LevelCapacity[] capacities = [.. all.Where(one => one.Setup.IsHealthyLevel)];
         IEnumerable<LevelCapacity> firstSeed = capacities.DistinctBy(one => one.Setup);
+        (string, string)[] bottlenecks = results[0].Setup.ChargesOperations
+            ? [("bottlenecks.csv", BottleneckCsv(all))]
+            : [];
         AtomicFiles.WriteInto(
             folder,
             [
@@ -24,7 +27,7 @@ internal static class LevelFiles
                     ])
                 ),
                 ("capacity.csv", CapacityCsv(capacities)),
-                ("bottlenecks.csv", BottleneckCsv(all)),
+                .. bottlenecks,
                 ("costs.csv", CostCsv(results.SelectMany(result => result.Costs))),
                 ("README.md", page),
             ]

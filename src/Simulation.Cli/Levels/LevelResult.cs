@@ -23,7 +23,10 @@ internal sealed record LevelResult(
         IEnumerable<LevelSetup> variants = hasVariants
             ? VariantsOf(usual).Concat(ShardScaling.VariantsOf(usual))
             : [];
-        foreach (LevelSetup setup in variants.Prepend(usual with { HasReplicaDown = true }).Prepend(usual))
+        LevelSetup[] first = usual.ChargesOperations
+            ? [usual, usual with { HasReplicaDown = true }]
+            : [usual];
+        foreach (LevelSetup setup in first.Concat(variants))
         {
             // The search goes both ways from the estimate, so a wrong formula only costs time.
             int? estimate = setup.IsUsual

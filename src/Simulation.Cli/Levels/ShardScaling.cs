@@ -13,9 +13,10 @@ internal enum KeyPattern
 /// <summary>Defines the measurement of capacity against the number of shards.</summary>
 internal static class ShardScaling
 {
-    public const string LevelName = "snapshot-isolation";
     public const double HotFraction = 0.2;
     public const double CrossFraction = 0.1;
+
+    private const string LevelName = "snapshot-isolation";
 
     private static readonly int[] ShardCounts = [1, 2, 4, 8, 16];
 
@@ -23,7 +24,7 @@ internal static class ShardScaling
     public static IEnumerable<LevelSetup> VariantsOf(LevelSetup usual) =>
         from pattern in Enum.GetValues<KeyPattern>()
         from shards in ShardCounts
-        where usual is { Level.Name: LevelName, Topology.RegionCount: 1 }
+        where usual is { ChargesOperations: true, Level.Name: LevelName, Topology.RegionCount: 1 }
         select usual with
         {
             Pattern = pattern,

@@ -45,7 +45,10 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
     public LevelCapacity Measure(int? estimate, bool addsFaults)
     {
         // Below 100/s, a short run has too few operations for a p99. Transactions saturate too early to skip that.
-        int step = estimate is null && !setup.Level.IsIsolation ? 2 * StepsPerDoubling : 0;
+        int step =
+            estimate is null && setup is { ChargesOperations: true, Level.IsIsolation: false }
+                ? 2 * StepsPerDoubling
+                : 0;
         while (RateAt(step + 1) <= estimate)
         {
             step++;
@@ -131,12 +134,19 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
 
     private ScenarioDocument CreateScenario(int rate, int seconds)
     {
-        ScenarioDocument scenario = setup
-            .CreateScenario(rate, seconds)
-            .With(
-                "components.store.cpu",
-                $"{{read: {CapacityFormula.ReadMilliseconds}ms, write: {CapacityFormula.WriteMilliseconds}ms}}"
-            );
+        ScenarioDocument scenario = setup.CreateScenario(rate, seconds);
+        scenario = setup.ChargesOperations
+            ? WithCpu(scenario, rate)
+            : scenario.With("topology.message-cost", "1ms");
+        return setup.Level.UsesRaft ? scenario.With("components.store.raft.batching", "true") : scenario;
+    }
+
+    private ScenarioDocument WithCpu(ScenarioDocument scenario, int rate)
+    {
+        scenario = scenario.With(
+            "components.store.cpu",
+            $"{{read: {CapacityFormula.ReadMilliseconds}ms, write: {CapacityFormula.WriteMilliseconds}ms}}"
+        );
         scenario = setup.Topology.Hosts.Aggregate(
             scenario,
             (sized, site) => sized.With($"topology.regions.{site.Name}.cores", "1")
@@ -150,8 +160,7 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
             );
         }
 
-        scenario = setup.Pattern is null ? scenario : ShardScaling.Apply(scenario, setup, rate);
-        return setup.Level.UsesRaft ? scenario.With("components.store.raft.batching", "true") : scenario;
+        return setup.Pattern is null ? scenario : ShardScaling.Apply(scenario, setup, rate);
     }
 
     private static ThroughputPoint PointOf(int rate, RunResult run)

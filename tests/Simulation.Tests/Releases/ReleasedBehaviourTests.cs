@@ -61,6 +61,24 @@ public sealed class ReleasedBehaviourTests
             select fields[5] == "none" && fields[8] == "1" ? line : string.Join(',', fields[..9]);
     }
 
+    // The rows are from results/throughput/capacity.csv of release 34a67d38.
+    [SlowFact]
+    public void The_default_method_charges_messages()
+    {
+        using Site site = new();
+
+        var result = InProcessCli.Run(
+            "",
+            [.. "bench models --model serializable --quick --out".Split(' '), site.PathOf("out")]
+        );
+
+        Assert.True(result.Exit == 0, result.Error);
+        Assert.Equal(
+            ["isolation,serializable,1,3,95,1,1,228", "isolation,serializable,3,3,95,1,1,238"],
+            File.ReadLines(site.PathOf("out/capacity.csv")).Skip(1)
+        );
+    }
+
     [Fact]
     public void The_latency_limit_method_has_every_released_combination() =>
         Assert.Equal(
