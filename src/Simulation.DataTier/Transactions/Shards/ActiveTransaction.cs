@@ -29,7 +29,10 @@ internal readonly record struct KeyRead(string Key, long Timestamp);
 internal sealed class ActiveTransaction(TransactionStart start, ProcessRef coordinator)
 {
     private readonly List<KeyWrite> _writes = [];
+    private readonly List<ActiveTransaction> _waitsFor = [];
     private List<string>? _reinsertedKeys;
+    private WaitQueue? _waitQueue;
+    private long _appliedSkip;
 
     public TransactionStart Start { get; } = start;
 
@@ -69,7 +72,17 @@ internal sealed class ActiveTransaction(TransactionStart start, ProcessRef coord
     /// <summary>
     /// The holders of the locks that this transaction waits for. Used only for deadlock detection.
     /// </summary>
-    public List<ActiveTransaction> WaitsFor { get; } = [];
+    public List<ActiveTransaction> WaitsFor
+    {
+        get
+        {
+            ApplySkippedRetry();
+            return _waitsFor;
+        }
+    }
+
+    /// <summary>Whether the transaction has a blocked step.</summary>
+    public bool IsWaiting => _waitQueue is not null;
 
     /// <summary>The read set, if the isolation level validates reads.</summary>
     public List<KeyRead> Reads { get; } = [];
@@ -149,6 +162,23 @@ internal sealed class ActiveTransaction(TransactionStart start, ProcessRef coord
         else
         {
             _writes.Add(new KeyWrite(key, value));
+        }
+    }
+
+    /// <summary>Records the queue in which the transaction's step waits, or null if it no longer waits.</summary>
+    public void MoveTo(WaitQueue? queue)
+    {
+        ApplySkippedRetry();
+        (_waitQueue, _appliedSkip) = (queue, queue?.LastSkip?.Pass ?? 0);
+    }
+
+    private void ApplySkippedRetry()
+    {
+        if (_waitQueue?.LastSkip is var (pass, holder) && pass > _appliedSkip)
+        {
+            _appliedSkip = pass;
+            _waitsFor.Clear();
+            _waitsFor.Add(holder);
         }
     }
 }

@@ -14,6 +14,9 @@ internal sealed class LockTable
     private readonly List<string> _exclusiveKeys = [];
     private readonly List<(ActiveTransaction Owner, KeyRange Range)> _rangeLocks = [];
 
+    /// <summary>Measures the exclusive locks, or is null until the run starts to sample its resources.</summary>
+    public LockUsage? Usage { get; set; }
+
     /// <summary>Returns the holder of a key's exclusive lock, or null for none.</summary>
     public ActiveTransaction? WriterOf(string key) =>
         _byKey.TryGetValue(key, out KeyLock? held) ? held.Writer : null;
@@ -106,6 +109,7 @@ internal sealed class LockTable
             held.Writer = owner;
             owner.ExclusiveKeys.Add(key);
             _exclusiveKeys.Add(key);
+            Usage?.OnAcquired(key);
         }
     }
 
@@ -166,6 +170,7 @@ internal sealed class LockTable
             KeyLock held = _byKey[key];
             held.Writer = null;
             _exclusiveKeys.Remove(key);
+            Usage?.OnReleased(key);
             RemoveIfUnused(key, held);
         }
 

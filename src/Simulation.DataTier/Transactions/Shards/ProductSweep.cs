@@ -47,7 +47,7 @@ internal sealed class ProductSweep(ShardContext self, StepScheduler steps, Trans
     private bool IsDeadlockVictim(ActiveTransaction transaction) =>
         rules.DetectsGlobalDeadlocks
         && self.Layout.ShardCount > 1
-        && steps.IsWaiting(transaction)
+        && transaction.IsWaiting
         && self.HasPassed(transaction.LastActivityAt, self.Options.DeadlockTimeout * 2)
         && self.Leaders.IsDeadlockVictim(self.Context.Address, transaction);
 }

@@ -27,10 +27,7 @@ internal sealed class StepScheduler
     private readonly DeadlockDetector? _deadlockDetector;
     private readonly Dictionary<TransactionId, ActiveTransaction> _byId = [];
     private readonly List<ActiveTransaction> _activeTransactions = [];
-    private readonly List<WaitingStep> _waitingSteps = [];
-    private readonly HashSet<ActiveTransaction> _waitingTransactions = new(
-        ReferenceEqualityComparer.Instance
-    );
+    private readonly WaitingSteps _waitingSteps;
     private bool _isRetryRequested;
     private bool _isRetrying;
 
@@ -44,6 +41,7 @@ internal sealed class StepScheduler
         _groundTruth = truth;
         _snapshotCeiling = ceiling;
         _isolation = self.Options.Level;
+        _waitingSteps = new WaitingSteps(self.Options.Deadlock, _locks);
         _execution = new StepExecution(self.Options, self.State, _locks, Wound, self.Context.Address);
         _validator = new CommitValidator(self.Options, self.State, _locks);
         _ssi = _isolation.Check == ReadCheck.AntiDependencies ? new SsiGraph(self.State.Keys) : null;
@@ -62,7 +60,11 @@ internal sealed class StepScheduler
         );
         ProcessRef process = self.Context.Address;
         process.World.Resources?.Add(
-            new Resource("locks", "keys", () => new(0, 0, WaitingCount))
+            new Resource(
+                "locks",
+                "keys",
+                () => (_locks.Usage ??= new LockUsage(process.World.Loop)).Read(WaitingCount)
+            )
             {
                 Process = process,
                 Location = string.Create(
@@ -99,11 +101,7 @@ internal sealed class StepScheduler
             return;
         }
 
-        if (
-            _waitingSteps.Exists(step =>
-                step.Request.Start.Id == start.Id && step.Request.Index == request.Index
-            )
-        )
+        if (_waitingSteps.Find(start.Id, request.Index) is not null)
         {
             return;
         }
@@ -171,7 +169,7 @@ internal sealed class StepScheduler
     public void Release(TransactionId id, bool isRollback)
     {
         _recentlyEnded.Add(id);
-        RemoveWaiting(step => step.Request.Start.Id == id);
+        _waitingSteps.Remove(id, only: null);
         if (Find(id) is { Phase: TransactionPhase.Open } transaction)
         {
             Drop(transaction, mayHaveCommitted: !isRollback);
@@ -194,7 +192,7 @@ internal sealed class StepScheduler
         _locks.ReleaseAll(transaction);
         _byId.Remove(transaction.Id);
         _activeTransactions.Remove(transaction);
-        RemoveWaiting(step => ReferenceEquals(step.Transaction, transaction));
+        _waitingSteps.Remove(transaction.Id, transaction);
     }
 
     /// <summary>Retries the blocked steps in priority order until none makes progress.</summary>
@@ -210,32 +208,22 @@ internal sealed class StepScheduler
         while (_isRetryRequested && _waitingSteps.Count > 0)
         {
             _isRetryRequested = false;
-            foreach (WaitingStep step in WaitingStep.InRetryOrder(_waitingSteps, _context.Options.Deadlock))
-            {
-                if (IsWaiting(step.Transaction) && !TryStep(step, isFirstTime: false))
-                {
-                    RemoveWaiting(other => ReferenceEquals(other.Transaction, step.Transaction));
-                }
-            }
+            _waitingSteps.Retry(step => TryStep(step, isFirstTime: false));
         }
 
         _isRetryRequested = false;
         _isRetrying = false;
     }
 
-    /// <summary>Returns whether a transaction has a blocked step.</summary>
-    public bool IsWaiting(ActiveTransaction transaction) => _waitingTransactions.Contains(transaction);
-
     /// <summary>Aborts the transactions that have exceeded the lock timeout.</summary>
     public void AbortTimedOut()
     {
-        WaitingStep[] late =
-        [
-            .. _waitingSteps.Where(step => _context.HasPassed(step.Since, _context.Options.LockTimeout)),
-        ];
+        WaitingStep[] late = _waitingSteps.FindAll(step =>
+            _context.HasPassed(step.Since, _context.Options.LockTimeout)
+        );
         foreach (WaitingStep step in late)
         {
-            if (IsWaiting(step.Transaction))
+            if (step.Transaction.IsWaiting)
             {
                 Abort(step.Transaction, AbortReason.LockTimeout);
             }
@@ -271,24 +259,10 @@ internal sealed class StepScheduler
         _byId.Clear();
         _activeTransactions.Clear();
         _waitingSteps.Clear();
-        _waitingTransactions.Clear();
         _locks.Clear();
         _ssi?.Clear();
         _deadlockDetector?.Clear();
     }
-
-    /// <summary>Removes blocked steps. The predicate must match all steps of a transaction or none.</summary>
-    private void RemoveWaiting(Predicate<WaitingStep> matches) =>
-        _waitingSteps.RemoveAll(step =>
-        {
-            if (!matches(step))
-            {
-                return false;
-            }
-
-            _waitingTransactions.Remove(step.Transaction);
-            return true;
-        });
 
     private ActiveTransaction Begin(ActiveTransaction transaction)
     {
@@ -336,9 +310,8 @@ internal sealed class StepScheduler
             case StepOutcome.Waits:
                 if (isFirstTime)
                 {
-                    _waitingSteps.Add(step);
+                    _waitingSteps.Add(step, _execution.DependsOnlyOnLock(transaction, step.Request.Step));
                     transaction.Start.Waits.Begin(_context.Context.Address, "a lock");
-                    _waitingTransactions.Add(transaction);
                     _deadlockDetector?.Watch(step);
                 }
                 else if (
@@ -435,7 +408,7 @@ internal sealed class StepScheduler
     private void BreakDeadlock()
     {
         WaitingStep step = _deadlockDetector!.TakeDue(_context.Context.Now);
-        if (!_waitingSteps.Contains(step))
+        if (_waitingSteps.Find(step.Transaction.Id, step.Request.Index) != step)
         {
             return;
         }

@@ -83,7 +83,7 @@ internal sealed class TerminationProtocol(ShardContext self, StepScheduler steps
             {
                 InquireIfOverdue(transaction);
             }
-            else if (transaction.Phase == TransactionPhase.Open && !steps.IsWaiting(transaction))
+            else if (transaction.Phase == TransactionPhase.Open && !transaction.IsWaiting)
             {
                 ProbeIfIdle(transaction);
             }

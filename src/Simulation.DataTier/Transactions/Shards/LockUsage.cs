@@ -1,0 +1,28 @@
+using Simulation.Kernel.Events;
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Components.Transactions.Shards;
+
+/// <summary>Measures a shard's hottest key, whose exclusive lock saturates like a single server.</summary>
+internal sealed class LockUsage(EventLoop loop)
+{
+    private readonly Dictionary<string, (SimTime AcquiredAt, WorkTotal Held)> _byKey = new(
+        StringComparer.Ordinal
+    );
+    private WorkTotal _hottest;
+
+    public void OnAcquired(string key) => _byKey[key] = (loop.Now, _byKey.GetValueOrDefault(key).Held);
+
+    public void OnReleased(string key)
+    {
+        if (_byKey.TryGetValue(key, out (SimTime AcquiredAt, WorkTotal Held) usage))
+        {
+            usage.Held = usage.Held.Plus(loop.Now - usage.AcquiredAt);
+            _byKey[key] = usage;
+            _hottest = usage.Held.Nanoseconds > _hottest.Nanoseconds ? usage.Held : _hottest;
+        }
+    }
+
+    public ResourceReading Read(int waitingCount) => new(_hottest.Nanoseconds, _hottest.Jobs, waitingCount);
+}
