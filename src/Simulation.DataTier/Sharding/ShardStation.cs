@@ -62,9 +62,10 @@ internal sealed class ShardStation<TRequest>(
     private SimTime _nextStartAt = SimTime.Zero;
     private WorkTotal _startedWork;
     private BacklogTracker? _backlogs;
+    private Node _node = null!;
 
-    /// <summary>The node whose limited cores the service times share, or null.</summary>
-    private Node? _node;
+    /// <summary>Whether requests run on the node's cores. Waits for the rate limit and for storage do not.</summary>
+    private bool UsesCores => plan.ServiceTime is not null;
 
     /// <summary>The backlog that the last request met, or null if it started immediately.</summary>
     public QueueBacklog? Backlog
@@ -79,7 +80,7 @@ internal sealed class ShardStation<TRequest>(
     /// <param name="replica">The replica whose requests the station serves.</param>
     public void Register(ProcessRef process, int shard, ProcessRef replica)
     {
-        _node = plan.ServiceTime is not null && process.Node.Processor is not null ? process.Node : null;
+        _node = process.Node;
         _backlogs = new BacklogTracker(replica, plan.Capacity is null ? plan.Workers ?? 0 : 0);
         if (plan.HasStorage)
         {
@@ -146,7 +147,7 @@ internal sealed class ShardStation<TRequest>(
     /// <summary>Handles a timer. Returns true if it completed a request.</summary>
     public bool TryEnd(ProcessTimer timer, out TRequest done)
     {
-        if (_node is not null && _inService.ContainsKey(timer) && !_storageJobs.ContainsKey(timer))
+        if (UsesCores && _inService.ContainsKey(timer) && !_storageJobs.ContainsKey(timer))
         {
             _node.EndWork(timer);
         }
@@ -227,15 +228,15 @@ internal sealed class ShardStation<TRequest>(
 
             ProcessTimer timer = _idleTimers.TryPop(out ProcessTimer? idle) ? idle : createTimer("work");
             _inService.Add(timer, _queue.Dequeue());
-            var work = new SimDuration(plan.ServiceTime?.Draw(random) ?? 0);
+            var work = new SimDuration(plan.ServiceTime?.Draw(random) ?? 0) * _node.Slowness;
             _startedWork = _startedWork.Plus(work);
-            if (_node is null)
+            if (UsesCores)
             {
-                timer.Set(work);
+                _node.BeginWork(timer, work);
             }
             else
             {
-                _node.BeginWork(timer, work);
+                timer.Set(work);
             }
         }
 

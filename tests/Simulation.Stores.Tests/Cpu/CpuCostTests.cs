@@ -81,6 +81,24 @@ public sealed class CpuCostTests
         Assert.Equal(125, Goodput(scenario.Run(200)), tolerance: 3);
     }
 
+    [Theory]
+    [InlineData("kind: database, workers: 1", "")]
+    [InlineData("product: patroni, workers: 8", ", cores: 1")]
+    public void Slow_cpu_multiplies_the_service_time_of_a_database(string store, string cores)
+    {
+        CpuScenario scenario = new(store + ", service-time: 5ms, queue: {limit: 10}")
+        {
+            Cpu = "off",
+            Load = Reads,
+            Extra = $$"""
+                topology: {regions: {dc: {nodes: 3{{cores}} } } }
+                faults: [{id: slow, inject: slow-cpu, at: 4s, factor: 4, nodes: [dc-1, dc-2, dc-3]}]
+                """,
+        };
+
+        Assert.Equal(50, Goodput(scenario.Run(100)), tolerance: 3);
+    }
+
     [SlowTheory]
     [InlineData("kind: database", 3)]
     [InlineData("product: mongodb, kind: database", 3)]
@@ -132,6 +150,27 @@ public sealed class CpuCostTests
         Assert.InRange(grown.Demands().Sum() / before.Demands().Sum(), 0.97, 1.2);
     }
 
+    // With four nodes, a write has three replicas, and one coordinator in four is not among them.
+    [SlowTheory]
+    [InlineData("product: cassandra", "write", 4 * (1 + (0.4 * 2.25)))]
+    [InlineData("kind: kv-store, protocol: quorum", "write", 4 * (1 + (0.4 * 2.25)))]
+    [InlineData("kind: cache, of: store, pattern: read-through", "read", 2)]
+    [InlineData("kind: cache, of: store, pattern: cache-aside, negative-ttl: 1h", "read", 2 + 4)]
+    public void Node_that_joins_a_ring_or_cache_takes_its_part(string store, string function, double total)
+    {
+        double[] demands = new CpuScenario(store)
+        {
+            Cpu = "{read: 2ms, write: 4ms}",
+            Others = $"store: {{{Raft}}}",
+            Load = $"target: db, mix: {{{function}: 100%}}, roam: 100%",
+            Seconds = 15,
+            Extra = OneCore + "\nfaults: [{id: grow, at: 1s, inject: add-shard, component: db}]",
+        }.Demands();
+
+        Assert.Equal(total, demands.Sum(), tolerance: 0.03 * total);
+        Assert.All(demands, demand => Assert.InRange(demand / total, 0.18, 0.32));
+    }
+
     [Fact]
     public void Components_with_dotted_names_pay_only_their_own_costs()
     {
@@ -160,6 +199,7 @@ public sealed class CpuCostTests
     [InlineData("product: patroni", 1, 2)]
     [InlineData("kind: database, isolation: serializable", 1, 3)]
     [InlineData("kind: database, isolation: serializable", 4, 3)]
+    [InlineData("kind: database, isolation: serializable, decision-log: disk", 4, 3)]
     [InlineData("product: citus", 4, 2)]
     public void Script_transactions_pay_for_each_step_and_finish_under_overload(
         string store,

@@ -50,6 +50,43 @@ public sealed class CpuLawTests
 
     [SlowTheory]
     [MemberData(nameof(All))]
+    public void Overloaded_store_regains_its_capacity_after_a_one_way_partition(string store)
+    {
+        CpuScenario scenario = Of(store) with { Cpu = "{read: 10ms, write: 20ms, threads: 1}", Seconds = 25 };
+        if (store.Contains("etcd", StringComparison.Ordinal))
+        {
+            // Clients would stay on the former leader, where a forwarded write costs 1.4 writes instead of 1.2.
+            scenario = scenario with
+            {
+                Load = scenario.Load + ", roam: 100%",
+            };
+        }
+
+        double capacity = 1_000 / scenario.Demands(20)[0];
+        string busiest = scenario
+            .Measure(20)
+            .Resources.Where(one => one.Setting == "cpu")
+            .MaxBy(one => one.Utilization)!
+            .Location;
+        foreach (string direction in (string[])["to", "from"])
+        {
+            CpuScenario cut = scenario with
+            {
+                WarmupSeconds = 35,
+                Seconds = 45,
+                Extra = $$"""
+                    {{scenario.Extra}}
+                    faults: [{id: cut, at: 5s, for: 5s, inject: partition,
+                      nodes: [{{busiest}}], direction: {{direction}}}]
+                    """,
+            };
+
+            Assert.InRange(Goodput(cut.Run(1.1 * capacity)) / capacity, 0.9, 1.3);
+        }
+    }
+
+    [SlowTheory]
+    [MemberData(nameof(All))]
     public void Doubling_both_costs_halves_the_capacity(string store)
     {
         CpuScenario fast = Of(store) with { Load = "target: db, mix: {read: 50%, write: 50%}" };

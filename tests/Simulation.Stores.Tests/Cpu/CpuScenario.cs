@@ -5,7 +5,7 @@ using Simulation.Testing;
 
 namespace Simulation.Stores.Tests.Cpu;
 
-/// <summary>A component named db under a load that starts after its elections, and is measured from 5 s.</summary>
+/// <summary>A component named db under a load that starts after its elections.</summary>
 internal sealed record CpuScenario(string Store)
 {
     public string Cpu { get; init; } = "{read: 2ms, write: 4ms, threads: 1}";
@@ -13,6 +13,8 @@ internal sealed record CpuScenario(string Store)
     public string Load { get; init; } = "target: db, mix: {write: 100%}";
 
     public int? Keys { get; init; } = 100_000;
+
+    public int WarmupSeconds { get; init; } = 5;
 
     public int Seconds { get; init; } = 8;
 
@@ -38,7 +40,7 @@ internal sealed record CpuScenario(string Store)
             scenario: v1
             name: cpu
             duration: {{{Seconds}}}s
-            warmup: 5s
+            warmup: {{{WarmupSeconds}}}s
             components: {db: {{{{Store}}}, cpu: {{{Cpu}}}}, {{{Others}}}}
             workload:
               - {name: u, rate: {{{(int)rate}}}/s, starts: 3s, {{{KeysEntry}}}{{{Load}}}}
