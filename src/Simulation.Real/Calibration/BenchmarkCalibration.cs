@@ -131,7 +131,7 @@ internal sealed class BenchmarkCalibration(ScenarioCell cell, ProblemList proble
             is YamlScalar { IsNull: false, Text: not "off" } primary
             ? ([primary.Text], 1 + ((OptionOf(component, "replicas") as YamlList)?.Items.Count ?? 0))
             : component.Kind.CopiesOf(component.Options);
-        int?[] nodes = CpuTimes.CoresIn(cell, places);
+        int?[] nodes = TopologyBuilder.CoresIn(cell.Options.Topology, places);
         if (
             nodes.Select(cores => threads < cores ? threads : cores ?? threads).Distinct().ToArray()
             is [int usable]

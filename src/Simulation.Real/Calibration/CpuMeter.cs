@@ -107,7 +107,9 @@ internal static class CpuMeter
         PlannedComponent component = cell.Components.First(one => one.Name == system.Component);
         return component.Options is ICpuOptions { Cpu.Threads: not null } ? null
             : system.Options.Speaks == RealLanguage.Redis ? 1
-            : CpuTimes.CoresIn(cell, component.Kind.CopiesOf(component.Options).Places).Contains(null)
+            : TopologyBuilder
+                .CoresIn(cell.Options.Topology, component.Kind.CopiesOf(component.Options).Places)
+                .Contains(null)
                 ? Environment.ProcessorCount
             : null;
     }

@@ -1,8 +1,6 @@
 using System.Globalization;
-using Simulation.Components.Placement;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Real.Calibration;
@@ -19,14 +17,6 @@ internal sealed record CpuTimes(SimDuration Read, SimDuration Write, int? Thread
     /// <summary>Returns the cost of an operation, less what the model adds for sending it to followers.</summary>
     public static SimDuration PerOperation(double busyCores, double perSecond, int followers) =>
         new((long)(1e9 * busyCores / perSecond / (1 + followers * OperationCounter.SendPercent / 100.0)));
-
-    /// <summary>Returns the <c>cores</c> of each node in some locations. An empty list means all nodes.</summary>
-    public static int?[] CoresIn(ScenarioCell cell, IReadOnlyList<string> places) =>
-        [
-            .. from node in TopologyBuilder.NodesOf(cell.Options.Topology)
-            where places.Count == 0 || places.Any(new NodeSite(node.Name, node.Place).IsIn)
-            select cell.Options.Topology.Regions.First(region => region.Key == node.Place.Region).Value.Cores,
-        ];
 
     /// <summary>Returns a scenario in which a component has these times, and its other keys of <c>cpu</c>.</summary>
     public YamlMap ApplyTo(YamlMap scenario, string component) =>

@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
@@ -42,6 +43,15 @@ internal static class TopologyBuilder
     /// <summary>Returns the name and place of every node, in the order in which a world gets them.</summary>
     public static IEnumerable<(string Name, Place Place)> NodesOf(TopologyOptions options) =>
         options.Regions.SelectMany(region => NodesOf(region.Key, region.Value));
+
+    /// <summary>Returns the <c>cores</c> of each node in some locations. An empty list means all nodes.</summary>
+    internal static int?[] CoresIn(TopologyOptions options, IReadOnlyList<string> places) =>
+        [
+            .. from region in options.Regions
+            from node in NodesOf(region.Key, region.Value)
+            where places.Count == 0 || places.Any(new NodeSite(node.Name, node.Place).IsIn)
+            select region.Value.Cores,
+        ];
 
     private static IEnumerable<(string Name, Place Place)> NodesOf(string name, RegionOptions region) =>
         region

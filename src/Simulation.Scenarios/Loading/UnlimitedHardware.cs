@@ -209,12 +209,19 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
             && component.Kind.IgnoredOptionsOf(component.Options).All(one => one.Key != key);
 
         // A database serves any number of requests at once, unless workers or cores limit it.
-        bool isBounded =
+        bool IsBounded() =>
             component.Kind.Part != ComponentPart.Store
             || Has("workers")
             || Has("storage")
-            || cell.Options.Topology.Regions.Any(region => region.Value.Cores is not null);
-        if (Has("cpu") || Has("capacity") || (Has("service-time") && isBounded))
+            || !TopologyBuilder
+                .CoresIn(
+                    cell.Options.Topology,
+                    Has("primary") && keys["primary"] is YamlScalar primary
+                        ? [primary.Text]
+                        : component.Kind.CopiesOf(component.Options).Places
+                )
+                .Contains(null);
+        if (Has("cpu") || Has("capacity") || (Has("service-time") && IsBounded()))
         {
             return null;
         }

@@ -47,6 +47,21 @@ public sealed class UnlimitedHardwareTests
             StringComparison.Ordinal
         );
 
+    [Theory]
+    [InlineData("dc", true)]
+    [InlineData("small", false)]
+    public void Only_its_own_cores_limit_a_service_time(string region, bool warns)
+    {
+        string scenario = Scenario(
+                $"it: {{kind: database, service-time: 1ms, runs-on: [{region}]}}",
+                "rate: 100/s",
+                "throughput > 50/s"
+            )
+            .Replace("{nodes: 4}", "{nodes: 4}, small: {nodes: 3, cores: 1}", StringComparison.Ordinal);
+
+        Assert.Equal(warns, Run(scenario, "validate -").Contains(Warning, StringComparison.Ordinal));
+    }
+
     // The file has no rate, so only the run shows the load.
     [SlowTheory]
     [InlineData("")]
