@@ -10,6 +10,7 @@ namespace Simulation.Components.Stores;
 internal sealed class StoreCpu(World world, string component, CpuPlan plan)
 {
     private const string OwnerPrefix = "cpu owner/";
+    private const string SharedCpu = "shared-cpu";
 
     private readonly OrderedDictionary<Node, ServerCpu> _servers = [];
     private readonly Dictionary<Node, string> _firstShardByNode = [];
@@ -96,7 +97,7 @@ internal sealed class StoreCpu(World world, string component, CpuPlan plan)
         )
         {
             Assume(
-                "shared-cpu",
+                SharedCpu,
                 $"Shards {_firstShardByNode[address.Node]} and {shard} of '{component}' share the CPU of "
                     + $"{address.Node.Name}, so more shards add little capacity. For separate servers, provide "
                     + "'replication.factor' nodes for each shard."
@@ -130,6 +131,10 @@ internal sealed class StoreCpu(World world, string component, CpuPlan plan)
                 Component = component,
                 Node = node,
                 Size = server.Threads,
+                Shard = () =>
+                    _reportedAssumptions.Contains(SharedCpu)
+                        ? null
+                        : _firstShardByNode.GetValueOrDefault(node),
             }
         );
         return server;

@@ -131,6 +131,11 @@ internal sealed class SizingSearch : ILoadSearch
             [
                 $"A design carries the load if it has {_criterion.Describe()}.",
                 .. _criterion.DescribeBaselines(),
+                .. _cases
+                    .Where(one => one.Verdict != Judgement.Held)
+                    .Select(one => CapacityText.DescribeSkew(one.Bottleneck?.Resource))
+                    .OfType<string>()
+                    .Take(1),
                 .. _scenario.Notes,
                 .. _doubts.ModelAssumptions,
                 .. _cases
@@ -184,7 +189,9 @@ internal sealed class SizingSearch : ILoadSearch
     private SizingCase Evaluate(string condition, CapacityFault? fault, LoadSample sample)
     {
         LoadPoint point = new(_load, sample.Load, _criterion.ViolationOf(sample.Load));
-        ResourceLoad? busiest = point.Busiest.MaxBy(BottleneckFinder.LimitingUtilization);
+        ResourceLoad? busiest = sample
+            .Load.Resources.Select(AsServer)
+            .MaxBy(one => (MayBeSaturated(one), BottleneckFinder.LimitingUtilization(one)));
         SizingCase result =
             point.Violation is { } violation ? new(condition, Judgement.Failed, $"At this load, {violation}.")
             : WhyNoEvidence(sample, busiest) is { } doubt ? new(condition, Judgement.Unknown, doubt)
@@ -199,6 +206,26 @@ internal sealed class SizingSearch : ILoadSearch
                 : new Bottleneck(CapacityText.NameOf(busiest), busiest.Component, busiest),
         };
     }
+
+    /// <summary>Replaces a shard's locks with the lock of its hottest key.</summary>
+    private static ResourceLoad AsServer(ResourceLoad resource) =>
+        resource is { Size: 0, HottestKeyUtilization: var held }
+            ? resource with
+            {
+                Size = 1,
+                Utilization = held,
+                OwnUtilization = held,
+            }
+            : resource;
+
+    /// <summary>
+    /// Returns whether the run cannot tell if a resource just keeps up or just falls behind. The margin is at least
+    /// three standard deviations of its Poisson arrivals, which matters if it gets a small part of the requests.
+    /// </summary>
+    private static bool MayBeSaturated(ResourceLoad resource) =>
+        BottleneckFinder.LimitingUtilization(resource)
+            * Math.Max(CapacityReport.Resolution, 1 + (3 / Math.Sqrt(Math.Max(1, resource.Jobs))))
+        > 1;
 
     /// <summary>Returns why a run that met the limits is no evidence, or null.</summary>
     private string? WhyNoEvidence(LoadSample sample, ResourceLoad? busiest)
@@ -217,14 +244,13 @@ internal sealed class SizingSearch : ILoadSearch
                 $"The clients sent only {CapacityText.Percent(sent / planned)} of the load. "
                     + "Set 'clients: spared' on the fault.",
             _ when sent < RequestsMin => $"Only {sent} requests were measured. Raise --for.",
-            _ when busiest is null => _doubts.NoLimit,
+            _ when sample.Load.Resources.All(one => one.Size == 0) => _doubts.NoLimit,
             _ when unlimited is not null => unlimited.WarningAbout("The result"),
             _ when assumed is not null =>
                 $"The result rests on assumed values ({assumed}). Set them in the scenario.",
-
-            // A short run cannot tell a resource that just keeps up from one that just falls behind.
-            _ when BottleneckFinder.LimitingUtilization(busiest) * CapacityReport.Resolution > 1 =>
-                "The bottleneck is too close to saturation to decide. Omit --load to search for the limit.",
+            _ when MayBeSaturated(busiest!) =>
+                "The bottleneck is too close to saturation to decide. Add capacity or lower --load. If it is less "
+                    + "than 95% busy, a longer --for may also decide.",
             _ => null,
         };
     }

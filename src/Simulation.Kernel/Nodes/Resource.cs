@@ -38,6 +38,9 @@ internal sealed record Resource(string Kind, string Setting, Func<ResourceReadin
     /// <summary>The node, shard or link, or null for <see cref="Node"/> or the node of the process.</summary>
     public string? Location { get; init; }
 
+    /// <summary>Returns the only shard that uses the resource, or null if there is none or several.</summary>
+    public Func<string?>? Shard { get; init; }
+
     /// <summary>Whether other resources, such as workers, stay busy while they wait for this one.</summary>
     public bool DelaysWorkers { get; init; }
 }

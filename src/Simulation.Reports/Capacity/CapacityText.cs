@@ -8,6 +8,7 @@ internal static class CapacityText
 {
     /// <summary>The load is uneven if a replica has less than this fraction of the bottleneck's utilization.</summary>
     private const double UnevenRatio = 0.75;
+    private const double UnevenShardRatio = 0.85;
 
     /// <summary>Formats a rate with three significant digits.</summary>
     public static string Rate(double perSecond) => Significant(perSecond) + "/s";
@@ -120,6 +121,13 @@ internal static class CapacityText
     public static string Multiple(DesignCapacity design, LoadPoint point) =>
         Significant(point.Rate / design.WrittenRate) + "x";
 
+    /// <summary>Explains that another shard is much less busy than a bottleneck, or returns null.</summary>
+    public static string? DescribeSkew(ResourceLoad? resource) =>
+        resource?.LeastShardUtilization is { } least && least < UnevenShardRatio * resource.Utilization
+            ? $"The shards are uneven, from {Percent(least)} to {Percent(resource.Utilization)} busy. Unless a key is "
+                + "hot, 'partition: {by: modulo}' or more 'partition.virtual-nodes' balance them."
+            : null;
+
     private static string Significant(double value) =>
         Round(value).ToString("#,0.######", CultureInfo.InvariantCulture);
 
@@ -135,10 +143,12 @@ internal static class CapacityText
                 ? $". On average, {Significant(resource.Queue.Mean)} requests wait"
                 : $", {Percent(resource.Utilization)} busy{size}";
         string remedy =
-            resource.LeastPeerUtilization is { } least && least < UnevenRatio * resource.Utilization
+            DescribeSkew(resource) is { } skew ? $"{skew} Otherwise,"
+            : resource is { LeastShardUtilization: null, LeastPeerUtilization: { } least }
+            && least < UnevenRatio * resource.Utilization
                 ? $"The load is uneven: the least busy replica is {Percent(least)} busy. "
                     + "To raise the capacity, spread it or"
-                : "To raise the capacity,";
+            : "To raise the capacity,";
         string others = resource.Setting == "cpu" ? ", 'cores' or the number of shards" : "";
         return $"{where}{state}. {remedy} change '{resource.Setting}'{others} in the scenario";
     }

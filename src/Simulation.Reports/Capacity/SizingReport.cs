@@ -47,7 +47,7 @@ internal sealed record SizingReport(string Scenario, double Load, IReadOnlyList<
             string goal =
                 CapacityText.Rate(Load)
                 + (P99Max is { } p99 ? $" within a p99 of {p99}" : "")
-                + (Survives.Count > 0 ? $", even with any {string.Join(" or ", Survives)} down" : "")
+                + (Survives.Count > 0 ? $" through the loss of one {string.Join(" or ", Survives)}" : "")
                 + (Fault is null ? "" : $", also under the fault {Fault}");
             string unknown = string.Join(", ", Named(Judgement.Unknown));
             string rest = unknown.Length > 0 ? $" Unknown: {unknown}." : "";

@@ -102,6 +102,14 @@ internal sealed record ResourceLoad(
     /// </summary>
     public double? LeastPeerUtilization { get; init; }
 
+    /// <summary>
+    /// The utilization of the least busy shard's busiest replica, or null unless several shards have their own CPUs.
+    /// </summary>
+    public double? LeastShardUtilization { get; init; }
+
+    /// <summary>For locks, the fraction of the time for which the hottest key was locked. Otherwise 0.</summary>
+    public double HottestKeyUtilization { get; init; }
+
     /// <summary>The number of jobs that it accepted.</summary>
     public long Jobs { get; init; }
 

@@ -68,6 +68,11 @@ internal sealed class ResourceMonitor
         ILookup<(string?, string), double?> running = loads
             .Where((load, index) => load.Component is not null && _usages[index].WasLiveAtEnd)
             .ToLookup(load => (load.Component, load.Kind), load => (double?)load.Utilization);
+        ILookup<(string?, string), double> shards = loads
+            .Select((load, index) => (Load: load, Shard: _usages[index].Resource.Shard?.Invoke()))
+            .Where(one => one.Shard is not null)
+            .GroupBy(one => (one.Load.Component, one.Load.Kind, one.Shard), one => one.Load.Utilization)
+            .ToLookup(shard => (shard.Key.Component, shard.Key.Kind), shard => shard.Max());
         return
         [
             .. loads
@@ -76,6 +81,10 @@ internal sealed class ResourceMonitor
                     load with
                     {
                         LeastPeerUtilization = running[(load.Component, load.Kind)].Min(),
+                        LeastShardUtilization = shards[(load.Component, load.Kind)].Order().ToArray()
+                            is [var least, _, ..]
+                            ? least
+                            : null,
                     }
                 ),
         ];
@@ -130,6 +139,8 @@ internal sealed class ResourceMonitor
             {
                 Utilization = Fraction(busy),
                 OwnUtilization = Fraction(busy - blocked),
+                HottestKeyUtilization =
+                    resource.Size == 0 && busy > 0 ? busy / (_last.At - start).Nanoseconds : 0,
                 Jobs = _last.Reading.Jobs - before.Jobs,
                 Queue = new QueueTrend(_meanWaiting[0], _meanWaiting[1], _meanWaiting[2]),
                 DelaysWorkers = resource.DelaysWorkers,

@@ -11,9 +11,9 @@ public sealed class SizingTests
     // A replica serves 100/s, so 240/s need three that run. A zone has half of them.
     [SlowTheory]
     [InlineData("", "size=3, size=4 and size=6 carry 240/s.")]
-    [InlineData("--survive node", "size=4 and size=6 carry 240/s, even with any node down.")]
-    [InlineData("--survive zone", "size=6 carries 240/s, even with any zone down.")]
-    [InlineData("--survive region", "No design carries 240/s, even with any region down.")]
+    [InlineData("--survive node", "size=4 and size=6 carry 240/s through the loss of one node.")]
+    [InlineData("--survive zone", "size=6 carries 240/s through the loss of one zone.")]
+    [InlineData("--survive region", "No design carries 240/s through the loss of one region.")]
     [InlineData("--max-p99 9ms", "No design carries 240/s within a p99 of 9ms.")]
     public void The_designs_that_carry_a_load_follow_from_the_service_time(string flags, string answer)
     {
@@ -98,6 +98,52 @@ public sealed class SizingTests
 
         Assert.Equal(2, report.GetProperty("exit").GetInt32());
         Assert.Contains(reason, WorstOf(report).GetProperty("reason").GetString(), StringComparison.Ordinal);
+    }
+
+    // Four shards serve 1,000 reads/s if they are even.
+    [SlowTheory]
+    [InlineData("virtual-nodes: 4", true)]
+    [InlineData("by: modulo", false)]
+    public void An_overloaded_design_names_uneven_shards(string partition, bool isUneven)
+    {
+        JsonElement report = Capacity(
+            $$$"""
+            duration: 10s
+            components:
+              db: {product: mongodb, shards: 4, partition: { {{{partition}}} },
+                   cpu: {read: 4ms, write: 8ms, threads: 1}}
+            workload: [{name: u, target: db, rate: 20/s, mix: {read: 100%}, keys: {count: 10000}}]
+            """,
+            "--load 1000/s --for 5s"
+        );
+
+        Assert.Equal(
+            isUneven,
+            report.GetRawText().Contains("The shards are uneven", StringComparison.Ordinal)
+        );
+    }
+
+    // A write holds its lock for the 10 ms of its sync, so one key takes 100 writes/s at most.
+    [SlowTheory]
+    [InlineData("count: 1", 70, true)]
+    [InlineData("count: 1", 100, false)]
+    [InlineData("count: 10000, pick: 'hot(1, 10%)'", 1_000, false)]
+    public void A_load_at_the_limit_of_one_lock_is_not_carried(string keys, int load, bool carries)
+    {
+        JsonElement worst = WorstOf(
+            Capacity(
+                $$$"""
+                duration: 10s
+                topology: {regions: {dc: {nodes: 3, cores: 8}}, links: [{within: [dc], latency: 1us}]}
+                components: {db: {product: patroni, cpu: typical, disk: {fsync: 10ms} }}
+                workload: [{name: u, target: db, rate: 9/s, timeout: 1m, mix: {write: 100%}, keys: { {{{keys}}} }}]
+                """,
+                $"--load {load}/s"
+            )
+        );
+
+        Assert.Equal(carries, worst.GetProperty("carries").GetString() == "yes");
+        Assert.Contains("locks", worst.GetProperty("bottleneck").GetRawText(), StringComparison.Ordinal);
     }
 
     // A core serves 1 / (0.9 x 138 us + 0.1 x 213 us x 1.2) = 6,677 operations/s.
