@@ -13,8 +13,8 @@ internal static class LevelTies
         [
             (
                 ["causal", "session", "eventual"],
-                "Each answers from the nearest replica and sends a write once to every other replica. A client that stays "
-                    + "with its replica never waits for dependencies, so the guarantees cost only bytes."
+                "Each answers from the nearest replica and sends a write once to every other replica. A client that "
+                    + "stays with its replica never waits for dependencies, so the guarantees cost only bytes."
             ),
             (
                 ["sequential", "bounded-staleness", "consistent-prefix"],

@@ -219,7 +219,7 @@ internal sealed class SizingSearch : ILoadSearch
             : resource;
 
     /// <summary>
-    /// Returns whether the run cannot tell if a resource just keeps up or just falls behind. The margin is at least
+    /// Returns whether a resource is within the measurement error of its limit. The margin is at least
     /// three standard deviations of its Poisson arrivals, which matters if it gets a small part of the requests.
     /// </summary>
     private static bool MayBeSaturated(ResourceLoad resource) =>
