@@ -10,8 +10,8 @@ internal static class ShardAction
     public static IReadOnlyList<string> CompletionNames { get; } =
     [ShardMapController.ChangeDone, "move-time"];
 
-    /// <summary>Returns the store, or records why it cannot change the shard and returns null.</summary>
-    public static ShardedStore? FindStore(FaultContext context, string component, int? shard = null)
+    /// <summary>Returns the store, or records why it cannot move a replica of the shard and returns null.</summary>
+    public static ShardedStore? FindStore(FaultContext context, string component, int? shard)
     {
         if (context.World.Installed<ShardedStore>(component) is not { SupportsMigration: true } store)
         {

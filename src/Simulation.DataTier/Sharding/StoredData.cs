@@ -76,18 +76,10 @@ internal sealed class StoredData(
         _storage is null && !IsPreloaded(key) ? plan.RecordSize?.Bytes ?? payloadBytes : 0;
 
     /// <inheritdoc cref="SliceRoute.UseDisk"/>
-    public SimDuration UseDisk(Node node, long bytes)
-    {
-        if (_storage?.DiskOf(node) is not { } disk)
-        {
-            return node.Device.WriteRate is null
-                ? SimDuration.Zero
-                : node.Device.ReserveSync(bytes) - deployment.World.Loop.Now;
-        }
-
-        disk.Enqueue((double)bytes / DataDisk.SequentialBytes, DataDisk.SequentialBytes);
-        return disk.Backlog;
-    }
+    public SimDuration UseDisk(Node node, long bytes) =>
+        _storage is not null ? _storage.DiskOf(node).Transfer(bytes)
+        : node.Device.WriteRate is null ? SimDuration.Zero
+        : node.Device.ReserveSync(bytes) - deployment.World.Loop.Now;
 
     /// <summary>Counts the bytes that a former owner keeps until its product deletes them.</summary>
     public void ScheduleCleanUp(long bytes)

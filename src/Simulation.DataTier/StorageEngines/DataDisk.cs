@@ -41,6 +41,13 @@ internal sealed class DataDisk(Node node, DiskOptions options, EventLoop loop)
     /// <summary>Returns the scenario key that limits operations of a size.</summary>
     public string LimitOf(int bytes) => TimeFor(bytes) > TimeFor(0) ? "disk.rate" : "disk.iops";
 
+    /// <summary>Queues a sequential read or write, and returns the time until it ends.</summary>
+    public SimDuration Transfer(long bytes)
+    {
+        Enqueue((double)bytes / SequentialBytes, SequentialBytes);
+        return Backlog;
+    }
+
     /// <summary>Queues I/O operations of one size.</summary>
     public void Enqueue(double operations, int bytesEach)
     {

@@ -74,6 +74,13 @@ internal static class DatabaseConditions
             Requires("'kind: global'", options.Index?.Kind != IndexKind.Local, "index.update"),
             Requires("'limit'", options.Queue.Limit is not null, "queue.when-full"),
             Requires("'floor'", options.Clock.Floor is not null, "clock.poll"),
+            .. ForPartition(options),
+            .. ForReplication(options, plan),
+        ];
+    }
+
+    private static OptionCondition[] ForPartition(DatabaseOptions options) =>
+        [
             Requires("'by: hash'", options.Partition.By == PartitionRule.Hash, "partition.virtual-nodes"),
             Requires(
                 "a threshold such as 'split-load'",
@@ -89,9 +96,7 @@ internal static class DatabaseConditions
                 "at its default, with which Redis Cluster moves its 16,384 slots one at a time",
                 "set another number"
             ),
-            .. ForReplication(options, plan),
         ];
-    }
 
     private static OptionCondition ForRecordSize(string setting, bool isSet) =>
         Excludes(setting, isSet, "record-size") with

@@ -146,12 +146,7 @@ internal static class OneGroupDatabase
     {
         public long DataBytes => storage.Options.Data.Bytes;
 
-        public SimDuration Transfer(Node node, long bytes)
-        {
-            DataDisk disk = storage.DiskOf(node);
-            disk.Enqueue((double)bytes / DataDisk.SequentialBytes, DataDisk.SequentialBytes);
-            return disk.Backlog;
-        }
+        public SimDuration Transfer(Node node, long bytes) => storage.DiskOf(node).Transfer(bytes);
 
         public void Spread(IReadOnlyList<Node> nodes, IReadOnlyList<ReplicaGroup> ranges)
         {
