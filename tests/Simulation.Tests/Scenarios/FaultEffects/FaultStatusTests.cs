@@ -112,9 +112,16 @@ public sealed class FaultStatusTests
     [InlineData(Raft, "at: 2s, inject: rolling-restart")]
     [InlineData(Raft, "at: 2s, inject: restart, drain: 1m")]
     [InlineData(Raft, CrashAll + "at: 2s, inject: membership-change, component: db")]
-    [InlineData(Shards, CrashAll + "at: 2s, inject: move-replica, component: db")]
-    public void An_action_in_progress_is_unfinished(string store, string fault) =>
-        AssertStatus(FaultStatus.Unfinished, "in progress", Run(store, fault)[^1]);
+    [InlineData(
+        Shards,
+        CrashAll + "at: 2s, inject: move-replica, component: db",
+        "waiting for the shard map"
+    )]
+    public void An_action_in_progress_is_unfinished(
+        string store,
+        string fault,
+        string reason = "in progress"
+    ) => AssertStatus(FaultStatus.Unfinished, reason, Run(store, fault)[^1]);
 
     [Fact]
     public void A_shard_counts_as_added_only_when_its_keys_have_moved()
