@@ -8,6 +8,19 @@ internal static class LevelTies
     /// <summary>The relative difference up to which two values tie. It covers one step of the search.</summary>
     private const double Tolerance = 0.05;
 
+    private static readonly string[] SingleReplicaReads =
+    [
+        "linearizable",
+        "sequential",
+        "bounded-staleness",
+        "consistent-prefix",
+        "causal",
+        "session",
+        "eventual",
+        "read-one-write-all",
+        "read-one-write-one",
+    ];
+
     /// <summary>Returns why levels do the same work. The first entry that has both levels applies.</summary>
     private static (string[] Levels, string Reason)[] Reasons(bool chargesOperations) =>
         [
@@ -41,17 +54,7 @@ internal static class LevelTies
                 "Each acknowledges a write after one replica has synced it, and reads from one replica."
             ),
             (
-                [
-                    "linearizable",
-                    "sequential",
-                    "bounded-staleness",
-                    "consistent-prefix",
-                    "causal",
-                    "session",
-                    "eventual",
-                    "read-one-write-all",
-                    "read-one-write-one",
-                ],
+                SingleReplicaReads,
                 chargesOperations
                     ? "A read costs CPU time on one replica, and every replica applies every write. Waiting for "
                         + "more acknowledgements takes time, but no CPU."

@@ -69,18 +69,6 @@ internal sealed class StepExecution(
         return outcome;
     }
 
-    /// <summary>
-    /// Returns whether a blocked step waits only for its key's lock, and nothing but that key decides how a retry ends.
-    /// </summary>
-    public bool DependsOnlyOnLock(ActiveTransaction transaction, in TransactionStep step) =>
-        !transaction.Start.IsReadOnly
-        && !_refreshes
-        && (_isolation.Reads != ReadRule.Snapshot || state.IsOrderedByLog)
-        && _isolation.Writes is not (SnapshotWrites.WaitThenFail or SnapshotWrites.Fail)
-        && step.Condition is null
-        && step.Function is not (TransactionFunction.Insert or TransactionFunction.ReadRange)
-        && !(_awaitsPrepared && step.Function is TransactionFunction.Read);
-
     /// <summary>Records a commit that has just been applied, before its locks are released.</summary>
     public void OnCommitted(ActiveTransaction transaction)
     {

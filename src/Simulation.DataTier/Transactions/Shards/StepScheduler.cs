@@ -310,7 +310,7 @@ internal sealed class StepScheduler
             case StepOutcome.Waits:
                 if (isFirstTime)
                 {
-                    _waitingSteps.Add(step, _execution.DependsOnlyOnLock(transaction, step.Request.Step));
+                    _waitingSteps.Add(step, DependsOnlyOnLock(transaction, step.Request.Step));
                     transaction.Start.Waits.Begin(_context.Context.Address, "a lock");
                     _deadlockDetector?.Watch(step);
                 }
@@ -333,6 +333,21 @@ internal sealed class StepScheduler
                 throw new InvariantViolation("unhandled outcome");
         }
     }
+
+    /// <summary>
+    /// Returns whether a blocked step waits only for its key's lock, and nothing but that key decides how a retry ends.
+    /// </summary>
+    private bool DependsOnlyOnLock(ActiveTransaction transaction, in TransactionStep step) =>
+        !transaction.Start.IsReadOnly
+        && _refresher is null
+        && (_isolation.Reads != ReadRule.Snapshot || _context.State.IsOrderedByLog)
+        && _isolation.Writes is not (SnapshotWrites.WaitThenFail or SnapshotWrites.Fail)
+        && step
+            is {
+                Condition: null,
+                Function: not (TransactionFunction.Insert or TransactionFunction.ReadRange)
+            }
+        && (_isolation.Reads != ReadRule.Committed || step.Function != TransactionFunction.Read);
 
     private StepOutcome Attempt(ActiveTransaction transaction, ShardRequest.Execute request, bool isFirstTime)
     {
