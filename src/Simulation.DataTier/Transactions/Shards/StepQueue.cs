@@ -52,7 +52,11 @@ internal sealed class StepQueue
     private ShardMetrics Metrics =>
         field ??= _cpu is null
             ? _context.Layout.MetricsOf(_context.Shard)
-            : new ShardMetrics(_context.Context.World.Metrics, _cpu.Store.Component, _context.Shard);
+            : new ShardMetrics(
+                _context.Context.World.Metrics,
+                _cpu.Store.Component,
+                _context.Layout.NumberOf(_context.Shard)
+            );
 
     private ProcessTimer CpuTimer => field ??= _context.Context.CreateTimer("executed", ContinueAfterCpu);
 
