@@ -25,7 +25,7 @@ internal sealed class MoveProgress
     public MoveProgress(World world, string component, string change, Func<IReadOnlyList<long>> countRequests)
     {
         _world = world;
-        Component = component;
+        ComponentName = component;
         Change = change;
         CountRequests = countRequests;
         Requested = world.Loop.Now;
@@ -40,7 +40,7 @@ internal sealed class MoveProgress
 
     private event Action? Finished;
 
-    public string Component { get; }
+    public string ComponentName { get; }
 
     public string Change { get; }
 
@@ -77,7 +77,7 @@ internal sealed class MoveProgress
     public static IReadOnlyList<MoveProgress> AllIn(World world) =>
         world.Installed<List<MoveProgress>>(PartName) ?? [];
 
-    /// <summary>Records the start of a phase. The first call begins the move, and phases repeat for each batch.</summary>
+    /// <summary>Records the start of a phase. The first call begins the move. Phases repeat in each batch.</summary>
     public void Enter(MovePhase phase)
     {
         if (Begun is null || phase != _phase)
@@ -137,7 +137,7 @@ internal sealed class MoveProgress
     private bool IsQueued() =>
         AllIn(_world)
             .TakeWhile(move => move != this)
-            .Any(move => move.Component == Component && move.Ended is null);
+            .Any(move => move.ComponentName == ComponentName && move.Ended is null);
 
     private string DescribeCopy() =>
         $"{(TotalBytes == 0 ? 0 : (int)Math.Min(100, 100.0 * _copiedBytes / TotalBytes))}% copied";

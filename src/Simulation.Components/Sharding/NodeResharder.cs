@@ -36,7 +36,7 @@ internal abstract class NodeResharder(World world, string component, NodePool po
 
     protected World World => world;
 
-    protected string Component => component;
+    protected string ComponentName => component;
 
     /// <summary>Returns whether a node is a member or is joining.</summary>
     public bool IsActive(Node node) =>

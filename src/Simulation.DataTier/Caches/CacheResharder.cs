@@ -20,7 +20,7 @@ internal sealed class CacheResharder(World world, CacheLayout layout, NodePool p
         RunNotes
             .Of(World)
             .Add(
-                $"All applications of '{Component}' switch to a new list of cache nodes at the same instant. A key's "
+                $"All applications of '{ComponentName}' switch to a new list of cache nodes at once. A key's "
                     + "former node keeps its entry, gets no more invalidations for it, and still flushes its writes."
             );
         CacheKeyMap before = layout.Map;

@@ -3,6 +3,7 @@ using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Failover;
 using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 
@@ -158,7 +159,7 @@ internal sealed record DatabasePlan(
             {
                 Isolation: not null,
                 Primary: null,
-                Product: { Key: "product", Protocol: "raft" },
+                Product: { Key: "product", Protocol: RaftProtocol.ProtocolName },
                 Features.Moves.SplitsInPlace: false
             } => null,
             { Isolation: not null, ProductName: not null, Raft.Layout: null } => options.Product?.Key

@@ -21,7 +21,7 @@ internal static class ReshardingMeasurer
             .. MoveProgress
                 .AllIn(world)
                 .Where(move => move.Failure is not { Kind: ShortfallKind.NotApplied })
-                .GroupBy(move => move.Component, StringComparer.Ordinal)
+                .GroupBy(move => move.ComponentName, StringComparer.Ordinal)
                 .Select(moves => new ReshardingOutcome(
                     moves.Key,
                     [.. moves.Select(move => ToOutcome(move, world.Loop.Now))],

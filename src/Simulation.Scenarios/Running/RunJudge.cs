@@ -92,13 +92,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             Expectations = IsCut ? [] : ExpectationChecker.Check(cell, facts, models, workloads, slos),
             RequestedMetrics = IsCut ? [] : ExpectationChecker.MeasureRequested(cell, facts, workloads, slos),
             Recoveries = HasRecoveryExpectation() ? recoveries.RecoveriesIn(Measured) : [],
-            Notes =
-            [
-                .. IgnoredOptionCheck.NotesOf(cell),
-                .. WriteTargets(),
-                .. facts.Notes,
-                .. ReshardingMeasurer.NotesOn(facts),
-            ],
+            Notes = NotesOn(facts),
             Assumptions = Assumptions.OutcomesOf(cell, facts.Assumptions),
             Writes = facts.Audit?.ToOutcomes() ?? [],
             Backlogs = BacklogMeasurer.Measure(cell, facts),
@@ -123,6 +117,14 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             ResolvedScenario = cell.Resolved,
         };
     }
+
+    private string[] NotesOn(RunFacts facts) =>
+        [
+            .. IgnoredOptionCheck.NotesOf(cell),
+            .. WriteTargets(),
+            .. facts.Notes,
+            .. ReshardingMeasurer.NotesOn(facts),
+        ];
 
     /// <summary>
     /// Returns the component tables. Components without dependencies come first, so databases precede caches.

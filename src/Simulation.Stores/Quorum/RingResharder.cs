@@ -110,7 +110,7 @@ internal sealed class RingResharder(
         RunNotes
             .Of(World)
             .Add(
-                $"All nodes of '{Component}' learn of a ring change at once. A real ring first waits for "
+                $"All nodes of '{ComponentName}' learn of a ring change at once. A real ring first waits for "
                     + "gossip, which adds at least 30 s to each move in Cassandra."
             );
         var next = new PreferenceLists(Pool.Nodes, options, placement, MembersAfter(change));
@@ -165,7 +165,7 @@ internal sealed class RingResharder(
     /// <param name="finer">The one of the two rings that has all tokens.</param>
     private (RangeStream[] Streams, long Keys) PlanStreams(PreferenceLists next, PreferenceLists finer)
     {
-        (long preloadedKeys, long preloadedBytes) = PreloadedData.In(World)?.SizeOf(Component) ?? default;
+        (long preloadedKeys, long preloadedBytes) = PreloadedData.In(World)?.SizeOf(ComponentName) ?? default;
         preloadedBytes = Storage?.DataBytes ?? RowBytes * preloadedKeys ?? preloadedBytes;
         OrderedDictionary<(int Source, int Target), RangeStream> streams = [];
         double keys = 0;

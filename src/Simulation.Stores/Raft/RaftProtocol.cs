@@ -49,7 +49,9 @@ internal abstract class RaftLogProtocol<TSettings> : ProtocolDefinition<TSetting
 /// <summary>Defines <c>protocol: raft</c>.</summary>
 internal sealed class RaftProtocol : RaftLogProtocol<RaftOptions>
 {
-    public override string Name => "raft";
+    public const string ProtocolName = "raft";
+
+    public override string Name => ProtocolName;
 
     public override string Summary => "Consensus on a replicated log, with leader election and snapshots.";
 

@@ -33,7 +33,8 @@ internal sealed class CarriedValues : PacketRule
             .GetTypes()
             .Where(type => typeof(ISized).IsAssignableFrom(type) && !type.IsAbstract && MayHold(type))
             .Where(type => type.Namespace != "Simulation.Components.Queues.State")
-            .Except([typeof(BaseImage)]);
+            // The rows of a move are charged to the slices that precede its step.
+            .Except([typeof(BaseImage), typeof(MoveStep)]);
 
     /// <inheritdoc/>
     public override PacketFate Decide(in Packet packet)

@@ -1,7 +1,6 @@
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
-using Simulation.Reports.Html.Parts;
 using Simulation.Reports.Terminal;
 using Simulation.Scenarios.Running;
 

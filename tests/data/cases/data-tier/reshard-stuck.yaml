@@ -14,3 +14,4 @@ faults:
   - {id: grow7, at: 20s, inject: add-shard, component: db, move: {rate: 1MiB/s}}
   - {id: grow8, at: 25s, inject: add-shard, component: db, move: {rate: 1MiB/s}}
   - {id: die, at: 17s, inject: crash, shards: [db.1], roles: [leader]}
+expect: [{that: lost_writes == 0}]

@@ -1,7 +1,8 @@
 using Simulation.Reports.Charts;
+using Simulation.Reports.Html.Parts;
 using Simulation.Scenarios.Running;
 
-namespace Simulation.Reports.Html.Parts;
+namespace Simulation.Reports.Runs.Blocks;
 
 /// <summary>Draws the copied bytes and the phases of moves over time, in one lane for each run.</summary>
 internal static class ReshardingChart
@@ -91,7 +92,8 @@ internal static class ReshardingChart
         double most = Math.Max(1, slices.Max(slice => slice.CopiedBytes) + outcome.RemainingBytes);
         IEnumerable<string> points = slices.Select(
             (slice, index) =>
-                $"{HtmlText.Number((index + 1) * step)},{HtmlText.Number(PlotHeight * (1 - (slice.CopiedBytes / most)))}"
+                $"{HtmlText.Number((index + 1) * step)},"
+                + HtmlText.Number(PlotHeight * (1 - (slice.CopiedBytes / most)))
         );
         html.Raw("<polyline style=\"fill:none;stroke:var(--ink);stroke-width:1.5\" ")
             .Raw($"points=\"0,{PlotHeight} {string.Join(' ', points)}\"/>");
