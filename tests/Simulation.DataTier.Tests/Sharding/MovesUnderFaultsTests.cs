@@ -77,6 +77,11 @@ public sealed class MovesUnderFaultsTests
         string move =
             "component: db, move: {rate: 4KB/s}"
             + (database.Contains("range", StringComparison.Ordinal) ? ", optional: true" : "");
+
+        // Citus waits up to 85 s before it restarts a batch, and its failover takes up to ttl + loop_wait.
+        (int seconds, int recoverySeconds) = database.Contains("citus", StringComparison.Ordinal)
+            ? (130, 40)
+            : (45, 28);
         for (int seed = range[0]; seed <= range[^1]; seed++)
         {
             RunResult run = new MoveScenario(
@@ -87,15 +92,14 @@ public sealed class MovesUnderFaultsTests
                 $"at: 11s, inject: remove-shard, shard: 2, {move}"
             )
             {
-                // Citus waits up to 85 s before it restarts a batch.
-                Seconds = database.Contains("citus", StringComparison.Ordinal) ? 130 : 45,
+                Seconds = seconds,
                 Extra = $$$"""
 seed: {{{seed}}}
 topology:
   regions: {dc: {zones: [a, b, c], nodes: 6}}
   links: [{within: [dc], latency: {p50: 5ms, p99: 30ms}}]
 swarm: {version: 2, at: 5s, faults: [crash, pause, partition], chance: 90%}
-liveness: {heal-at: 16s, must-progress-within: 28s}
+liveness: {heal-at: 16s, must-progress-within: {{{recoverySeconds}}}s}
 """,
             }.AssertHolds("lost_writes == 0", $"history(u) is {model}");
 
