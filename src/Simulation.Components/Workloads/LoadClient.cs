@@ -285,6 +285,10 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
         if (outcome == Outcome.Succeeded)
         {
             _meters.RecordSuccess(World.Loop.Now - open.InvokedAt);
+            if (open.Wait.Request.Timeline is { } timeline)
+            {
+                workload.Responders.Add(open.Operation, timeline.Entries);
+            }
         }
 
         workload.Recorder.Complete(open.Operation, outcome, result, World.Loop.Now, error);

@@ -59,6 +59,9 @@ public sealed class Workload
     /// <summary>Records where the requests wait, or null if the run does not explain them.</summary>
     internal WaitLog? Waits { get; set; }
 
+    /// <summary>The processes that answered the requests. It stays empty without <see cref="Waits"/>.</summary>
+    internal Responders Responders => field ??= new Responders();
+
     internal IReadOnlyList<ProcessRef> Replicas { get; }
 
     /// <summary>Creates the service discovery for a client.</summary>

@@ -75,6 +75,9 @@ public sealed record RunFacts
     /// <summary>The events under their other names, such as <c>failover</c> for a replaced Raft leader.</summary>
     internal IReadOnlyList<Happening> SynonymEvents { get; init; } = [];
 
+    /// <summary>Who led each replica group when, in the order in which the terms started.</summary>
+    internal IReadOnlyList<LeaderTerm> LeaderTerms { get; init; } = [];
+
     /// <summary>The events that end each phase of a recovery.</summary>
     public RecoveryMarks Recovery { get; init; } = new();
 

@@ -1,4 +1,5 @@
 using Simulation.Checkers.Durability;
+using Simulation.Checkers.Staleness;
 using Simulation.Histories;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
@@ -152,6 +153,9 @@ public sealed class WorkloadRecord
 
     /// <summary>The fate of each write before the settling phase, or null if it has not been computed.</summary>
     internal LostWritesResult? Fates { get; set; }
+
+    /// <summary>The stale reads of this workload's clients. Empty until the workload has been measured.</summary>
+    internal IReadOnlyList<StaleRead> StaleReads { get; set; } = [];
 
     /// <summary>Every period in which a node was down or paused during the run.</summary>
     internal IReadOnlyList<NodeOutage> Outages { get; set; } = [];

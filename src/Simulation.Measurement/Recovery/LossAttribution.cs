@@ -91,7 +91,7 @@ internal sealed class LossAttribution
     }
 
     /// <summary>Groups lost writes by the components that lost them. Only stores have a ground truth.</summary>
-    private static ILookup<StoreRecord, Operation> ByStore(
+    public static ILookup<StoreRecord, Operation> ByStore(
         WorkloadRecord record,
         IReadOnlyList<Operation> lost
     )

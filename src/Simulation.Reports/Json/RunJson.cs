@@ -56,6 +56,7 @@ public static class RunJson
             .WithOnly(run.Script is not null, "script", ScriptJson.Of(run.Script))
             .WithOnly(run.Headlines.Count > 0, "headlines", ToJsonList(run.Headlines, HeadlineJson.Of))
             .WithOnly(run.Causes.Count > 0, "causes", ToJsonList(run.Causes, CausesJson.Of))
+            .WithOnly(run.WrongData.Count > 0, "wrong_data", ToJsonList(run.WrongData, WrongDataJson.Of))
             .WithOnly(run.Inactions.Count > 0, "inactions", ToJsonList(run.Inactions, CausesJson.Of))
             .WithOnly(run.ScaleUps.Count > 0, "scale_ups", ToJsonList(run.ScaleUps, CausesJson.Of))
             .WithOnly(run.Reshardings.Count > 0, "resharding", ToJsonList(run.Reshardings, ReshardingJson.Of))

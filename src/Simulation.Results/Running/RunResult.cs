@@ -166,6 +166,9 @@ public sealed record RunResult
     /// <summary>Why requests failed or were slow, most failures first. Empty for a run on real systems.</summary>
     internal IReadOnlyList<CauseOutcome> Causes { get; init; } = [];
 
+    /// <summary>How writes were lost, reads became stale and checks failed. Empty unless a report needs it.</summary>
+    internal IReadOnlyList<WrongDataOutcome> WrongData { get; init; } = [];
+
     /// <summary>The periods in which autoscalers and other controllers did not act, in order.</summary>
     internal IReadOnlyList<InactionOutcome> Inactions { get; init; } = [];
 

@@ -29,9 +29,7 @@ internal static class LossCause
         if (first is not { } accepted)
         {
             return dropCause is not null ? $"The broker discarded the messages ({dropCause})."
-                : store.LostBuffer is ({ } buffer, { } outage)
-                    ? $"Write-behind cache {buffer.Component} had not flushed the data when it was stopped "
-                        + $"{When(outage)}."
+                : store.LostBuffer is ({ } buffer, { } outage) ? DescribeBuffer(buffer, outage, scan)
                 : "No replica ever stored the data.";
         }
 
@@ -81,6 +79,17 @@ internal static class LossCause
                 .Cast<Applied?>()
                 .FirstOrDefault()
             : null;
+
+    private static string DescribeBuffer(WriteBuffer buffer, NodeOutage outage, StoreScan scan)
+    {
+        int stored = buffer.Writes.Keys.Count(scan.Survives);
+        return $"The write-behind buffer of {buffer.Component} had the only copy when it was stopped {When(outage)}."
+            + (
+                stored == 0
+                    ? ""
+                    : $" Of its {buffer.Writes.Count:N0} unconfirmed writes, {stored:N0} still reached the store."
+            );
+    }
 
     private static string When(NodeOutage outage) =>
         (outage.Fault is { } fault ? $"by fault '{fault}' " : "") + $"at {WriteAudit.Rounded(outage.Start)}";

@@ -13,6 +13,7 @@ using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.WrongData;
 
 namespace Simulation.Scenarios.Running;
 
@@ -124,11 +125,26 @@ public static class ScenarioRunner
             Offences = offences,
             Topology = topology,
             Causes = causes,
+            WrongData = isExplained && options.RecordsCauses ? FindWrongData(live, facts, result) : [],
             Inactions = inactions,
             ScaleUps = scaleUps,
             UnfinishedAsyncSteps = unfinishedSteps,
             ReplicaStates = states,
         };
+    }
+
+    private static WrongDataOutcome[] FindWrongData(LiveRun live, RunFacts facts, RunResult result)
+    {
+        (string?, int) PlaceOf(int process) =>
+            (live.ComponentOf(live.World.Processes[process]), live.World.Processes[process].Node.Index);
+        return
+        [
+            .. facts
+                .Records.Zip(live.Workloads)
+                .SelectMany(one =>
+                    new WrongDataFinder(facts, result, one.First, one.Second.Responders, PlaceOf).Find()
+                ),
+        ];
     }
 
     private static LiveRun Start(ScenarioCell cell, RunOptions options)
@@ -196,6 +212,7 @@ public static class ScenarioRunner
             Spans = [.. (SpanCollector.In(live.World)?.Spans ?? []).Select(ToOutcome)],
             Happenings = [.. live.World.Happenings.All],
             SynonymEvents = [.. live.World.Happenings.SynonymEvents],
+            LeaderTerms = LeaderTerms.Of(live.World.Roles.LeaderChanges, live.ComponentOf),
             ReachableFrom = target => ComponentGraph.ReachableFrom(cell.Components, target),
             Recovery = RecoveryMarks.Of(cell.Components.Select(component => component.Kind.Recovery)),
             Nodes = [.. live.World.Topology.Nodes.Select(ToOutcome)],

@@ -29,7 +29,7 @@ internal static class WorkloadMeasurer
         JudgeNotes notes
     )
     {
-        IReadOnlyList<StaleRead> stale = run.IsKept ? [.. StaleReadsOf(run)] : [];
+        IReadOnlyList<StaleRead> stale = run.StaleReads = run.IsKept ? [.. StaleReadsOf(run)] : [];
         LostWritesResult? known = run is { Fates.Count: 0, Truth.HasAftermath: false } ? run.Fates : null;
         WriteFates? writes =
             known is null && run is { IsKept: true, Audit: null }

@@ -187,7 +187,7 @@ public sealed class FirstScreenTests
         );
 
         Assert.Matches(
-            @"workload shop lost \d+ acknowledged writes \(destroyed\), .*sent during partition b1",
+            @"Causes\n  \d+ writes destroyed in orders, sent from 5.*\n.*leader b1 .*\n.*during partition 'cut'",
             Brief(report)
         );
         Assert.Matches(

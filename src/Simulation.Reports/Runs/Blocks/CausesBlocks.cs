@@ -1,4 +1,3 @@
-using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
@@ -35,11 +34,17 @@ internal sealed class CausesBlocks
         Explanation[] requests = [.. Chains(report)];
         double least = MinorFraction * requests.Select(one => one.Harm).DefaultIfEmpty().Max();
         Explanation[] major = [.. requests.Where(one => one.Harm >= least)];
+        ILookup<bool, WrongDataView> isUrgent = WrongDataView.Of(report).ToLookup(view => view.IsUrgent);
+        ILookup<bool, WritesNote> isPending = WritesBlocks
+            .Anomalies(report)
+            .ToLookup(note => note.Explanation.Kind == "pending");
         Explanation[] main =
         [
-            .. major.Take(1),
-            .. AuditedWrites(report),
+            .. WrongData(report, isUrgent[true]),
+            .. AuditedWrites(report, isPending[false]),
             .. LostWrites(report),
+            .. major.Take(1),
+            .. AuditedWrites(report, isPending[true]),
             .. major.Skip(1),
         ];
 
@@ -49,6 +54,7 @@ internal sealed class CausesBlocks
             .. main.DistinctBy(one => one.Origin, StringComparer.Ordinal)
                 .Union(main.DistinctBy(one => (one.Origin, one.Cause)))
                 .Union(main)
+                .Concat(WrongData(report, isUrgent[false]))
                 .Union(requests),
             .. BlockedControllers(report, requests),
         ];
@@ -81,13 +87,20 @@ internal sealed class CausesBlocks
         [
             .. _report
                 .Runs.SelectMany(run => run.Faults.Select(fault => (Run: run, Fault: fault)))
-                .Where(one => !one.Fault.TouchedNothing)
+                .Where(one => !one.Fault.TouchedNothing && !IsInReshardingTable(one.Run, one.Fault))
                 .DistinctBy(one => one.Fault.Id, StringComparer.Ordinal)
                 .Where(one => !Array.Exists(_explanations, known => known.Origin == OriginOf(one.Fault)))
+                .Where(one =>
+                    !_explanations
+                        .Take(explanationsMax)
+                        .Any(shown => shown.Views.Any(view => view.Outcome.Faults.Contains(one.Fault.Id)))
+                )
                 .Select(one => FaultBlocks.Describe(_report, one.Run, one.Fault)),
         ];
         Section section = SectionOf([
-            .. _explanations.Take(explanationsMax).SelectMany(one => BlocksOf(one, waterfall: null)),
+            .. _explanations
+                .Take(explanationsMax)
+                .SelectMany(one => BlocksOf(WithSimilar(one, explanationsMax), waterfall: null)),
             BulletList.Of(faults) with
             {
                 TerminalItemsMax = OtherFaultsMax,
@@ -103,6 +116,11 @@ internal sealed class CausesBlocks
                 ),
             };
     }
+
+    private static bool IsInReshardingTable(RunResult run, FaultOutcome fault) =>
+        run.Reshardings.Count > 0
+        && fault.Status == FaultStatus.Applied
+        && fault.Kind.EndsWith("-shard", StringComparison.Ordinal);
 
     private static string OriginOf(FaultOutcome? fault) => "fault " + fault?.Id;
 
@@ -136,9 +154,29 @@ internal sealed class CausesBlocks
             Harm = first.Failed + (first.Slow / SlowPerFailure),
         };
 
-    private static IEnumerable<Explanation> AuditedWrites(Report report) =>
-        from note in WritesBlocks.Anomalies(report)
-        where !note.IsRepeated
+    private static IEnumerable<Explanation> WrongData(Report report, IEnumerable<WrongDataView> views) =>
+        from view in views
+        group view by string.Join('\n', [view.Heading, .. view.Lines]) into same
+        let first = same.First()
+        select new Explanation(
+            PrefixOf(report, [.. same.Select(view => view.Design).Distinct()]) + first.Heading,
+            first.Lines,
+            Writes,
+            $"{first.Outcome.Kind} {first.Outcome.Mechanism}"
+        )
+        {
+            Views = [.. same],
+        };
+
+    private static bool IsTraced(WritesNote note) =>
+        note.Run.Writes.Any(row =>
+            note.Topic == $"{row.Component} lost"
+            && WrongDataView.Covers(note.Run, row.Lost, one => one.Component == row.Component)
+        );
+
+    private static IEnumerable<Explanation> AuditedWrites(Report report, IEnumerable<WritesNote> notes) =>
+        from note in notes
+        where !note.IsRepeated && !IsTraced(note)
         group note by note.Explanation.Because into same
         select new Explanation(
             PrefixOf(report, [.. same.Select(note => note.Design).Distinct()]) + same.Key,
@@ -150,13 +188,13 @@ internal sealed class CausesBlocks
             IsInWritesSection = true,
         };
 
-    /// <summary>Describes each design's largest loss of writes, if no audit explains it.</summary>
+    /// <summary>Describes each design's largest loss of writes, if neither an audit nor a trace explains it.</summary>
     private static IEnumerable<Explanation> LostWrites(Report report) =>
         from design in report.Designs
         let run = design.Runs.MaxBy(one => one.Workloads.Sum(workload => workload.LostWrites.Count))!
         where run.Writes.Count == 0
         from workload in run.Workloads
-        where workload.LostWrites.Count > 0
+        where !WrongDataView.Covers(run, workload.LostWrites.Count, one => one.Workload == workload.Name)
         orderby workload.LostWrites.Count descending
         group design by DescribeLoss(run, workload) into same
         select new Explanation(PrefixOf(report, [.. same]) + same.Key, [], Writes, "");
@@ -178,29 +216,7 @@ internal sealed class CausesBlocks
             var both => $" ({Figures.Count(both.Destroyed)} destroyed, "
                 + $"{Figures.Count(both.Overwritten)} concurrently overwritten)",
         };
-        return $"workload {workload.Name} lost {Figures.Some(sent.Length, "acknowledged write")}{kinds}, {when}"
-            + DescribeMechanism(run, workload);
-    }
-
-    /// <summary>Returns a clause that says how the writes were lost, or an empty string if that is not known.</summary>
-    private static string DescribeMechanism(RunResult run, WorkloadOutcome workload)
-    {
-        // An event does not name its writes, so it explains a loss only if no other workload has one.
-        bool isOnlyLoss = run.Workloads.Count(one => one.LostWrites.Count > 0) == 1;
-        SimTime last = workload.LostWrites.Max(write => write.Invoked);
-        if (
-            isOnlyLoss
-            && run.Happened.Where(one => one.Name == "rolled-back" && one.Time >= last).ToArray()
-                is [var rollback]
-        )
-        {
-            return $"; {rollback.Process} discarded what the new primary lacked at {CausesView.Time(rollback.Time)}";
-        }
-
-        int keys = workload.LostWrites.DistinctBy(write => write.Key, StringComparer.Ordinal).Count();
-        return workload.LostWrites.All(write => write.Function == Functions.Delete)
-            ? $"; they deleted {Figures.Some(keys, "key")}, and no replica has their tombstones any more"
-            : "";
+        return $"workload {workload.Name} lost {Figures.Some(sent.Length, "acknowledged write")}{kinds}, {when}";
     }
 
     /// <summary>Returns the actions that a controller could not take, unless a chain already names them.</summary>
@@ -221,6 +237,25 @@ internal sealed class CausesBlocks
     private static string PrefixOf(Report report, Design[] designs) =>
         designs.Length == report.Designs.Count ? "" : $"[{Design.Names(designs)}] ";
 
+    /// <summary>Adds a line on the omitted designs whose data went wrong in the same way.</summary>
+    private Explanation WithSimilar(Explanation shown, int shownCount)
+    {
+        Explanation[] alike = [.. _explanations.Take(shownCount).Where(one => one.Cause == shown.Cause)];
+        Design[] others =
+        [
+            .. _explanations
+                .Where(one => one.Cause == shown.Cause)
+                .SelectMany(one => one.Views, (_, view) => view.Design)
+                .Except(alike.SelectMany(one => one.Views, (_, view) => view.Design)),
+        ];
+        return others.Length == 0 || shown != alike[0]
+            ? shown
+            : shown with
+            {
+                Details = [.. shown.Details, $"likewise with {Design.Names(others)}"],
+            };
+    }
+
     private Section SectionOf(IEnumerable<Block> blocks) =>
         new("Causes", [.. blocks])
         {
@@ -240,6 +275,8 @@ internal sealed class CausesBlocks
     )
     {
         public CauseChain? Chain { get; init; }
+
+        public IReadOnlyList<WrongDataView> Views { get; init; } = [];
 
         public double Harm { get; init; }
 

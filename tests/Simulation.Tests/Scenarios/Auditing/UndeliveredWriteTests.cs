@@ -112,7 +112,7 @@ public sealed class UndeliveredWriteTests
     [Fact]
     public void A_write_lost_in_a_write_behind_cache_names_the_cache_and_the_fault() =>
         AssertExplains(
-            "Write-behind cache api had not flushed the data when it was stopped by fault 'f' at 3s.",
+            "The write-behind buffer of api had the only copy when it was stopped by fault 'f' at 3s.",
             "db: {kind: database, isolation: serializable, runs-on: [d]}, "
                 + "api: {kind: cache, of: db, pattern: write-behind, flush-after: 5s, runs-on: [c]}",
             "{id: f, at: 3s, for: 1s, inject: crash, nodes: [c]}"

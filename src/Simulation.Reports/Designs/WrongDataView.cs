@@ -1,0 +1,70 @@
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Reports.Designs;
+
+/// <summary>One explanation of wrong data, from the first run of a design that has its kind.</summary>
+internal sealed record WrongDataView(Design Design, RunResult Run, WrongDataOutcome Outcome)
+{
+    private const int OperationsMax = 4;
+    private const int OperationLengthMax = 100;
+
+    public string Heading =>
+        (Run.Workloads.Count > 1 ? $"{Outcome.Workload}: " : "")
+        + Outcome.Summary
+        + (ReferenceEquals(Run, Design.Runs[0]) ? "" : $" (seed {Run.Seed})");
+
+    public string[] Lines =>
+        Outcome.Kind == WrongDataKind.FailedCheck
+            ? [.. Outcome.Evidence.Select(Prose.WithShortTimes), .. Operations]
+            : [(Outcome.Count > 1 ? "e.g. " : "") + Outcome.Evidence[0], .. Outcome.Evidence.Skip(1)];
+
+    /// <summary>
+    /// Whether it comes before failed requests. Many designs allow stale reads, so those do only if a check failed or
+    /// an expectation measures them.
+    /// </summary>
+    public bool IsUrgent =>
+        Outcome.Kind switch
+        {
+            WrongDataKind.StaleRead => Run.WrongData.Any(one => one.Kind == WrongDataKind.FailedCheck)
+                || Run.Expectations.Any(one => one.That.Contains("stale", StringComparison.Ordinal)),
+            WrongDataKind.FailedCheck => Run.WrongData.All(one => one.Kind == WrongDataKind.FailedCheck),
+            _ => true,
+        };
+
+    /// <summary>Whether a failed expectation or check prints the same counterexample.</summary>
+    private bool IsRepeated =>
+        Outcome.Kind == WrongDataKind.FailedCheck
+        && Run.Expectations.Any(one =>
+            one.Judgement == Judgement.Failed
+            && one.Because.Contains(Outcome.Evidence[0], StringComparison.OrdinalIgnoreCase)
+        );
+
+    /// <summary>The operations of a short counterexample, unless the checker has named their clients.</summary>
+    private IEnumerable<string> Operations =>
+        from operation in Outcome.Examples.Count > OperationsMax
+        || Outcome.Evidence[0].Contains("client ", StringComparison.Ordinal)
+            ? []
+            : Outcome.Examples
+        let words = OperationWords.Of(operation)
+        select $"operation {operation.Index} at {CausesView.Time(operation.Invoked)}"
+            + (words.Length > OperationLengthMax ? "" : $": {words}");
+
+    /// <summary>Returns the explanations of all designs by kind, and within a kind the most frequent first.</summary>
+    public static IEnumerable<WrongDataView> Of(Report report) =>
+        from kind in Enum.GetValues<WrongDataKind>()
+        from design in report.Designs
+        from run in design.Runs.Where(run => run.WrongData.Any(one => one.Kind == kind)).Take(1)
+        from outcome in run.WrongData
+        let view = new WrongDataView(design, run, outcome)
+        where outcome.Kind == kind && !view.IsRepeated
+        orderby kind, outcome.Count descending
+        select view;
+
+    /// <summary>Returns whether the explanations that match a filter cover nine tenths of some lost writes.</summary>
+    public static bool Covers(RunResult run, int lost, Func<WrongDataOutcome, bool> matches) =>
+        run.WrongData.Where(one =>
+                one.Kind is WrongDataKind.DestroyedWrite or WrongDataKind.OverwrittenWrite && matches(one)
+            )
+            .Sum(one => one.Count)
+        >= 0.9 * lost;
+}

@@ -1,0 +1,144 @@
+using Simulation.Histories;
+using Simulation.Kernel.Faults;
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Facts;
+using Simulation.Scenarios.Recovery;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Scenarios.WrongData;
+
+/// <summary>What a run recorded about one store: its copies of a workload's writes, leaders and faults.</summary>
+internal sealed class StoreEvidence(RunFacts facts, WorkloadRecord record, StoreRecord store)
+{
+    private const int NamesMax = 3;
+
+    private readonly FaultTimeline _faults = new(facts.Faults, record);
+    private readonly ILookup<(string Group, int? Partition), LeaderTerm> _terms = facts
+        .LeaderTerms.Where(term => term.Component == store.Name)
+        .ToLookup(term => (term.Group, term.Partition));
+
+    public RunFacts Facts => facts;
+
+    public WorkloadRecord Record => record;
+
+    public StoreRecord Store => store;
+
+    /// <summary>The ground truth, in which writes have the indexes of the workload's history.</summary>
+    public GroundTruth Truth => field ??= record.ByOperation(store.Truth);
+
+    /// <summary>The store's name for the leading role.</summary>
+    public string Role => store.Truth.PrimaryBackupCopies > 0 ? "primary" : "leader";
+
+    /// <summary>Formats a duration with at most three significant digits.</summary>
+    public static string Format(SimDuration duration)
+    {
+        long unit = 1;
+        while (duration.Nanoseconds / unit >= 1000)
+        {
+            unit *= 10;
+        }
+
+        return new SimDuration((duration.Nanoseconds + unit / 2) / unit * unit).ToString();
+    }
+
+    /// <summary>Returns a phrase such as <c>a write of k1</c>.</summary>
+    public static string Describe(Operation operation) =>
+        operation switch
+        {
+            { Function: Functions.Transaction } => $"transaction {operation.Index}",
+            { Function: Functions.Send or Functions.Enqueue } => "a message",
+            { Function: Functions.Write or Functions.Delete } => $"a {operation.Function} of {operation.Key}",
+            { OnlyReads: true } => $"a write for request {operation.Index}",
+            _ => $"an update of {operation.Key}",
+        };
+
+    /// <summary>Returns the first appearance of each write in each copy of a key, in chronological order.</summary>
+    public ILookup<int, Applied> CopiesOf(IEnumerable<int> writes)
+    {
+        HashSet<int> wanted = [.. writes];
+        AppliedLog log = Truth.Contents.Log;
+        return log.Between(0, wanted.Count == 0 ? 0 : log.Count)
+            .Where(change => wanted.Contains(change.Write))
+            .DistinctBy(change => (change.Write, change.Replica, change.Key))
+            .ToLookup(change => change.Write);
+    }
+
+    /// <summary>Returns the client operation behind a write number, or null if there is none.</summary>
+    public Operation? OperationOf(int? write) =>
+        write >= 0 && write < record.Whole.Operations.Count ? record.Whole.Operations[write.Value] : null;
+
+    /// <summary>Returns the terms of the group that holds a key or partition, in the order of their start.</summary>
+    public LeaderTerm[] TermsOf(string key)
+    {
+        string? shard = store.HasRegisters ? store.Truth.ShardOf?.Invoke(key) : null;
+        bool Holds((string Group, int? Partition) group) =>
+            group.Partition is { } partition
+                ? key == $"p{partition}"
+                : _terms.Count == 1 || shard == $"shard {group.Group.Split('.')[^1]} of {store.Name}";
+        return [.. _terms.Where(group => Holds(group.Key)).Take(1).SelectMany(group => group)];
+    }
+
+    /// <summary>Returns the most severe fault on the path between two nodes during a period, or null.</summary>
+    public string? FaultBetween(int source, int target, SimTime from, SimTime to) =>
+        _faults
+            .IncidentsDuring(from, to)
+            .Where(one =>
+                one.Node == target
+                || (
+                    source != target
+                    && one.Paths?.Includes(record.Nodes[source], record.Nodes[target]) == true
+                )
+            )
+            .MaxBy(one => one.Impact)
+            ?.Fault;
+
+    /// <summary>Returns a fault that affected the clock of a node during a period, or null.</summary>
+    public string? ClockFaultOn(int node, SimTime from, SimTime to) =>
+        facts
+            .Faults.FirstOrDefault(fault =>
+                fault is { Class: FaultClass.Clock, Activations.Count: 1 }
+                && fault.IsInForce(from, to)
+                && fault.Target.Split(' ').Contains(NameOf(node), StringComparer.Ordinal)
+            )
+            ?.Id;
+
+    /// <summary>Returns a phrase such as <c>, during partition 'cut'</c>, or nothing if all ids are null.</summary>
+    public string During(params string?[] ids)
+    {
+        string[] names =
+        [
+            .. facts
+                .Faults.Where(fault => ids.Contains(fault.Id, StringComparer.Ordinal))
+                .Select(fault => fault.Id == fault.Kind ? $"the {fault.Kind}" : $"{fault.Kind} '{fault.Id}'"),
+        ];
+        return names.Length == 0 ? "" : $", during {string.Join(" and ", names)}";
+    }
+
+    public string At(SimTime time) =>
+        time > facts.WorldEnd ? "after the run" : $"at {WriteAudit.Rounded(time)}";
+
+    public string NameOf(int node) => record.Nodes[node].Name;
+
+    public string NamesOf(IEnumerable<Applied> copies) => NamesOf(copies.Select(copy => copy.Replica));
+
+    /// <summary>Lists some replicas, or counts them if they are many.</summary>
+    public string NamesOf(IEnumerable<int> nodes) =>
+        nodes.Distinct().Select(NameOf).ToArray() switch
+        {
+            [] => "no replica",
+            [var only] => only,
+            { Length: > NamesMax } many => $"{many.Length} replicas",
+            [.. var others, var last] => $"{string.Join(", ", others)} and {last}",
+        };
+}
+
+/// <summary>What happened to one operation.</summary>
+/// <param name="Mechanism">The name under which similar operations are counted.</param>
+/// <param name="Lines">The observations, in chronological order.</param>
+/// <param name="Faults">The ids of the faults that the lines name. Nulls are ignored.</param>
+internal sealed record OperationTrace(
+    Operation Operation,
+    string Mechanism,
+    string[] Lines,
+    params string?[] Faults
+);
