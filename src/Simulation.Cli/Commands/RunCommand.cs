@@ -10,6 +10,7 @@ using Simulation.Cli.Verification;
 using Simulation.Kernel.Determinism;
 using Simulation.Reports;
 using Simulation.Reports.Files;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Commands;
 
@@ -59,6 +60,13 @@ internal sealed class RunCommand : Command
         "--fail-fast",
         "Stop a scenario after its first run that does not pass."
     );
+    private readonly Option<string> _blame = new("--blame")
+    {
+        Description =
+            "The faults to test by repeating the run without them. Default: likeliest, which repeats a "
+            + "failed run once. See 'simlab explain blame'.",
+        HelpName = "likeliest|all|none",
+    };
     private readonly BatchFlags _batch = new("Unfinished runs are unknown. Default: no limit.");
     private readonly StorageOptions _storage = new();
 
@@ -71,6 +79,7 @@ internal sealed class RunCommand : Command
     {
         _shell = shell;
         _laboratory = laboratory;
+        _blame.AcceptOnly("likeliest", "all", "none");
         Add(_files.WithScenarioNames());
         Option[] options =
         [
@@ -88,6 +97,7 @@ internal sealed class RunCommand : Command
             _quiet,
             .. _batch.All,
             _failFast,
+            _blame,
             .. _surveyFault.All,
         ];
         Array.ForEach(options, Add);
@@ -170,6 +180,7 @@ internal sealed class RunCommand : Command
             ResultsRoot = parsed.GetValue(_noReport) ? null : parsed.GetValue(_outFolder),
             Storage = _storage.Read(parsed),
             IsFailFast = parsed.GetValue(_failFast),
+            Blame = Enum.Parse<BlameScope>(parsed.GetValue(_blame) ?? "likeliest", ignoreCase: true),
         };
 
     /// <summary>Prints errors after the results. Rethrows an exception that indicates a bug.</summary>
@@ -284,6 +295,11 @@ internal sealed class RunCommand : Command
         )
         {
             yield return word;
+        }
+
+        if (parsed.GetValue(_blame) is { } blame)
+        {
+            yield return $"--blame={blame}";
         }
 
         if (parsed.GetValue(_failFast))

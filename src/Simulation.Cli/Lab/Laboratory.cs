@@ -282,6 +282,7 @@ internal sealed class Laboratory(KindCatalog kinds, Shell? shell = null) : ILabo
             NamesObserved = options.NamesObserved,
             RecordsTopology = options.RecordsTopology,
             RecordsCauses = options.RecordsCauses,
+            Blame = options.Blame,
             RecordsStates = options.RecordsStates,
             Until = options.Until,
             Census = options.Census,

@@ -2,6 +2,7 @@ using Simulation.Cli.Lab;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Terminal;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Runs;
 
@@ -16,6 +17,9 @@ internal sealed record RunSettings
 
     /// <summary>Whether to stop a scenario after its first run that does not pass.</summary>
     public bool IsFailFast { get; init; }
+
+    /// <summary>The faults to test by repeating a run without them.</summary>
+    public BlameScope Blame { get; init; }
 }
 
 /// <summary>The outcome of one scenario's runs, which may be incomplete.</summary>

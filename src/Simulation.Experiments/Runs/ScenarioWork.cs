@@ -1,5 +1,6 @@
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Components;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Files;
@@ -126,7 +127,12 @@ internal sealed class ScenarioWork
     private RunResult? Run(int index, RunContext context, RunOutcome outcome)
     {
         PlannedRun run = Runs[index];
-        RunWishes options = context.Options with { NamesObserved = true, RecordsTopology = true };
+        RunWishes options = context.Options with
+        {
+            NamesObserved = true,
+            RecordsTopology = true,
+            Blame = _settings.Blame,
+        };
         EventsKept events = _settings.Storage.EventsOf(run);
         if (_folder is null || events == EventsKept.None)
         {
@@ -239,9 +245,15 @@ internal sealed class ScenarioWork
         )
         {
             Failure = failure,
-            Notes = [.. _folder?.Notes ?? [], .. DiagramNotes(outcome)],
+            Notes = [.. _folder?.Notes ?? [], .. DiagramNotes(outcome), .. BlameNotes()],
         };
     }
+
+    private string[] BlameNotes() =>
+        _settings.Blame == BlameScope.All
+        && Runs.Any(run => run.Scenario is { HasPrograms: true } or { Isolation: Isolation.Machine })
+            ? [$"--blame cannot repeat {_scenario.Name}, which needs its own process. Use 'simlab shrink'."]
+            : [];
 
     private string[] DiagramNotes(List<RunOutcome> outcomes) =>
         outcomes.Exists(run => run.EventLog?.HasSkippedDiagrams == true)

@@ -13,4 +13,7 @@ public sealed record FaultContext(World World, RandomStream Random, FaultEffect 
 {
     /// <summary>The evidence that this activation took place.</summary>
     internal FaultActivation Activation { get; } = new();
+
+    /// <summary>The record of the fault's targets in all its activations.</summary>
+    internal FaultChoices Choices { get; init; } = new(original: null);
 }

@@ -39,6 +39,12 @@ public sealed record PlannedFault(
 
     /// <summary>The one-based line of the fault in its scenario, or 0.</summary>
     internal int Line { get; init; }
+
+    /// <summary>Whether the fault does nothing. It keeps its times, which windows and triggers refer to.</summary>
+    internal bool IsDisabled { get; init; }
+
+    /// <summary>The choices of an earlier run that the fault repeats, or null.</summary>
+    internal FaultChoices? Repeats { get; init; }
 }
 
 /// <summary>Runs a <see cref="PlannedFault"/> and records when it was active and what it affected.</summary>
@@ -66,7 +72,8 @@ public sealed class ScheduledFault
     {
         _world = world;
         _random = world.Random.Split("fault/" + plan.Id);
-        _fault = plan.Kind.Create(plan.Options);
+        _fault = plan.IsDisabled ? new DisabledFault() : plan.Kind.Create(plan.Options);
+        Choices = new FaultChoices(plan.Repeats);
         _beginEvent = new ActionEvent(Begin);
         _endEvent = new ActionEvent(End);
         _dueEvent = plan.Upon is null ? _beginEvent : new ActionEvent(SubscribeToTrigger);
@@ -99,6 +106,9 @@ public sealed class ScheduledFault
 
     /// <summary>The periods in which the fault was active. The end is null while it is still active.</summary>
     public IReadOnlyList<(SimTime Start, SimTime? End)> Activations => _activations;
+
+    /// <summary>The fault's start times, random draws and targets so far.</summary>
+    internal FaultChoices Choices { get; }
 
     /// <summary>The network paths that each activation affected, or null if it targeted none.</summary>
     internal IReadOnlyList<FaultedPaths?> Paths => _paths;
@@ -221,7 +231,18 @@ public sealed class ScheduledFault
                 _ => "",
             };
 
-    private void SubscribeToTrigger() => _world.Happenings.Signalled += OnSignal;
+    private void SubscribeToTrigger()
+    {
+        if (Plan.Repeats is null)
+        {
+            _world.Happenings.Signalled += OnSignal;
+        }
+        else if (Choices.NextStart is { } start)
+        {
+            // The second step lets the event that was the trigger go first.
+            _world.Loop.At(start, new ActionEvent(() => _world.Loop.After(SimDuration.Zero, _beginEvent)));
+        }
+    }
 
     private void OnSignal(string signal, Node? node)
     {
@@ -241,6 +262,7 @@ public sealed class ScheduledFault
             return;
         }
 
+        _triggerNode = Choices.Start(_world, _random, _triggerNode);
         if (Plan.Every is { } every)
         {
             _world.Loop.After(Plan.Upon is null ? every + DrawJitter() : every, _dueEvent);
@@ -251,7 +273,7 @@ public sealed class ScheduledFault
             return;
         }
 
-        _context = new FaultContext(_world, _random, Effect, Plan.Length);
+        _context = new FaultContext(_world, _random, Effect, Plan.Length) { Choices = Choices };
         _evidence.Add(_context.Activation);
         _activations.Add((_world.Loop.Now, null));
         _leaderSpans.Add((_world.Roles.LeaderChanges.Count, int.MaxValue));
@@ -309,6 +331,15 @@ public sealed class ScheduledFault
         Plan.Jitter == SimDuration.Zero
             ? SimDuration.Zero
             : new SimDuration(_random.NextBelow(Plan.Jitter.Nanoseconds));
+
+    private sealed class DisabledFault : Fault
+    {
+        public override string Target => "";
+
+        public override void Inject(FaultContext context) { }
+
+        public override void Heal(FaultContext context) { }
+    }
 
     private sealed class ActionEvent(Action action) : SimEvent
     {

@@ -56,6 +56,12 @@ internal static class ReplicaTarget
                 .Distinct()
                 .Where(node => target.Matches(world, node, roles)),
         ];
+        if (target.Roles.Count > 0)
+        {
+            IReadOnlyList<Node> all = world.Topology.Nodes;
+            nodes = [.. context.Choices.Select([.. all.Where(nodes.Contains)], all, node => node.Name)];
+        }
+
         ProcessRef[] matching =
         [
             .. component.All.Where(process => nodes.Contains(process.Node)),
@@ -71,6 +77,7 @@ internal static class ReplicaTarget
         }
 
         bool isAll = target.Replicas is null && target.Mode == TargetMode.All;
+        replicas = isAll ? replicas : [.. context.Choices.Select(replicas, candidates, one => one[0].Name)];
         if (isAll && !target.SelectsNodes && matching.Length > 0)
         {
             // The fault also applies to replicas that start later, so none has to run now.

@@ -35,7 +35,11 @@ internal static class TargetSelection
     {
         requirement ??= NodeRequirement.Process;
         List<Node> matching = target.FindMatches(context.World);
-        IReadOnlyList<Node> selected = target.SelectByMode(matching, context.Random);
+        IReadOnlyList<Node> selected = context.Choices.Select(
+            target.SelectByMode(matching, context.Random),
+            context.World.Topology.Nodes,
+            node => node.Name
+        );
         if (selected.Count == 0)
         {
             target.ReportEmptySelection(context, "node", matching.Count);

@@ -32,6 +32,13 @@ public sealed class RandomStream
         _state3 = SplitMix(ref seed);
     }
 
+    /// <summary>The position in the stream. Setting an earlier value repeats the draws since then.</summary>
+    internal (ulong, ulong, ulong, ulong) State
+    {
+        get => (_state0, _state1, _state2, _state3);
+        set => (_state0, _state1, _state2, _state3) = value;
+    }
+
     /// <summary>
     /// Creates an independent named stream. It depends only on this stream's seed and the name, so drawing
     /// more numbers from one stream does not affect any other.

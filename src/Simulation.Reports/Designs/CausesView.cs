@@ -95,12 +95,21 @@ internal static class CausesView
         string controllers = string.Join("; ", Inactions(related).Take(1).Concat(scaleUps.Take(1)));
         string[] lines =
         [
-            Heading(run, fault, causes),
+            (fault is null ? "" : Relation(causes[0].Blame)) + Heading(run, fault, causes),
             "requests " + Waits(causes),
             $"{Victims(causes)}, {When(run, first, last)}",
         ];
         return new CauseChain(run, fault, causes, controllers.Length == 0 ? lines : [.. lines, controllers]);
     }
+
+    /// <summary>Returns the words before a fault. Only a repeat without it can show that it is the cause.</summary>
+    private static string Relation(BlameVerdict? verdict) =>
+        verdict switch
+        {
+            BlameVerdict.Needed => "caused by ",
+            BlameVerdict.NotNeeded => "as many fail without ",
+            _ => "during ",
+        };
 
     /// <summary>An autoscaler that saw no need matters only to the requests that queued at its component.</summary>
     private static bool Explains(InactionOutcome inaction, CauseOutcome cause) =>

@@ -21,7 +21,16 @@ internal static class CausesJson
             .With("retries", cause.Retries)
             .With("slow", cause.Slow)
             .With("slow_after_ns", cause.SlowAfter.Nanoseconds)
-            .With("workload", cause.Workload);
+            .With("workload", cause.Workload)
+            .WithOnly(cause.Blame is not null, "blame", Word(cause.Blame));
+
+    public static JsonMap? Of(BlameOutcome? blame) =>
+        blame is null
+            ? null
+            : new JsonMap()
+                .With("needs", blame.Needs)
+                .With("text", blame.Text)
+                .With("verdict", Word(blame.Verdict));
 
     public static JsonMap Of(InactionOutcome inaction) =>
         new JsonMap()
@@ -38,6 +47,14 @@ internal static class CausesJson
             .With("from", step.From)
             .With("time_ns", step.Time.Nanoseconds)
             .With("to", step.To);
+
+    private static string Word(BlameVerdict? verdict) =>
+        verdict switch
+        {
+            BlameVerdict.Needed => "needed",
+            BlameVerdict.NotNeeded => "not-needed",
+            _ => "inconclusive",
+        };
 
     private static JsonMap Of(RegionCount count) =>
         new JsonMap().With("failed", count.Failed).With("region", count.Region).With("slow", count.Slow);

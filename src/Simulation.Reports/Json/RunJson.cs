@@ -133,6 +133,7 @@ public static class RunJson
             .With("severity", expectation.IsWarning ? "warn" : "error")
             .With("that", expectation.That)
             .With("was", expectation.Was)
+            .WithOnly(expectation.Blame is not null, "blame", CausesJson.Of(expectation.Blame))
             .WithOnly(
                 expectation.Explanation is not null,
                 "explanation",
@@ -169,6 +170,7 @@ public static class RunJson
         new JsonMap()
             .With("anomaly", model.Anomaly)
             .With("because", model.Because)
+            .WithOnly(model.Blame is not null, "blame", CausesJson.Of(model.Blame))
             .With("judgement", Word(model.Judgement))
             .With("model", model.Model)
             .With("operations", ToJsonList(model.Operations, OperationJson))

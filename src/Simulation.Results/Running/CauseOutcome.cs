@@ -39,6 +39,9 @@ internal sealed record CauseOutcome(
     /// <summary>The component in whose queue the requests waited, or whose queue was full. Otherwise null.</summary>
     public string? QueueOwner { get; init; }
 
+    /// <summary>Whether the failures need <see cref="Fault"/>, or null if that was not tested.</summary>
+    public BlameVerdict? Blame { get; init; }
+
     /// <summary>The mean number of retries that the clients' policy made for a request.</summary>
     public double Retries { get; init; }
 

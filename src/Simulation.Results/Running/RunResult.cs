@@ -373,6 +373,9 @@ public sealed record ModelOutcome(
     /// <summary>The number of reads of written keys, or null if the model does not rest on reads.</summary>
     internal int? Reads { get; init; }
 
+    /// <inheritdoc cref="ExpectationOutcome.Blame"/>
+    internal BlameOutcome? Blame { get; init; }
+
     /// <summary>The key of all operations of the anomaly, or null if there is no single one.</summary>
     internal string? Key =>
         Operations.Select(one => one.Key).Distinct(StringComparer.Ordinal).ToList() is [var only]
@@ -384,6 +387,7 @@ public sealed record ModelOutcome(
         new($"history({Workload}) is {Model}", "", 0, IsWarning, Judgement, Anomaly, Because, At: null)
         {
             LacksEvidence = LacksEvidence,
+            Blame = Blame,
         };
 }
 
@@ -444,6 +448,12 @@ public sealed record ExpectationOutcome(
 
     /// <summary>The calls that led to <see cref="FailedCheck"/>. Null unless a report needs them.</summary>
     internal ScriptExplanation? Explanation { get; init; }
+
+    /// <summary>The number behind <see cref="Was"/>, or null. Only failures and their repeats have one.</summary>
+    internal NoisyValue? Amount { get; init; }
+
+    /// <summary>Which faults the failure needs, or null if that was not tested.</summary>
+    internal BlameOutcome? Blame { get; init; }
 }
 
 /// <summary>One measurement of a run.</summary>

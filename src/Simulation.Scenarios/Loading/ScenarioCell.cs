@@ -75,6 +75,9 @@ public sealed partial record ScenarioCell
     /// <summary>Whether the run only measures how well the system keeps up with its load, and checks nothing.</summary>
     internal bool MeasuresLoad { get; init; }
 
+    /// <summary>Whether the run repeats another one to test the blame of its faults.</summary>
+    internal bool IsBlameRepeat { get; init; }
+
     /// <summary>The events that must occur, from <c>reached:</c>.</summary>
     public required IReadOnlyList<RequiredHappening> Reached { get; init; }
 

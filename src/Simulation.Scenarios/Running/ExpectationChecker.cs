@@ -123,6 +123,10 @@ internal static class ExpectationChecker
             Key = example?.Key,
             IsAtFirstOfMany = example?.IsFirstOfMany == true,
             WindowEnd = window.End,
+            Amount =
+                evaluation.Judgement == Judgement.Failed || cell.IsBlameRepeat
+                    ? ExpectationAmount.Of(expectation.Expectation, measurements, window)
+                    : null,
         };
         return new ExpectationEvidence(measurements).AddTo(outcome, expectation.Expectation, window);
     }

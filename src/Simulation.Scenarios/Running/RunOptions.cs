@@ -39,6 +39,9 @@ public sealed record RunOptions
     /// <summary>Whether to record why requests fail or are slow, which only reports need.</summary>
     internal bool RecordsCauses { get; init; } = true;
 
+    /// <summary>The faults to test by repeating the run without them.</summary>
+    internal BlameScope Blame { get; init; }
+
     /// <summary>Whether to record the abstract states of replicas. A run with a swarm always records them.</summary>
     internal bool RecordsStates { get; init; }
 

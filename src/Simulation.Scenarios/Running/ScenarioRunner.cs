@@ -8,6 +8,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.Scenarios.Blame;
 using Simulation.Scenarios.Causes;
 using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Expressions;
@@ -26,7 +27,7 @@ public static class ScenarioRunner
     /// </exception>
     public static RunResult Run(ScenarioCell cell, RunOptions options) =>
         cell.UserCode.Enforce(() =>
-            cell.MeasuresLoad ? RunAndMeasureLoad(cell, options) : RunAndEvaluate(cell, options)
+            cell.MeasuresLoad ? RunAndMeasureLoad(cell, options) : RunAndTestBlame(cell, options)
         );
 
     /// <summary>
@@ -84,11 +85,40 @@ public static class ScenarioRunner
                 })
         );
 
-    private static RunResult RunAndEvaluate(ScenarioCell cell, RunOptions options)
+    private static RunResult RunAndTestBlame(ScenarioCell cell, RunOptions options)
+    {
+        RunResult result = RunAndEvaluate(cell, options, out FaultChoices[] choices);
+        return
+            options.Blame == BlameScope.None
+            || result.Offences.Count > 0
+            || cell.Isolation == Isolation.Machine
+            ? result
+            : BlameTester.AddTo(new FaultRepeats(cell, new(result, choices), options.Blame, Repeat));
+    }
+
+    /// <summary>Runs a cell only for its verdicts. Returns null if it exceeds a number of events.</summary>
+    private static RecordedRun? Repeat(ScenarioCell cell, long eventsMax)
+    {
+        World? world = null;
+        bool isCut = false;
+        RunOptions options = new()
+        {
+            NamesObserved = false,
+            RecordsTopology = false,
+            RecordsCauses = false,
+            OnWorldCreated = created => world = created,
+            IsCancelled = () => isCut = world?.Loop.EventCount > eventsMax,
+        };
+        RunResult result = RunAndEvaluate(cell, options, out FaultChoices[] choices);
+        return isCut ? null : new(result, choices);
+    }
+
+    private static RunResult RunAndEvaluate(ScenarioCell cell, RunOptions options, out FaultChoices[] choices)
     {
         IReadOnlyDictionary<string, EndState> references = ReferenceRun.Of(cell, options);
         using LiveRun live = Start(cell, options);
         ReferenceRun.Compare(cell, live, references);
+        choices = [.. live.Faults.Select(fault => fault.Choices)];
         options.Census?.Attach(live.World);
         TopologyRecorder? recorder = options.RecordsTopology ? new TopologyRecorder(cell, live) : null;
         CauseRecorder? causeRecorder = options.RecordsCauses

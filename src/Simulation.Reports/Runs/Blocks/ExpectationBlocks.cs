@@ -84,6 +84,7 @@ internal static class ExpectationBlocks
                 In = Formats.Terminal,
             },
             new Paragraph(finding.Because),
+            new Paragraph(expectation.Blame is { } blame ? Prose.WithShortTimes(blame.Text) : null),
             .. ScriptBlocks.Explain(expectation.Explanation),
             new Paragraph(
                 finding.OtherSeeds.Count == 0

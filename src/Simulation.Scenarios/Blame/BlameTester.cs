@@ -1,0 +1,123 @@
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Scenarios.Blame;
+
+/// <summary>Tests which faults the failed checks and requests of a run need.</summary>
+internal static class BlameTester
+{
+    /// <summary>The fraction of a fault's failed requests by which two counts may differ and be the same.</summary>
+    private const double SameWithin = 0.1;
+
+    /// <summary>Returns the original run with the verdicts. A cancellation leaves it without any.</summary>
+    public static RunResult AddTo(FaultRepeats repeats)
+    {
+        try
+        {
+            return repeats.Faults.Length == 0 ? repeats.Run : Test(repeats);
+        }
+        catch (OperationCanceledException)
+        {
+            return repeats.Run;
+        }
+    }
+
+    private static RunResult Test(FaultRepeats repeats)
+    {
+        RunResult run = repeats.Run;
+
+        // A violated model fails only a scenario without expectations.
+        bool checksModels = run.Expectations.Count + repeats.Cell.ExpectationsOfOtherCells.Count == 0;
+        bool IsTested(ExpectationOutcome check) =>
+            check.Judgement == Judgement.Failed
+            && !repeats.Cell.Reached.Any(one => check.That == "reached " + one.Name);
+        string? only = null;
+        if (repeats.Scope == BlameScope.Likeliest)
+        {
+            IEnumerable<ExpectationOutcome> checks = checksModels
+                ? run.Models.Select(model => model.ToExpectation())
+                : run.Expectations;
+            if (checks.FirstOrDefault(check => IsTested(check) && !check.IsWarning) is not { } first)
+            {
+                return run;
+            }
+
+            only = FindLikeliest(run, first);
+        }
+
+        BlameOutcome? BlameOf(ExpectationOutcome check) =>
+            !IsTested(check) ? null
+            : only is null ? new CheckBlame(repeats, check).TestAll()
+            : new CheckBlame(repeats, check).Test(only);
+        Dictionary<string, BlameVerdict?> verdicts = (only is null ? repeats.Faults : [only]).ToDictionary(
+            fault => fault,
+            fault => TestRequests(repeats, fault),
+            StringComparer.Ordinal
+        );
+        return run with
+        {
+            Expectations = [.. run.Expectations.Select(one => one with { Blame = BlameOf(one) })],
+            Models = checksModels
+                ? [.. run.Models.Select(one => one with { Blame = BlameOf(one.ToExpectation()) })]
+                : run.Models,
+            Causes =
+            [
+                .. run.Causes.Select(one => one with { Blame = verdicts.GetValueOrDefault(one.Fault ?? "") }),
+            ],
+        };
+    }
+
+    /// <summary>Prefers a fault that was harming requests when the check failed, and then the most harmful.</summary>
+    private static string FindLikeliest(RunResult run, ExpectationOutcome check) =>
+        (
+            from fault in run.Faults
+            where fault.Activations.Count > 0
+            let causes = run.Causes.Where(cause => cause.Fault == fault.Id).ToArray()
+            orderby fault.Start < (check.WindowEnd ?? SimTime.MaxValue), !fault.TouchedNothing, causes.Any(
+                cause => cause.First <= check.At && check.At <= cause.Last
+            ), causes.Sum(cause => cause.Failed), causes.Sum(cause => cause.Slow), check.At is { } time
+                && fault.IsInForce(time, time)
+            select fault.Id
+        ).Last();
+
+    /// <summary>Tests the failed requests that were traced to a fault. Returns null if there are none.</summary>
+    private static BlameVerdict? TestRequests(FaultRepeats repeats, string fault)
+    {
+        CauseOutcome[] causes = [.. repeats.Run.Causes.Where(one => one.Fault == fault && one.Failed > 0)];
+        if (causes.Length == 0 || repeats.Without(fault).Problem is not null)
+        {
+            return null;
+        }
+
+        NoisyValue CountWithout(params string[] faults) =>
+            NoisyValue.OfCount(
+                repeats
+                    .Without(faults)
+                    .Failures.Where(one =>
+                        causes.Any(cause =>
+                            cause.Workload == one.Workload
+                            && one.Second + 1 > cause.First.TotalSeconds
+                            && one.Second <= cause.Last.TotalSeconds
+                        )
+                    )
+                    .Sum(one => one.Count)
+            );
+        int traced = causes.Sum(cause => cause.Failed);
+        (NoisyValue original, NoisyValue repeated) = (CountWithout(), CountWithout(fault));
+        if (original.DiffersFrom(repeated) && 2 * (original.Value - repeated.Value) > traced)
+        {
+            return repeats.Without(fault).Displaced is null ? BlameVerdict.Needed : BlameVerdict.Inconclusive;
+        }
+
+        // Faults that each suffice must not excuse each other, so all that seem harmless are removed together.
+        bool IsSameWithout(params string[] faults) =>
+            original.Value - CountWithout(faults).Value <= SameWithin * traced;
+        return
+            repeated.Value > 0
+            && IsSameWithout(fault)
+            && (repeats.Scope == BlameScope.All || repeats.Faults.Length == 1)
+            && IsSameWithout([.. repeats.Faults.Where(one => IsSameWithout(one))])
+            ? BlameVerdict.NotNeeded
+            : BlameVerdict.Inconclusive;
+    }
+}

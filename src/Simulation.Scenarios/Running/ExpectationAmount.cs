@@ -1,0 +1,44 @@
+using Simulation.Kernel.Metrics;
+using Simulation.Scenarios.Expectations;
+using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Measuring;
+
+namespace Simulation.Scenarios.Running;
+
+/// <summary>Measures the number behind an expectation, so that two runs can be compared.</summary>
+internal static class ExpectationAmount
+{
+    /// <summary>Returns the number, or null if the expectation has none.</summary>
+    public static NoisyValue? Of(Expectation expectation, RunMeasurements run, Window window) =>
+        expectation switch
+        {
+            Expectation.Compare compare => OfMetric(compare, run, window),
+            Expectation.Never never when run.HappeningCount(never.EventName, window) is { } count =>
+                NoisyValue.OfCount(count),
+            Expectation.ConvergedWithin => run.ConvergedAfter(window) switch
+            {
+                Convergence.After after => NoisyValue.OfMagnitude(after.Delay.Nanoseconds),
+                Convergence.Never => NoisyValue.Endless,
+                _ => null,
+            },
+            _ => null,
+        };
+
+    private static NoisyValue? OfMetric(Expectation.Compare compare, RunMeasurements run, Window window)
+    {
+        Measurement? measured = run.Measure(compare.Metric.Metric, compare.Metric.Filters, window);
+        return (measured is Measurement.AtLeast least ? least.Known : measured, compare.Divisor) switch
+        {
+            (Measurement.Endless, _) => NoisyValue.Endless,
+            (Measurement.Total total, null) when compare.Unit is MetricUnit.Count or MetricUnit.Rate =>
+                NoisyValue.OfCount(total.Value),
+            (Measurement.Share { Whole: > 0 } share, null) => new(
+                (double)share.Part / share.Whole,
+                NoisyValue.OfCount(Math.Min(share.Part, share.Whole - share.Part)).Margin / share.Whole
+            ),
+            _ => ExpectationEvaluator.ValueOf(compare, run, window).Value is { } value
+                ? NoisyValue.OfMagnitude(value)
+                : null,
+        };
+    }
+}
