@@ -19,7 +19,9 @@ internal static class FaultText
 
     /// <summary>Returns the interval in which the fault was active. An open interval ends with the run.</summary>
     public static string FormatInterval(RunResult run, FaultOutcome fault) =>
-        Figures.Stretch(fault.Start, fault.End ?? SimTime.Zero + run.Duration);
+        fault is { IsOneOff: true, Activations.Count: 1 }
+            ? $"at {fault.Start}"
+            : Figures.Stretch(fault.Start, fault.End ?? SimTime.Zero + run.Duration);
 
     /// <summary>Returns the fault's kind and target.</summary>
     public static string KindAndTarget(RunResult run, FaultOutcome fault) =>

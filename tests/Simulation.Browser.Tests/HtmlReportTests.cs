@@ -90,6 +90,18 @@ public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
     }
 
     [SlowFact]
+    public async Task A_link_opens_a_folded_section()
+    {
+        OpenReport report = await browser.OpenAsync();
+        ILocator term = report.Page.Locator("#words dt").First;
+        await Assertions.Expect(term).ToBeHiddenAsync();
+
+        await report.Page.Locator("nav a[href='#words']").ClickAsync();
+
+        await Assertions.Expect(term).ToBeVisibleAsync();
+    }
+
+    [SlowFact]
     public async Task Theme_follows_the_system_preference_and_can_be_switched()
     {
         OpenReport report = await browser.OpenAsync(isDark: true);

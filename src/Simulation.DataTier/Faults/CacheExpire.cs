@@ -31,6 +31,7 @@ public sealed class CacheExpire(CacheExpireOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            IsOneOff = true,
             ComponentKind = Cache.Kind.Name,
             Swarm = new(draw => draw.AtAComponent()) { Order = 50 },
         };

@@ -24,6 +24,7 @@ public sealed class CacheFlush(CacheFlushOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            IsOneOff = true,
             ComponentKind = Cache.Kind.Name,
             Swarm = new(draw => draw.AtAComponent()) { Order = 49 },
         };

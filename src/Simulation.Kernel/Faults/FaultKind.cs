@@ -7,6 +7,8 @@ namespace Simulation.Kernel.Faults;
 /// <param name="Create">Creates the fault from a validated options record.</param>
 public sealed record FaultKind(string Name, string Summary, Type OptionsType, Func<object, Fault> Create)
 {
+    private readonly bool? _isOneOff;
+
     /// <summary>
     /// The category under which sweeps count the fault: a <see cref="FaultClass"/> constant or a custom name.
     /// </summary>
@@ -26,6 +28,13 @@ public sealed record FaultKind(string Name, string Summary, Type OptionsType, Fu
 
     /// <summary>The events and metrics by which an expectation can test how the fault's action has ended.</summary>
     internal IReadOnlyList<string> CompletionNames { get; init; } = [];
+
+    /// <summary>Whether it is an action at one instant, with no state to heal. Default: whether it completes.</summary>
+    internal bool IsOneOff
+    {
+        get => _isOneOff ?? CompletionNames.Count > 0;
+        init => _isOneOff = value;
+    }
 
     /// <summary>How a swarm (randomized fault testing) generates this fault, or null if swarms never use it.</summary>
     public SwarmShare? Swarm { get; init; }

@@ -107,7 +107,8 @@ internal static class AuditMeasurement
     private static bool IsNeededBy(MetricCall call) =>
         call.Metric is "duplicates" or "missed_writes" or "orphaned_writes"
         || (
-            MetricCatalog.Find(call.Metric) is not null
+            MetricCatalog.Find(call.Metric) is { } metric
+            && metric != TwoPrimaries.Metric
             && call.Filters.Any(filter => filter.Key == ComponentKey)
         );
 

@@ -313,6 +313,7 @@ public static class MetricCatalog
             WorkloadFilterKeys,
             SloMeasurement.TimeToPage
         ),
+        TwoPrimaries.Metric,
         ScalarMetric(
             "unavailability",
             ["downtime"],

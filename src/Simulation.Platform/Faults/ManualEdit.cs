@@ -39,6 +39,7 @@ public sealed class ManualEdit(ManualEditOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            IsOneOff = true,
             ComponentKind = GitOps.Kind.Name,
         };
 

@@ -58,6 +58,7 @@ public sealed class NodeDrain : Fault
             Class = FaultClass.Node,
             ComponentKind = Cluster.Kind.Name,
             CompletionNames = [Drainer.CompletedEvent, Drainer.BlockedEvent],
+            IsOneOff = false,
             Swarm = new(draw => draw.AtOneNode().AtAComponent()),
         };
 
@@ -72,6 +73,7 @@ public sealed class NodeDrain : Fault
             Class = FaultClass.Node,
             ComponentKind = Cluster.Kind.Name,
             CompletionNames = Kind.CompletionNames,
+            IsOneOff = false,
             Swarm = new(draw => draw.Milliseconds("notice", 0, 120_000).AtOneNode().AtAComponent()),
         };
 

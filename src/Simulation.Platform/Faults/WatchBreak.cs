@@ -17,6 +17,7 @@ public sealed class WatchBreak(ClusterFaultOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            IsOneOff = true,
             ComponentKind = Cluster.Kind.Name,
             Swarm = new(draw => draw.AtAComponent()),
         };

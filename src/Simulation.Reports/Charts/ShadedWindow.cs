@@ -85,8 +85,9 @@ public sealed record ShadedWindow(string Label, double Start, double End)
         [
             .. run
                 .Faults.Where(fault => fault.Id == id)
-                .SelectMany(fault =>
-                    fault.Activations.Count > 0 ? fault.Activations : [(fault.Start, fault.End)]
+                .SelectMany(
+                    fault => fault.Activations.Count > 0 ? fault.Activations : [(fault.Start, fault.End)],
+                    (fault, span) => (span.Start, End: fault.IsOneOff ? span.Start : span.End)
                 )
                 .Select(span => (span.Start.TotalSeconds, Math.Min(span.End?.TotalSeconds ?? end, end)))
                 .Where(span => span.Item1 < end),

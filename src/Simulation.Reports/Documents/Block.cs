@@ -34,6 +34,9 @@ internal sealed record Section(string Title, IReadOnlyList<Block?> Blocks) : Con
     /// <summary>A phrase that qualifies the title, such as <c>per run</c>, or an empty string.</summary>
     public string Subtitle { get; init; } = "";
 
+    /// <summary>Whether the HTML page shows only the title of this top-level section at first.</summary>
+    public bool IsFolded { get; init; }
+
     /// <summary>The formats that print the title. A top-level section of an HTML page always has it.</summary>
     public Formats TitleIn { get; init; } = Formats.All;
 }

@@ -5,7 +5,12 @@ using Simulation.Reports.Html.Parts;
 namespace Simulation.Reports.Rendering;
 
 /// <summary>A rendered section, with its anchor, heading and content.</summary>
-internal readonly record struct RenderedSection(string Id, string Title, HtmlText Body);
+internal readonly record struct RenderedSection(
+    string Id,
+    string Title,
+    HtmlText Body,
+    bool IsFolded = false
+);
 
 /// <summary>The layout of a single-file HTML page with inline styles and scripts.</summary>
 internal static class HtmlPage
@@ -38,8 +43,9 @@ internal static class HtmlPage
             page.Raw("<section id=\"")
                 .Text(section.Id)
                 .Raw("\">\n")
+                .Raw(section.IsFolded ? "<details class=\"fold\"><summary>" : "")
                 .Element("h2", section.Title)
-                .Raw(section.Body.ToString())
+                .Raw(section.IsFolded ? $"</summary>\n{section.Body}</details>\n" : section.Body.ToString())
                 .Raw("</section>\n");
         }
 

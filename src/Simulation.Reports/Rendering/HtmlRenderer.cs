@@ -24,7 +24,8 @@ internal static class HtmlRenderer
                     .Select(section => new RenderedSection(
                         section.Id ?? section.Title.ToLowerInvariant().Replace(' ', '-'),
                         section.Title,
-                        WriteBody(new HtmlText(), section)
+                        WriteBody(new HtmlText(), section),
+                        section.IsFolded
                     ))
                     .Where(section => !section.Body.IsEmpty),
             ]

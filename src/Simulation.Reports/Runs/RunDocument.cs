@@ -34,50 +34,50 @@ internal static class RunDocument
         ILookup<bool, ImageFile> isLead = (charts ?? []).ToLookup(one =>
             one.File == KeyMetricCharts.LeadFile
         );
-        return new Document(
-            report.Title,
-            [
-                Drawn("verdict", "Verdict", VerdictSection.Write),
-                In(FullText, _ => ResultsBlocks.Of(report, isLead[true])),
-                In(Formats.Html, ScriptBlocks.Timelines),
-                In(FullText, _ => ScriptBlocks.Expected(report, format)),
-                In(FullText, ResultsBlocks.Events),
-                In(Formats.Full, ReshardingBlocks.Of),
-                In(Formats.Full, CausesBlocks.Of),
-                In(Formats.Full, ScriptBlocks.ErrorSection),
-                In(Formats.Text, WarningBlocks.Stopped),
-                In(Formats.Terminal, WarningBlocks.Of),
-                Drawn("topology", "Topology", TopologySection.Write),
-                .. isLead[false].Where(IsTopology),
-                In(Formats.Full, _ => AssumptionView.Section(AssumptionView.Of(report))),
-                Drawn("key-metrics", "Key metrics", KeyMetricsSection.Write),
-                In(Formats.Files, ExpectationBlocks.Of),
-                In(Formats.Full, _ => RequestBlocks.Of(report, format, Draw(RequestsSection.Write))),
-                In(Formats.Full, WritesBlocks.Of),
-                In(Formats.Full, _ => ConsistencyBlocks.Of(report, Draw(ModelMap.Write))),
-                In(Formats.Full, DesignTables.Recovery),
-                In(Formats.Full, DesignTables.Slos),
-                In(Formats.Full, DesignTables.Cost),
-                Drawn("timeline", "Timeline", TimelineSection.Write),
-                Drawn("latency", "Latency", LatencySection.Write),
-                In(Formats.Verbose | Formats.Html, RequestBlocks.Slowest),
-                Drawn("anomalies", "Anomalies", AnomaliesSection.Write),
-                Drawn("space-time", "Space-time", SpaceTimeSection.Write),
-                Drawn("logs", "Application logs", LogsSection.Write),
-                .. TablesSection.Of(report),
-                Drawn("trade-off", "Trade-off", TradeOffSection.Write),
-                In(Formats.Full, PlacementBlocks.Of),
-                In(Formats.Full, FaultBlocks.Of),
-                .. isLead[false].Where(chart => !IsTopology(chart)),
-                Drawn("components", "All metrics", ComponentsSection.Write),
-                Drawn("reproduce", "Reproduce", ReproduceSection.Write),
-                In(Formats.Markdown, Runs),
-                Drawn("words", "Glossary", GlossarySection.Write),
-                // A terminal shows its last lines, so the failures come last.
-                In(Formats.Terminal, WarningBlocks.LastLogLines),
-                In(Formats.Terminal, ExpectationBlocks.Of),
-            ]
-        )
+        Block?[] blocks =
+        [
+            Drawn("verdict", "Verdict", VerdictSection.Write),
+            In(FullText, _ => ResultsBlocks.Of(report, isLead[true])),
+            In(Formats.Html, ScriptBlocks.Timelines),
+            In(FullText, _ => ScriptBlocks.Expected(report, format)),
+            In(FullText, ResultsBlocks.Events),
+            In(Formats.Full, ReshardingBlocks.Of),
+            In(FullText, CausesBlocks.Of),
+            In(Formats.Html, VerdictSection.MoreCauses),
+            In(Formats.Full, ScriptBlocks.ErrorSection),
+            In(Formats.Text, WarningBlocks.Stopped),
+            In(Formats.Terminal, WarningBlocks.Of),
+            Drawn("topology", "Topology", TopologySection.Write),
+            .. isLead[false].Where(IsTopology),
+            In(Formats.Full, _ => AssumptionView.Section(AssumptionView.Of(report))),
+            Drawn("key-metrics", "Key metrics", KeyMetricsSection.Write),
+            In(Formats.Files, ExpectationBlocks.Of),
+            In(Formats.Full, _ => RequestBlocks.Of(report, format, Draw(RequestsSection.Write))),
+            In(Formats.Full, WritesBlocks.Of),
+            In(Formats.Full, _ => ConsistencyBlocks.Of(report, Draw(ModelMap.Write))),
+            In(Formats.Full, DesignTables.Recovery),
+            In(Formats.Full, DesignTables.Slos),
+            In(Formats.Full, DesignTables.Cost),
+            Drawn("timeline", "Timeline", TimelineSection.Write),
+            Drawn("latency", "Latency", LatencySection.Write),
+            In(Formats.Verbose | Formats.Html, RequestBlocks.Slowest),
+            Drawn("anomalies", "Anomalies", AnomaliesSection.Write),
+            Drawn("space-time", "Space-time", SpaceTimeSection.Write),
+            Drawn("logs", "Application logs", LogsSection.Write),
+            .. TablesSection.Of(report),
+            Drawn("trade-off", "Trade-off", TradeOffSection.Write),
+            In(Formats.Full, PlacementBlocks.Of),
+            In(Formats.Full, FaultBlocks.Of),
+            .. isLead[false].Where(chart => !IsTopology(chart)),
+            Drawn("components", "All metrics", ComponentsSection.Write),
+            Drawn("reproduce", "Reproduce", ReproduceSection.Write),
+            In(Formats.Markdown, Runs),
+            Drawn("words", "Glossary", GlossarySection.Write),
+            // A terminal shows its last lines, so the failures come last.
+            In(Formats.Terminal, WarningBlocks.LastLogLines),
+            In(Formats.Terminal, ExpectationBlocks.Of),
+        ];
+        return new Document(report.Title, [.. blocks.Select(block => Fold(block, report))])
         {
             TitleIn = Formats.Html,
             Kind = report.Scenario,
@@ -85,6 +85,22 @@ internal static class RunDocument
             Scripts = ["uPlot.iife.min.js", "report.js", "spacetime.js", "topology.js"],
         };
     }
+
+    /// <summary>Folds reference material, and the details of checks if none of them needs attention.</summary>
+    private static Block? Fold(Block? block, Report report) =>
+        block is Section section
+        && (section.Id ?? section.Title) switch
+        {
+            "latency" or "trade-off" or "components" or "reproduce" or "words" => true,
+            "Expectations" => Finding.Of(report).Count == 0,
+            "guarantees" or "anomalies" => report.Exit == ExitCode.Held,
+            _ => false,
+        }
+            ? section with
+            {
+                IsFolded = true,
+            }
+            : block;
 
     private static bool IsTopology(ImageFile chart) =>
         chart.File.StartsWith(TopologyDiagram.FilePrefix, StringComparison.Ordinal);

@@ -16,5 +16,35 @@ internal sealed record LeaderTerm(
     SimTime End
 )
 {
+    /// <summary>The name of the replica group in reports.</summary>
+    public string Title => Partition is null ? Group : $"{Group} partition {Partition}";
+
+    /// <summary>Returns the parts of some terms that lie in a period.</summary>
+    public static IEnumerable<LeaderTerm> Within(IEnumerable<LeaderTerm> terms, SimTime start, SimTime end) =>
+        from term in terms
+        where term.Start < end && term.End > start
+        select term with
+        {
+            Start = term.Start > start ? term.Start : start,
+            End = term.End < end ? term.End : end,
+        };
+
+    /// <summary>Returns the part of each term in which an earlier leader of its group still had the role.</summary>
+    /// <param name="terms">The terms, in the order of their start.</param>
+    public static IEnumerable<LeaderTerm> Overlaps(IEnumerable<LeaderTerm> terms)
+    {
+        Dictionary<(string, int?), SimTime> lastEnds = [];
+        foreach (LeaderTerm term in terms)
+        {
+            SimTime last = lastEnds.GetValueOrDefault((term.Group, term.Partition));
+            if (last > term.Start)
+            {
+                yield return last < term.End ? term with { End = last } : term;
+            }
+
+            lastEnds[(term.Group, term.Partition)] = last > term.End ? last : term.End;
+        }
+    }
+
     public bool Includes(SimTime time) => Start <= time && time <= End;
 }

@@ -155,6 +155,9 @@ public sealed record RunResult
     /// <summary>The nodes of the topology, followed by the client nodes.</summary>
     public IReadOnlyList<NodeOutcome> Nodes { get; init; } = [];
 
+    /// <summary>Who led each replica group when, in order of start. Empty without a topology diagram.</summary>
+    internal IReadOnlyList<LeaderTerm> LeaderTerms { get; init; } = [];
+
     /// <summary>The data of the topology diagram, or null if the run did not record it.</summary>
     internal TopologyOutcome? Topology { get; init; }
 
@@ -259,6 +262,9 @@ public sealed record FaultOutcome(
 
     /// <summary>The total number of items affected, such as messages, nodes or records.</summary>
     public long Touched { get; init; }
+
+    /// <summary>Whether the fault is an action at one instant, such as a cache flush.</summary>
+    internal bool IsOneOff { get; init; }
 
     /// <summary>Whether the fault took place.</summary>
     internal FaultStatus Status { get; init; } =

@@ -71,9 +71,10 @@ internal sealed class HeadlineMeasurer
             measurer.AddScriptMetric(series);
         }
 
-        foreach (HeadlineOutcome outcome in result.Workloads.SelectMany(measurer.MeasureWorkload))
+        IEnumerable<HeadlineOutcome> roles = LeaderHeadlines.Measure(measurer._builtIn, measurer._measured);
+        foreach (HeadlineOutcome one in result.Workloads.SelectMany(measurer.MeasureWorkload).Concat(roles))
         {
-            measurer._values.TryAdd(outcome.Key, outcome);
+            measurer._values.TryAdd(one.Key, one);
         }
 
         foreach (PlannedComponent component in cell.Components)

@@ -154,6 +154,7 @@ public static class ScenarioRunner
         {
             Offences = offences,
             Topology = topology,
+            LeaderTerms = topology is null ? [] : facts.LeaderTerms,
             Causes = causes,
             WrongData = isExplained && options.RecordsCauses ? FindWrongData(live, facts, result) : [],
             Inactions = inactions,
@@ -319,6 +320,7 @@ public static class ScenarioRunner
             Class = fault.Plan.Kind.Class,
             Touched = fault.Effect.Count,
             SetOffBy = fault.Plan.Upon?.Signal,
+            IsOneOff = fault.Plan.Kind.IsOneOff,
             CompletionNames = fault.Plan.Kind.CompletionNames,
         }.WithStatus(fault.FindShortfall(end));
     }

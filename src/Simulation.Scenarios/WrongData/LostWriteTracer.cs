@@ -137,11 +137,8 @@ internal sealed class LostWriteTracer
             return null;
         }
 
-        if (!write.Result.IsNumber)
-        {
-            string sent = $"the producer waited for no acknowledgement {_store.At(time)}";
-            return new(write, "unconfirmed", [$"{sent}, and no leader committed the message"]);
-        }
+        bool isConfirmed = write.Result.IsNumber;
+        string sent = $"a producer sent a message {_store.At(time)} and waited for no acknowledgement";
 
         // Of two leaders, one that was never replaced or that went on committing would have kept the record.
         LeaderTerm[] terms = _store.TermsOf(key);
@@ -150,9 +147,10 @@ internal sealed class LostWriteTracer
             leaders is not [var first, ..]
             || Array.Find(terms, term => term.Start > first.Start) is not { } next
             || leaders.Skip(1).Any(term => term != terms[^1] && !CommitsAfter(term, key, first.End))
+            || (!isConfirmed && CommitsAfter(first, key, time))
         )
         {
-            return null;
+            return isConfirmed ? null : new(write, "unconfirmed", [sent, "no leader committed it"]);
         }
 
         string? fault = FaultBefore(next, first.Node, write);
@@ -161,12 +159,17 @@ internal sealed class LostWriteTracer
             write,
             "failover",
             [
-                $"leader {leader} acknowledged a message {_store.At(time)}, which no follower copied",
+                isConfirmed
+                    ? $"leader {leader} acknowledged a message {_store.At(time)}, which no follower copied"
+                    : sent,
                 Takeover(next, fault),
-                $"{leader} never committed it{Overlap(first, next)}",
+                $"the former leader {leader} never committed it{Overlap(first, next)}",
             ],
             fault
-        );
+        )
+        {
+            Loss = first with { Start = time, End = time },
+        };
     }
 
     private bool CommitsAfter(LeaderTerm term, string key, SimTime time)
@@ -202,6 +205,11 @@ internal sealed class LostWriteTracer
         {
             lines.AddRange([Takeover(next, fault), .. Exclusion(term!, next, first, write)]);
         }
+        else if (outage is null && RestartOfLeader(terms, first.Time, last!.Value.Time) is { } restart)
+        {
+            fault = restart.Fault;
+            lines.Add($"{_store.Restarted(restart)}, and then was the {_store.Role}");
+        }
 
         if (last is { } end)
         {
@@ -217,7 +225,10 @@ internal sealed class LostWriteTracer
             : outage is null ? "discarded"
             : outage.DestroysData ? "copies-destroyed"
             : "not-durable";
-        return new OperationTrace(write, mechanism, [.. lines], fault, outage?.Fault);
+        return new OperationTrace(write, mechanism, [.. lines], fault, outage?.Fault)
+        {
+            Loss = term is null ? null : term with { Start = first.Time, End = first.Time },
+        };
     }
 
     /// <summary>Returns the first later leader that lacked a write, up to the one that followed its removal.</summary>
@@ -241,6 +252,12 @@ internal sealed class LostWriteTracer
                 && !Array.Exists(copies, copy => copy.Replica == one.Node)
         );
     }
+
+    /// <summary>Returns the last outage in a period of the node that led at its end, or null.</summary>
+    private NodeOutage? RestartOfLeader(LeaderTerm[] terms, SimTime from, SimTime to) =>
+        Array.FindLast(terms, term => term.Includes(to)) is { } leader
+            ? _store.OutageOf(leader.Node, from, to)
+            : null;
 
     private string Acknowledgement(Operation write, int? responder, Applied[] copies, LeaderTerm? term)
     {
@@ -325,9 +342,9 @@ internal sealed class LostWriteTracer
     /// <summary>Returns the fault that kept a write from the next leader, or else stopped the former one.</summary>
     private string? FaultBefore(LeaderTerm next, int former, Operation write)
     {
-        SimTime end = new[] { next.Start, write.Completed ?? write.Invoked }.Max();
-        return _store.FaultBetween(former, next.Node, write.Invoked, end)
-            ?? _store.FaultBetween(former, former, write.Invoked, end);
+        SimTime[] times = [next.Start, write.Invoked, write.Completed ?? write.Invoked];
+        return _store.FaultBetween(former, next.Node, times.Min(), times.Max())
+            ?? _store.FaultBetween(former, former, times.Min(), times.Max());
     }
 
     private NodeOutage? OutageAt(Disappearance last) =>

@@ -1,6 +1,7 @@
 using Simulation.Checkers.Staleness;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.WrongData;
@@ -55,9 +56,16 @@ internal sealed class StaleReadTracer(
         }
 
         string had = $"{store.NameOf(node)} had applied that write";
-        return isKept(stale.Overwrite)
-            ? new(read, "older-version", [served, $"{had}, but returned an older version"])
-            : new(read, "write-lost", [served, $"{had}, but it is one of the lost writes"]);
+        NodeOutage? outage = store.OutageOf(
+            node,
+            earlier.First(copy => copy.Replica == node).Time,
+            read.Invoked
+        );
+        string[] restart = outage is null ? [] : [$"in between, {store.Restarted(outage)}"];
+        (string mechanism, string reason) = isKept(stale.Overwrite)
+            ? ("older-version", "returned an older version")
+            : ("write-lost", "it is one of the lost writes");
+        return new(read, mechanism, [served, $"{had}, but {reason}", .. restart], outage?.Fault);
     }
 
     private OperationTrace TraceLag(StaleRead stale, int node, Applied[] copies, string served)
@@ -84,7 +92,7 @@ internal sealed class StaleReadTracer(
         }
 
         string holders =
-            $"that write was on {store.NamesOf(copies.Where(copy => copy.Time <= read.Invoked))}";
+            $"that write had reached {store.NamesOf(copies.Where(copy => copy.Time <= read.Invoked))}";
         (string mechanism, string reason) =
             Array.FindAll(copies, copy => copy.Replica == node) is [var late]
                 ? (

@@ -114,6 +114,16 @@ internal sealed class StoreEvidence(RunFacts facts, WorkloadRecord record, Store
         return names.Length == 0 ? "" : $", during {string.Join(" and ", names)}";
     }
 
+    /// <summary>Returns a node's last outage that lies within a period, or null.</summary>
+    public NodeOutage? OutageOf(int node, SimTime from, SimTime to) =>
+        record.Outages.LastOrDefault(outage =>
+            outage.Node == node && outage.Start >= from && outage.End <= to
+        );
+
+    public string Restarted(NodeOutage outage) =>
+        $"{NameOf(outage.Node)} {(outage.DestroysData ? "lost its disk" : "stopped")} {At(outage.Start)}"
+        + During(outage.Fault);
+
     public string At(SimTime time) =>
         time > facts.WorldEnd ? "after the run" : $"at {WriteAudit.Rounded(time)}";
 
@@ -141,4 +151,8 @@ internal sealed record OperationTrace(
     string Mechanism,
     string[] Lines,
     params string?[] Faults
-);
+)
+{
+    /// <summary>See <see cref="WrongDataOutcome.Losses"/>. Null unless a leader took a write that was lost.</summary>
+    public LeaderTerm? Loss { get; init; }
+}

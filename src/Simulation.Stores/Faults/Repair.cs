@@ -27,6 +27,7 @@ public sealed class Repair(RepairOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
+            IsOneOff = true,
             ComponentKind = KvStore.Kind.Name,
             Requires = StoreAbilities.Repair,
             ToleratedProtocol = "quorum",

@@ -123,6 +123,7 @@ public sealed class WrongDataTests
     [InlineData("write-behind-crash", "write-behind buffer of cache .* at 20s.* still reached the store")]
     [InlineData("deleted-keys-return", "the last tombstone .* n3 never applied it")]
     [InlineData("active-active-conflicts", "an earlier write .* had a later timestamp")]
+    [InlineData("acks-and-what-they-keep", "no acknowledgement .*partition 'cut-off' .*n1 never committed")]
     [InlineData("stale-set-race", "cache still returned the older value")]
     [InlineData("paused-lock-holder", "the fenced check found stale-write")]
     public void The_first_cause_of_a_bundled_scenario_is_its_mechanism(string name, string pattern)

@@ -140,12 +140,25 @@
       const label = start + ctx.measureText(fault.label).width < limit ? fault.label : fault.label.split(":")[0];
       const width = ctx.measureText(label).width;
       const left = Math.min(start, ctx.canvas.width - width);
-      if (left < free) return;
+      // A label that others have pushed past its fault would mark the wrong time.
+      if (left < free || left > position(fault.end) + ratio) return;
       ctx.fillText(label, left, bbox.top - 2 * ratio);
       free = left + width + 8 * ratio;
     });
     ctx.restore();
   };
+
+  // Gives the leadership strips the time range of the charts below them.
+  const scaleStrips = (strips, min, max) => {
+    strips.style.setProperty("--from", min);
+    strips.style.setProperty("--to", max);
+    const step = steps.find(one => (one * (strips.clientWidth - 94)) / (max - min) >= 80) ?? max - min;
+    let ticks = "";
+    for (let at = Math.ceil(min / step) * step; step > 0 && at <= max; at += step) ticks += `<i style="--a:${at}">${clock(max, at)}</i>`;
+    for (const axis of strips.querySelectorAll(".ticks")) axis.innerHTML = ticks;
+  };
+  const strips = document.querySelector(".strips");
+  if (strips) scaleStrips(strips, 0, Number(strips.style.getPropertyValue("--to")));
 
   const zoomAll = (group, min, max) => {
     for (const plot of group) plot.setScale("x", { min, max });
@@ -282,6 +295,7 @@
               if (key !== "x" || !self.isReady) return;
               const { min, max } = self.scales.x;
               figure.dataset.seconds = (max - min).toFixed(1);
+              if (strips?.parentNode === host.parentNode) scaleStrips(strips, min, max);
               for (const other of group) {
                 const now = other.scales.x;
                 if (other !== self && (now.min !== min || now.max !== max)) other.setScale("x", { min, max });
@@ -313,6 +327,11 @@
     panels.forEach((panel, index) => draw(host, figures[index], data, panel, group));
   });
 
+  // A link to a folded section opens it.
+  const unfold = hash => document.getElementById(hash.slice(1))?.closest("section")?.querySelector(".fold")?.setAttribute("open", "");
+  addEventListener("click", event => unfold(event.target.closest("a")?.hash ?? ""));
+  unfold(location.hash);
+
   const redraw = () => plots.forEach(({ plot }) => plot.redraw(false));
   addEventListener("resize", () =>
     plots.forEach(({ plot, figure }) => plot.setSize({ width: figure.clientWidth, height: heightOf(figure) })));
@@ -320,6 +339,7 @@
   // Always print with the light theme.
   let theme;
   addEventListener("beforeprint", () => {
+    for (const fold of document.querySelectorAll(".fold")) fold.open = true;
     theme = root.dataset.theme;
     root.dataset.theme = "light";
     redraw();

@@ -17,6 +17,7 @@ internal static class TimelineSection
 
     public static void Write(HtmlText html, Report report)
     {
+        LeadershipStrips.Write(html, report);
         foreach (string workload in ClientView.Workloads(report))
         {
             IReadOnlyList<Timeline> timelines = Timeline.Of(report, workload);

@@ -46,6 +46,17 @@ internal static class VerdictSection
         }
     }
 
+    /// <summary>Returns the section with the causes that the first screen does not show.</summary>
+    public static Section MoreCauses(Report report) =>
+        ResultsView.Of(report) is null
+            ? CausesBlocks.Of(report)
+            : new CausesBlocks(report).After(CausesMax) with
+            {
+                Title = "More causes",
+                Id = "causes",
+                IsFolded = true,
+            };
+
     /// <summary>Names the expectations that did not pass. The Expectations section explains them.</summary>
     private static void WriteFindings(HtmlText html, Report report)
     {

@@ -61,20 +61,18 @@ internal sealed class CausesBlocks
     }
 
     /// <summary>Returns the section with all explanations that the Writes section does not have.</summary>
-    public static Section Of(Report report)
+    public static Section Of(Report report) => new CausesBlocks(report).After(0);
+
+    /// <summary>Returns that section without the most important explanations.</summary>
+    public Section After(int skipped)
     {
-        CausesBlocks causes = new(report);
-        return causes.SectionOf(
-            causes
-                ._explanations.Where(one => !one.IsInWritesSection)
+        Explanation? main = Array.Find(_explanations, one => one.Chain is not null);
+        return SectionOf(
+            _explanations
+                .Skip(skipped)
+                .Where(one => !one.IsInWritesSection)
                 .SelectMany(
-                    (one, rank) =>
-                        BlocksOf(
-                            one,
-                            one.Chain is { } chain && rank < WaterfallsMax
-                                ? Waterfall.Of(chain, isMain: rank == 0)
-                                : null
-                        )
+                    (one, rank) => BlocksOf(one, rank < WaterfallsMax ? WaterfallOf(one, one == main) : null)
                 )
         );
     }
@@ -100,7 +98,9 @@ internal sealed class CausesBlocks
         Section section = SectionOf([
             .. _explanations
                 .Take(explanationsMax)
-                .SelectMany(one => BlocksOf(WithSimilar(one, explanationsMax), waterfall: null)),
+                .SelectMany(one =>
+                    BlocksOf(WithSimilar(one, explanationsMax), WaterfallOf(one, isMain: false))
+                ),
             BulletList.Of(faults) with
             {
                 TerminalItemsMax = OtherFaultsMax,
@@ -121,6 +121,9 @@ internal sealed class CausesBlocks
         run.Reshardings.Count > 0
         && fault.Status == FaultStatus.Applied
         && fault.Kind.EndsWith("-shard", StringComparison.Ordinal);
+
+    private static Details? WaterfallOf(Explanation explanation, bool isMain) =>
+        explanation.Chain is { } chain ? Waterfall.Of(chain, isMain) : null;
 
     private static string OriginOf(FaultOutcome? fault) => "fault " + fault?.Id;
 

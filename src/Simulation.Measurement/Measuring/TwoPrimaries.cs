@@ -1,0 +1,61 @@
+using Simulation.Kernel.Metrics;
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Scenarios.Measuring;
+
+/// <summary>Measures how long any replica group had more than one leader or primary.</summary>
+internal static class TwoPrimaries
+{
+    public static MetricDefinition Metric { get; } =
+        new(
+            "time_with_two_primaries",
+            ["time_with_two_leaders"],
+            MetricUnit.Duration,
+            "The total time in which two nodes of any replica group both had the primary or leader role. It includes "
+                + "a deposed or paused leader that cannot commit, so it does not imply lost writes.",
+            IsDistribution: false,
+            [AuditMeasurement.ComponentKey]
+        )
+        {
+            Measure = Measure,
+            FindExample = (run, query) =>
+                OverlapsIn(run, query).FirstOrDefault() is { } first
+                    ? new FailureExample(
+                        $"Node {run.Facts.Nodes[first.Node].Name} led {first.Title} while an earlier leader still did.",
+                        first.Start
+                    )
+                    : null,
+        };
+
+    private static Measurement Measure(RunEvidence run, MetricQuery query)
+    {
+        if (!TermsIn(run, query).Any())
+        {
+            return new Measurement.Untold(
+                "No matching component reported a leader or primary in this window."
+            );
+        }
+
+        (SimDuration total, SimTime counted) = (SimDuration.Zero, query.Window.Start);
+        foreach (LeaderTerm overlap in OverlapsIn(run, query))
+        {
+            if (overlap.End > counted)
+            {
+                total += overlap.End - (overlap.Start > counted ? overlap.Start : counted);
+                counted = overlap.End;
+            }
+        }
+
+        return new Measurement.Length(total);
+    }
+
+    private static IEnumerable<LeaderTerm> TermsIn(RunEvidence run, MetricQuery query) =>
+        LeaderTerm
+            .Within(run.Facts.LeaderTerms, query.Window.Start, query.Window.End)
+            .Where(term => query.Matches(AuditMeasurement.ComponentKey, term.Component));
+
+    private static IEnumerable<LeaderTerm> OverlapsIn(RunEvidence run, MetricQuery query) =>
+        LeaderTerm.Overlaps(TermsIn(run, query));
+}
