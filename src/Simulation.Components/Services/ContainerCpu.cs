@@ -59,6 +59,10 @@ internal sealed class ContainerCpu
         }
     }
 
+    /// <summary>Returns <see cref="UsedTime"/> without affecting the run.</summary>
+    public SimDuration PeekUsedTime() =>
+        _usedTime + ((_processor.PeekService() - _accountedService) * _runningJobs.Count);
+
     /// <summary>Gives a node a processor that all later work on it shares, unless it already has one.</summary>
     public static void LimitNode(World world, Node node, Cores capacity) =>
         node.Processor ??= new SharedProcessor(world.Loop, capacity);

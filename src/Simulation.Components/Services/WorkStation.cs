@@ -30,6 +30,7 @@ public sealed class WorkStation<TJob>(
     private readonly Queue<Waiting> _queue = new();
     private SimDuration _releasedTime;
     private long _servedCount;
+    private long _offeredCount;
     private WaitingProbes? _probes;
 
     /// <summary>The container that accounts for and limits the work, or null to use the node directly.</summary>
@@ -91,6 +92,7 @@ public sealed class WorkStation<TJob>(
         new(OccupiedTime.Nanoseconds, _servedCount + _queue.Count, _queue.Count)
         {
             BlockedNanoseconds = (OccupiedTime - BusyTime).Nanoseconds,
+            Offered = _offeredCount,
         };
 
     /// <summary>Queues a probe while all workers are busy.</summary>
@@ -102,6 +104,7 @@ public sealed class WorkStation<TJob>(
     /// <returns>False if the job was rejected because the queue is full.</returns>
     public bool TryEnter(TJob job, out bool hasShed, out TJob? shed)
     {
+        _offeredCount++;
         hasShed = false;
         shed = default;
         var waiting = new Waiting(job, node.Clock.Now);

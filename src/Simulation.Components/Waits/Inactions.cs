@@ -1,4 +1,5 @@
 using Simulation.Kernel;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Waits;
@@ -42,6 +43,9 @@ internal sealed class Inactions(World world)
 
     /// <summary>The decisions to scale up, in order.</summary>
     public IReadOnlyList<ScaleUp> ScaleUps => _scaleUps;
+
+    /// <summary>The last shallow health check that each replica has passed.</summary>
+    public Dictionary<ProcessRef, (string Router, string Endpoint, SimTime Time)> ShallowChecks { get; } = [];
 
     /// <summary>Returns the inactions of a world.</summary>
     public static Inactions Of(World world)

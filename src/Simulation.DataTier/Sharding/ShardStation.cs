@@ -61,6 +61,7 @@ internal sealed class ShardStation<TRequest>(
     private Func<StorageAccess, StorageJob>? _startStorageJob;
     private SimTime _nextStartAt = SimTime.Zero;
     private WorkTotal _startedWork;
+    private long _offeredCount;
     private BacklogTracker? _backlogs;
     private Node _node = null!;
 
@@ -97,7 +98,11 @@ internal sealed class ShardStation<TRequest>(
                 new Resource(
                     setting,
                     setting,
-                    () => new(busyNanoseconds(), _startedWork.Jobs + _queue.Count, _queue.Count)
+                    () =>
+                        new(busyNanoseconds(), _startedWork.Jobs + _queue.Count, _queue.Count)
+                        {
+                            Offered = _offeredCount,
+                        }
                 )
                 {
                     Process = process,
@@ -125,6 +130,7 @@ internal sealed class ShardStation<TRequest>(
     /// </summary>
     public TRequest? Enqueue(in TRequest request)
     {
+        _offeredCount++;
         TRequest? refused = null;
         int queued = _queue.Count;
         if (_queue.Count >= (plan.Queue.Limit ?? int.MaxValue))

@@ -74,9 +74,11 @@ internal sealed class DataDisk(Node node, DiskOptions options, EventLoop loop)
     /// <summary>Returns the totals. Writes that are not compacted yet count as waiting.</summary>
     public ResourceReading Read()
     {
-        Update();
-        double queued = _queuedNanoseconds * _jobCount / (_busyNanoseconds + _queuedNanoseconds + 1);
-        return new ResourceReading(_busyNanoseconds, _jobCount, queued + _debt.Writes);
+        // An extra update of the disk itself would round differently, and so change the run.
+        DataDisk now = ((DataDisk)MemberwiseClone()).Update();
+        double queued =
+            now._queuedNanoseconds * _jobCount / (now._busyNanoseconds + now._queuedNanoseconds + 1);
+        return new ResourceReading(now._busyNanoseconds, _jobCount, queued + now._debt.Writes);
     }
 
     private double TimeFor(int bytes) =>

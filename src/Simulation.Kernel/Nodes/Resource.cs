@@ -5,7 +5,7 @@ namespace Simulation.Kernel.Nodes;
 /// <summary>Something with a limited throughput that work can queue for, such as a worker pool or a link.</summary>
 /// <param name="Kind">The name in reports, such as <c>workers</c>.</param>
 /// <param name="Setting">The scenario key that determines the throughput.</param>
-/// <param name="Read">Returns the current totals.</param>
+/// <param name="Read">Returns the current totals, without affecting the run.</param>
 internal sealed record Resource(string Kind, string Setting, Func<ResourceReading> Read)
 {
     private readonly int _incarnation;
@@ -53,6 +53,12 @@ internal readonly record struct ResourceReading(double BusyNanoseconds, long Job
 {
     /// <summary>The part of the busy time that was spent waiting for other components.</summary>
     public double BlockedNanoseconds { get; init; }
+
+    /// <summary>The number of jobs that have arrived, including those that were rejected.</summary>
+    public double Offered { get; init; } = Jobs;
+
+    /// <summary>The number of jobs that it has started to serve.</summary>
+    public double Started { get; init; } = Jobs - Waiting;
 
     /// <summary>Returns the reading of a FIFO server that has the given amount of submitted work left.</summary>
     public static ResourceReading Of(WorkTotal submitted, SimDuration backlog)

@@ -24,6 +24,7 @@ internal sealed class ServerCpu(EventLoop loop, Node node, int threads, Admissio
     private readonly Queue<CpuJob>[] _queues = [new(), new(), new()];
     private long _jobCount;
     private long _startedParts;
+    private long _startedJobs;
     private int _busyThreads;
     private double _busyNanoseconds;
     private SimTime _changedAt;
@@ -36,7 +37,8 @@ internal sealed class ServerCpu(EventLoop loop, Node node, int threads, Admissio
     /// <summary>Whether nothing else has run on the node's cores.</summary>
     public bool IsOnlyUserOfCores => node.Processor?.Read().Jobs == _startedParts;
 
-    public ResourceReading Read() => new(BusyNanoseconds(), _jobCount, WaitingCount);
+    public ResourceReading Read() =>
+        new(BusyNanoseconds(), _jobCount, WaitingCount) { Started = _startedJobs };
 
     /// <summary>Starts, queues or refuses a job.</summary>
     public void Submit(CpuJob job)
@@ -141,6 +143,7 @@ internal sealed class ServerCpu(EventLoop loop, Node node, int threads, Admissio
     {
         while (job.StartedParts < job.Parts && _busyThreads < threads)
         {
+            _startedJobs += job.StartedParts == 0 ? 1 : 0;
             job.StartedParts++;
             _startedParts++;
             AddBusyThreads(1);

@@ -48,6 +48,9 @@ public sealed class SharedProcessor(EventLoop loop, int cores)
         }
     }
 
+    /// <summary>Returns <see cref="AttainedService"/> without the rounding that would change the run.</summary>
+    internal SimDuration PeekService() => ((SharedProcessor)MemberwiseClone()).AttainedService;
+
     /// <summary>The number of cores, which may be fractional.</summary>
     internal double Capacity => (double)_millicores / MillicoresPerCore;
 

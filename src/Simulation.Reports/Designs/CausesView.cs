@@ -77,6 +77,9 @@ internal static class CausesView
     private static CauseChain ChainOf(RunResult run, FaultOutcome? fault, List<CauseOutcome> causes)
     {
         (SimTime first, SimTime last) = (causes.Min(one => one.First), causes.Max(one => one.Last));
+
+        // A request that was in flight when the fault started was not harmed by it before.
+        first = fault?.Start > first && fault.Start <= last ? fault.Start : first;
         IEnumerable<InactionOutcome> related =
             from inaction in run.Inactions
             where inaction.First <= last && inaction.Last >= first
@@ -97,6 +100,7 @@ internal static class CausesView
         [
             (fault is null ? "" : Relation(causes[0].Blame)) + Heading(run, fault, causes),
             "requests " + Waits(causes),
+            .. CauseMechanisms.Lines(run, causes, first, last),
             $"{Victims(causes)}, {When(run, first, last)}",
         ];
         return new CauseChain(run, fault, causes, controllers.Length == 0 ? lines : [.. lines, controllers]);
@@ -139,30 +143,31 @@ internal static class CausesView
             group cause by cause.Condition!.Text into same
             let count = same.Sum(one => one.Failed + one.Slow)
             where count >= MinorShare * total || (fault is not null && same.First().QueueOwner is null)
+            where fault is not null || causes[0].Failed == 0 || same.Any(one => one.Failed > 0)
             orderby same.Sum(one => one.Failed) descending, count descending
             select same.ToArray(),
         ];
         if (conditions is not [var main, ..])
         {
             return fault is null
-                ? Origin(run, since: causes.Min(cause => cause.First))
+                ? Origin(run, causes.Max(cause => cause.Last), "before any fault")
                 : Describe(run, fault, hasEnd: true);
         }
 
         SimTime start = main.Min(cause => cause.Condition!.Start);
+        string? rise = main.Select(cause => cause.Condition!.Trigger).FirstOrDefault(one => one is not null);
         string origin = fault is not null
-            ? Describe(run, fault, hasEnd: false)
-            : main.Select(cause => cause.Condition!.Trigger).FirstOrDefault(one => one is not null)
-                ?? Origin(run, start);
+            ? Describe(run, fault, hasEnd: false) + (rise is null ? "" : ", when " + rise)
+            : rise ?? Origin(run, start, "since before any fault");
         CauseOutcome[]? root = main[0].QueueOwner is null
             ? null
             : conditions.Find(same => same[0].QueueOwner is null && same[0].Condition!.Start < start);
         return $"{origin}: {(root is null ? "" : Describe(run, root) + ", so ")}{Describe(run, main)}";
     }
 
-    private static string Origin(RunResult run, SimTime since) =>
+    private static string Origin(RunResult run, SimTime time, string ifEarlier) =>
         run.Faults.Count == 0 ? "without any fault"
-        : since < run.Faults.Min(fault => fault.Start) ? "since before any fault"
+        : time < run.Faults.Min(fault => fault.Start) ? ifEarlier
         : "not traced to a fault";
 
     /// <summary>Returns the condition that some causes share, with its times.</summary>
@@ -171,7 +176,11 @@ internal static class CausesView
         ConditionOutcome[] periods = [.. same.Select(cause => cause.Condition!)];
         SimTime end = periods.Max(period => period.End ?? SimTime.MaxValue);
         string times = periods.Any(period => period.IsIntermittent) ? "at times " : "";
-        return $"{periods[0].Text} {times}{When(run, periods.Min(one => one.Start), end)}";
+        SimTime start = periods.Min(one => one.Start);
+
+        // A replica that was replaced stays down, but no longer matters.
+        bool isOvertaken = end == SimTime.MaxValue && same.Max(one => one.Last) < SimTime.Zero + run.Duration;
+        return $"{periods[0].Text} {times}{(isOvertaken ? "from " + Time(start) : When(run, start, end))}";
     }
 
     private static string Describe(RunResult run, FaultOutcome fault, bool hasEnd)
@@ -216,7 +225,9 @@ internal static class CausesView
                 );
 
         // Retries matter if they add to an overload.
-        return causes[0] is { QueueOwner: not null, Retries: >= 0.5 and var retries }
+        return
+            causes[0] is { QueueOwner: not null, Retries: >= 0.5 and var retries }
+            && CauseMechanisms.OverloadOf(causes) is null
             ? $"{waits}, and clients sent each {Figures.Number(Math.Round(retries + 1, 1))} times"
             : waits;
     }

@@ -22,6 +22,12 @@ internal static class CausesJson
             .With("slow", cause.Slow)
             .With("slow_after_ns", cause.SlowAfter.Nanoseconds)
             .With("workload", cause.Workload)
+            .WithOnly(
+                cause.Overload is not null,
+                "overload",
+                cause.Overload is { } overload ? Of(overload) : null
+            )
+            .WithOnly(cause.HealthCheck is not null, "health_check", cause.HealthCheck)
             .WithOnly(cause.Blame is not null, "blame", Word(cause.Blame));
 
     public static JsonMap? Of(BlameOutcome? blame) =>
@@ -55,6 +61,16 @@ internal static class CausesJson
             BlameVerdict.NotNeeded => "not-needed",
             _ => "inconclusive",
         };
+
+    private static JsonMap Of(OverloadOutcome overload) =>
+        new JsonMap()
+            .With("attempts", overload.Attempts)
+            .With("capacity_per_second", overload.Capacity)
+            .With("end_ns", overload.End.Nanoseconds)
+            .With("is_retry_storm", overload.IsRetryStorm)
+            .With("offered_per_second", overload.Offered)
+            .With("resource", overload.Resource)
+            .With("start_ns", overload.Start.Nanoseconds);
 
     private static JsonMap Of(RegionCount count) =>
         new JsonMap().With("failed", count.Failed).With("region", count.Region).With("slow", count.Slow);

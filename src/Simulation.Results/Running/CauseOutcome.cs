@@ -42,6 +42,12 @@ internal sealed record CauseOutcome(
     /// <summary>Whether the failures need <see cref="Fault"/>, or null if that was not tested.</summary>
     public BlameVerdict? Blame { get; init; }
 
+    /// <summary>The full resource that the requests waited for, or null if none is known.</summary>
+    public OverloadOutcome? Overload { get; init; }
+
+    /// <summary>Why a router kept sending the requests to a replica that could not serve them, or null.</summary>
+    public string? HealthCheck { get; init; }
+
     /// <summary>The mean number of retries that the clients' policy made for a request.</summary>
     public double Retries { get; init; }
 
@@ -61,6 +67,36 @@ internal sealed record CauseOutcome(
         bool hasPart = words.Length > 2 && words[^1].All(char.IsAsciiDigit);
         return hasPart ? string.Join(' ', words[..^2]) + cause[end..] : cause;
     }
+}
+
+/// <summary>The load on a resource while it was full. Rates are per second.</summary>
+/// <param name="Resource">The resource, such as <c>the disk of db on n1</c>.</param>
+/// <param name="Offered">The rate at which work arrived, including retries and rejected work.</param>
+/// <param name="Capacity">The rate that the resource can serve. Both rates are 0 if it counts no jobs.</param>
+/// <param name="Start">The start of the measurement.</param>
+/// <param name="End">The end of the measurement.</param>
+internal sealed record OverloadOutcome(
+    string Resource,
+    double Offered,
+    double Capacity,
+    SimTime Start,
+    SimTime End
+)
+{
+    /// <summary>The number of jobs that the resource serves at once.</summary>
+    public double Size { get; init; }
+
+    /// <summary>The longest sampled queue.</summary>
+    public double Backlog { get; init; }
+
+    /// <summary>The capacity before the first fault, or null if it is not known.</summary>
+    public double? UsualCapacity { get; init; }
+
+    /// <summary>The mean attempts of a request at the overloaded component, until its client gave up.</summary>
+    public double Attempts { get; init; }
+
+    /// <summary>Whether the first attempts alone would fit, so that retries sustain the overload.</summary>
+    public bool IsRetryStorm => Attempts >= 1.2 && Offered > Capacity && Offered / Attempts < Capacity;
 }
 
 /// <summary>The numbers of failed and of slow requests from the clients in one region.</summary>

@@ -13,13 +13,11 @@ namespace Simulation.Scenarios.Causes;
 /// <summary>Records why the requests of a run failed or were slow, without affecting the run.</summary>
 internal sealed class CauseRecorder
 {
-    /// <summary>How soon after the start of a workload a queue must form to be attributed to it.</summary>
-    private static readonly SimDuration TriggerDelayMax = 2.Seconds;
-
     private readonly ScenarioCell _cell;
     private readonly World _world;
     private readonly ProcessGroups _groups;
     private readonly RunHistory _history;
+    private readonly ResourceHistory _resources;
     private readonly List<WorkloadCauses> _workloads = [];
 
     /// <summary>Starts to observe a run that has been built and has not started.</summary>
@@ -46,10 +44,17 @@ internal sealed class CauseRecorder
         );
         _history = new RunHistory(world);
         var footprints = new FaultFootprints(world, faults, _groups, cell.Workloads);
+        _resources = new ResourceHistory(world, footprints, cell.End);
         var diagnoser = new Diagnoser(_groups, _history, footprints);
         foreach ((WorkloadOptions options, Workload workload) in cell.Workloads.Zip(workloads))
         {
-            _workloads.Add(new WorkloadCauses(cell, options, workload, world.Loop, diagnoser, footprints));
+            _workloads.Add(
+                new WorkloadCauses(cell, options, workload, world.Loop, diagnoser, footprints)
+                {
+                    Resources = _resources,
+                    Attempts = new(_groups, cell.End),
+                }
+            );
         }
     }
 
@@ -58,11 +63,11 @@ internal sealed class CauseRecorder
     public IReadOnlyList<CauseOutcome> Finish(SimTime end)
     {
         _history.CatchUp();
+        OverloadFinder overloads = new(_groups, _resources, _workloads);
         return
         [
             .. _workloads
-                .SelectMany(workload => workload.Finish(end, _groups))
-                .Select(WithTrigger)
+                .SelectMany(workload => workload.Finish(end, _groups, overloads.Explain))
                 .OrderByDescending(cause => (cause.Failed, cause.Slow)),
         ];
     }
@@ -90,37 +95,4 @@ internal sealed class CauseRecorder
             where step.Time < end
             select new ScaleUpOutcome(step.Subject, step.Time, step.From, step.To),
         ];
-
-    /// <summary>Names the workload whose start overloaded a component that had served others until then.</summary>
-    private CauseOutcome WithTrigger(CauseOutcome cause)
-    {
-        if (cause is not { Fault: null, QueueOwner: { } owner, Condition: { } condition })
-        {
-            return cause;
-        }
-
-        WorkloadOptions[] users =
-        [
-            .. _cell.Workloads.Where(one =>
-                one.Callees.SelectMany(_groups.ReachableFrom).Contains(owner, StringComparer.Ordinal)
-            ),
-        ];
-        SimDuration formed = condition.Start - SimTime.Zero;
-        WorkloadOptions? trigger = Array.Find(
-            users,
-            one =>
-                one.Starts <= formed
-                && formed - one.Starts <= TriggerDelayMax
-                && Array.Exists(users, other => other.Starts < one.Starts)
-        );
-        return trigger is null
-            ? cause
-            : cause with
-            {
-                Condition = condition with
-                {
-                    Trigger = $"workload {trigger.Name} started at {trigger.Starts}",
-                },
-            };
-    }
 }

@@ -24,6 +24,7 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
     private (int Failed, int Slow) _countsAtExample;
     private long _retryCount;
     private bool _hasBreak;
+    private string? _healthCheck;
 
     public string Cause { get; } = first.Cause;
 
@@ -41,6 +42,9 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
 
     /// <inheritdoc cref="Diagnosis.IsUnexplained"/>
     public bool IsUnexplained { get; } = first.IsUnexplained;
+
+    /// <summary>The queue in which the requests waited, or null.</summary>
+    public QueueBacklog? Backlog => _shown.Backlog;
 
     public int Failed { get; set; }
 
@@ -114,6 +118,22 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
         }
     }
 
+    /// <summary>Notes a replica that passes its health check although its calls cannot succeed.</summary>
+    public void LearnHealthCheck(RequestTimeline request, Diagnosis diagnosis)
+    {
+        if (
+            _healthCheck is null
+            && diagnosis.IsCertain
+            && request.Entries[diagnosis.Entry].At is var caller
+            && Inactions.Of(caller.World).ShallowChecks.TryGetValue(caller, out var check)
+            && check.Time > First
+        )
+        {
+            _healthCheck =
+                $"{check.Router} still rated {check.Endpoint} healthy: a shallow health check calls no dependency";
+        }
+    }
+
     /// <summary>Returns the tally for the report.</summary>
     /// <param name="workload">The workload's name.</param>
     /// <param name="slowAfter">See <see cref="CauseOutcome.SlowAfter"/>.</param>
@@ -142,11 +162,14 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
                     ]
                     : [],
             Example = Example,
+            HealthCheck = _healthCheck,
         };
 
     private static string Describe(QueueBacklog backlog, ProcessGroups groups) =>
         backlog.BlockedOn is { } callee
-            ? $"calls to {groups.Of(callee).Component} held the workers of {groups.Of(backlog.Owner).Place}"
+            ? $"calls to {groups.Of(callee).Component} held the "
+                + (backlog.WorkersName == "workers" ? "workers" : "connections")
+                + $" of {groups.Of(backlog.Owner).Place}"
             : $"{groups.Of(backlog.Owner).Place} was overloaded";
 
     private string WithCounts(QueueBacklog backlog)

@@ -16,6 +16,9 @@ internal sealed record Condition(
 {
     /// <summary>The calling component if a partition has isolated it, so that the callee is not to blame.</summary>
     public string? IsolatedCaller { get; init; }
+
+    /// <summary>Whether the called replica was reachable but lacked a majority, so its own error says most.</summary>
+    public bool IsMinority { get; init; }
 }
 
 /// <summary>What is known about why a call was not served.</summary>

@@ -59,6 +59,9 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
     {
         Leadership? leadership = history.LeadershipOf(call.Group.Members[0], call.Partition, call.Middle);
         ProcessRef? leader = leadership?.Leaders is [.., var newest] ? newest : null;
+
+        // During a split brain, the request depends on the leader that it has called.
+        leader = leadership?.Leaders.FirstOrDefault(one => one.Node == call.Target?.Node) ?? leader;
         if (leader is not null && FindLeaderCut(call, leader, leadership!) is { } leaderCut)
         {
             return leaderCut;
@@ -78,6 +81,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         }
 
         condition ??= leader is null ? null : FindStartUp(call, leader, leadership!);
+        condition ??= target is null || !call.Group.HoldsData ? null : FindMinority(call, target, leadership);
         return condition ?? (call.Group.HoldsData || target is null ? FindMissing(call, target) : null);
     }
 
@@ -244,7 +248,9 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         {
             return new(
                 "nodes cut off from each other",
-                $"the nodes of {call.Place} were cut off from each other",
+                call.Group.Members.Exists(member => member.Node == one.Node)
+                    ? $"the nodes of {call.Place} were cut off from each other"
+                    : $"the nodes of {call.Group.Component} were cut off from each other",
                 cut,
                 cut
             );
@@ -259,6 +265,36 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         )
         {
             IsolatedCaller = IsolatedCaller(call, cut, other),
+        };
+    }
+
+    /// <summary>Finds a partition that leaves the serving replica without a majority.</summary>
+    private Condition? FindMinority(GroupCall call, ProcessRef server, Leadership? leadership)
+    {
+        List<ProcessRef> members = call.Group.Members;
+        int CountCut(FaultFootprint fault) => members.Count(member => fault.Cuts(server, member));
+        if (
+            !members.Exists(member => member.Node == server.Node)
+            || faults.Find(call.Middle, call.Middle, fault => 2 * CountCut(fault) >= members.Count)
+                is not { } cut
+        )
+        {
+            return null;
+        }
+
+        string who = IsLeader(server, leadership) ? "the " + LeaderWord(call.Group) : "a replica";
+        string others =
+            CountCut(cut) == members.Count - 1
+                ? "all other"
+                : FormattableString.Invariant($"{CountCut(cut)} of the {members.Count}");
+        return new(
+            "cut off without a majority",
+            $"{who} of {call.Place} was cut off from {others} replicas",
+            cut,
+            cut
+        )
+        {
+            IsMinority = true,
         };
     }
 

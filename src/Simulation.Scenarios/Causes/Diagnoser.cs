@@ -200,7 +200,7 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
         Condition? condition = finding.Condition is { PreventsReply: true } ? finding.Condition : null;
         string cause =
             entry.Kind == WaitKind.Attempt
-                ? call.CauseOf("failed at", condition?.Detail ?? reason)
+                ? call.CauseOf("failed at", condition is { IsMinority: false } ? condition.Detail : reason)
                 : call.CauseOf("failed calling", reason);
         return new(
             condition?.IsolatedCaller ?? call.Group.Component,
@@ -263,12 +263,23 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
         // A fault elsewhere can add load through retries, if the queue has formed just after its start.
         FaultFootprint? load =
             faults.Find(first, last, one => AddsLoad(one, owner, diagnosis.Entry))
-            ?? faults.FindOnly(
-                first,
-                since,
-                one => one.Start >= first && one.AffectsUsersOf(owner.Component)
-            );
+            ?? faults.FindOnly(first, since, one => one.Start >= first && one.AffectsUsersOf(owner.Component))
+            ?? faults.Find(first, last, one => one.End <= last && IsOnPathTo(one, owner));
         return load is null ? diagnosis : diagnosis with { Fault = load };
+    }
+
+    /// <summary>Returns whether a fault applies to the calls to a group, which pile up until it ends.</summary>
+    private bool IsOnPathTo(FaultFootprint fault, ProcessGroup owner)
+    {
+        foreach (WaitEntry call in _path.Entries)
+        {
+            if (groups.Of(call.Target).Component == owner.Component && fault.Affects(call.At, call.Target))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /// <summary>Returns the state that keeps a component, or one of its shards, from replying to a caller.</summary>
@@ -305,10 +316,19 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
         return false;
     }
 
+    private bool IsCut(WaitEntry call) =>
+        faults.Find(call.Start, call.End, fault => fault.Cuts(call.At, call.Target)) is not null;
+
     /// <summary>Returns the shard that the request has reached behind a called server, or the server's group.</summary>
     private ProcessGroup GroupBehind(WaitEntry entry)
     {
         ProcessGroup own = groups.Of(entry.Target);
+        if (entry.Kind == WaitKind.Attempt && own.HoldsData && IsCut(entry))
+        {
+            // Under a one-way cut the request reaches a shard, but that shard is not why the reply is lost.
+            return own;
+        }
+
         for (int index = _path.Entries.Length - 1; index >= 0 && own.HoldsData && !own.IsShard; index--)
         {
             ProcessGroup group = groups.Of(_path.Entries[index].Target);

@@ -72,8 +72,18 @@ internal sealed class WorkloadCauses
         workload.Waits = _log = new WaitLog(OnEnded);
     }
 
+    public WorkloadOptions Options => _options;
+
+    public required ResourceHistory Resources { private get; init; }
+
+    public required AttemptCounts Attempts { get; init; }
+
     /// <summary>Stops counting, and returns the causes of the requests that were invoked before a time.</summary>
-    public IEnumerable<CauseOutcome> Finish(SimTime end, ProcessGroups groups)
+    public IEnumerable<CauseOutcome> Finish(
+        SimTime end,
+        ProcessGroups groups,
+        Func<CauseOutcome, CauseTally, CauseOutcome> explain
+    )
     {
         foreach (RequestTimeline timeline in _log.InFlight)
         {
@@ -89,12 +99,14 @@ internal sealed class WorkloadCauses
 
         double load = Math.Max(1e-3, (end - (_firstSuccess ?? SimTime.Zero)).TotalSeconds);
         var blame = new FaultBlame(_tallies, load, _requestCount, _faults.FirstStart ?? SimTime.Zero);
-        return blame.Divide(tally => tally.ToOutcome(_options.Name, _slowAfter, groups));
+        return blame.Divide(tally => explain(tally.ToOutcome(_options.Name, _slowAfter, groups), tally));
     }
 
     private void OnEnded(RequestTimeline timeline, string? error)
     {
         _requestCount++;
+        Attempts.Add(timeline);
+        Resources.Poll();
         _faults.Poll(_loop.Now);
         SimDuration latency = _loop.Now - timeline.Start;
         if (error is null)
@@ -173,6 +185,7 @@ internal sealed class WorkloadCauses
         if (diagnosis is not null)
         {
             tally.Learn(diagnosis);
+            tally.LearnHealthCheck(timeline, diagnosis);
             if (!isAbandoned && tally.TakesExample(hasFailed))
             {
                 string status = hasFailed ? FailureReason.Describe(error!) : "ok";

@@ -40,6 +40,7 @@ internal sealed class LiveRun : IDisposable
         _load = new LiveLoad(cell);
         World = Simulator.Current.CreateWorld(cell.Seed);
         World.Trace.Sink = options.Sink;
+        World.Resources = options.RecordsCauses ? [] : null;
         options.OnWorldCreated?.Invoke(World);
         _script = cell.Script is { } script ? new ScriptRun(World, script, _components) : null;
         _dataPaths = new DataPaths(World, cell);

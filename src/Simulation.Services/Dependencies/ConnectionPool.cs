@@ -23,6 +23,7 @@ internal sealed class ConnectionPool
     private readonly LinkedList<PoolWait> _waits = new();
     private int _inUseCount;
     private long _acquiredCount;
+    private long _grantedCount;
     private double _busyNanoseconds;
     private SimTime _changedAt;
     private bool _isGranting;
@@ -159,6 +160,7 @@ internal sealed class ConnectionPool
 
     private void Grant(PoolWait wait)
     {
+        _grantedCount++;
         AddInUse(1);
         _meters.Waits.Record(_world.Loop.Now - wait.Since);
         wait.OnEnded(true);
@@ -184,7 +186,11 @@ internal sealed class ConnectionPool
     private ResourceReading Read()
     {
         double busy = _busyNanoseconds + ((double)_inUseCount * (_world.Loop.Now - _changedAt).Nanoseconds);
-        return new ResourceReading(busy, _acquiredCount, _waits.Count) { BlockedNanoseconds = busy };
+        return new ResourceReading(busy, _acquiredCount, _waits.Count)
+        {
+            BlockedNanoseconds = busy,
+            Started = _grantedCount,
+        };
     }
 }
 

@@ -202,6 +202,15 @@ internal sealed class NameServer(int number, string name, NameService service, C
             RecordInaction(check.Endpoint, $"{name} still rated it healthy{caching}");
         }
 
+        if (isGood && Options.Health.Depth == HealthCheckDepth.Shallow && target.AnswersProbes)
+        {
+            Inactions.Of(World).ShallowChecks[check.Endpoint.Replicas[check.Replica]] = (
+                name,
+                check.Endpoint.Name,
+                World.Loop.Now
+            );
+        }
+
         if (check.Endpoint.RecordCheck(check.Replica, seemsGood))
         {
             RecordInaction(check.Endpoint, reason: null);

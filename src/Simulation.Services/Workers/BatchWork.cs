@@ -37,6 +37,7 @@ internal sealed class BatchWork(
     private readonly WaitingProbes _probes = new();
     private int _busyInstances;
     private long _servedCount;
+    private long _offeredCount;
 
     /// <summary>The container that accounts for and limits the work, or null to use the node directly.</summary>
     public ContainerCpu? Cpu { get; init; }
@@ -80,6 +81,7 @@ internal sealed class BatchWork(
     /// <inheritdoc/>
     public bool TryEnter(Job job, out bool hasShed, out Job? shed)
     {
+        _offeredCount++;
         hasShed = false;
         shed = null;
         if (!HasIdleWorker && queue.Limit is { } limit && _queue.Count >= limit)
@@ -188,7 +190,8 @@ internal sealed class BatchWork(
     public void Release(Job job) { }
 
     /// <summary>Returns the totals from which the utilization of the instances is computed.</summary>
-    public ResourceReading Read() => new(BusyTime.Nanoseconds, _servedCount + _queue.Count, _queue.Count);
+    public ResourceReading Read() =>
+        new(BusyTime.Nanoseconds, _servedCount + _queue.Count, _queue.Count) { Offered = _offeredCount };
 
     private void StartReadyBatches()
     {

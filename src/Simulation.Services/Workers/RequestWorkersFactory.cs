@@ -100,7 +100,7 @@ internal static class RequestWorkersFactory
         var cpu = new ContainerCpu(address.World, address.Node, options.CpuLimit, createTimer);
         if (options.CpuLimit is { } limit)
         {
-            Resource quota = new("CPU limit", "cpu-limit", () => new(cpu.UsedTime.Nanoseconds, 0, 0))
+            Resource quota = new("CPU limit", "cpu-limit", () => new(cpu.PeekUsedTime().Nanoseconds, 0, 0))
             {
                 DelaysWorkers = true,
             };

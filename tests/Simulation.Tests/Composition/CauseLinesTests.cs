@@ -30,8 +30,13 @@ public sealed class CauseLinesTests
     )]
     [InlineData("survivor-overload", 0, "blackout", "so api was overloaded")]
     [InlineData("mesh-retry-budget", 0, "away", "stock was overloaded")]
+    [InlineData("mesh-retry-budget", 0, "away", "a retry storm")]
     [InlineData("metastable-retry-storm", 0, null, "workload rush started at 20s: api was overloaded")]
-    [InlineData("metastable-retry-storm", 0, null, "clients sent each 4 times")]
+    // 30,000 requests of shoppers make 4 attempts each, and the 6,000 of the rush make one.
+    [InlineData("metastable-retry-storm", 0, null, "a retry storm of at least 3.5 attempts per call")]
+    [InlineData("coordinator-crash", 0, "crash", "blocked with locks held, waiting for a commit decision")]
+    [InlineData("clock-skew-breaks-leases", 1, "old-leader", "of store was cut off from all other replicas")]
+    [InlineData("half-dead-region", 0, "severed", "edge still rated eu-west healthy: a shallow")]
     public void The_chain_of_a_fault_says_what_broke(string scenario, int cell, string? fault, string text)
     {
         CauseChain chain = Assert.Single(

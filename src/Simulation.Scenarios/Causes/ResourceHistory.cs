@@ -1,0 +1,95 @@
+using Simulation.Kernel;
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Scenarios.Causes;
+
+/// <summary>The work of a resource in an interval.</summary>
+/// <param name="Start">The start of the interval.</param>
+/// <param name="End">The end of the interval.</param>
+/// <param name="Before">The totals at its start.</param>
+/// <param name="After">The totals at its end.</param>
+internal readonly record struct ResourceInterval(
+    SimTime Start,
+    SimTime End,
+    ResourceReading Before,
+    ResourceReading After
+)
+{
+    public double Seconds => (End - Start).TotalSeconds;
+
+    public double BusySeconds => (After.BusyNanoseconds - Before.BusyNanoseconds) / 1e9;
+
+    public double BlockedSeconds => (After.BlockedNanoseconds - Before.BlockedNanoseconds) / 1e9;
+
+    public double Offered => After.Offered - Before.Offered;
+
+    public double Started => After.Started - Before.Started;
+}
+
+/// <summary>Remembers when each resource was full, without affecting the run.</summary>
+internal sealed class ResourceHistory(World world, FaultFootprints faults, SimTime loadEnd)
+{
+    /// <summary>The utilization from which a resource is full.</summary>
+    private const double FullFrom = 0.9;
+
+    private readonly List<Track> _running = [];
+    private readonly List<Track> _everFull = [];
+
+    /// <summary>Half a second, unless the run would then have fewer than 20 or more than 200 samples.</summary>
+    private readonly SimDuration _interval = new(
+        Math.Clamp(500_000_000, loadEnd.Nanoseconds / 200, loadEnd.Nanoseconds / 20)
+    );
+    private SimTime _sampledAt;
+
+    /// <summary>The resources that were full at some time.</summary>
+    public IReadOnlyList<Track> EverFull => _everFull;
+
+    /// <summary>Reads all resources if a sample is due. Most calls return immediately.</summary>
+    public void Poll()
+    {
+        SimTime now = world.Loop.Now;
+        if (now - _sampledAt <= _interval || now > loadEnd)
+        {
+            return;
+        }
+
+        // Locks have no size, and reading them would start costly measurements.
+        List<Resource> added = world.Resources!;
+        added.AddRange(_sampledAt == SimTime.Zero ? world.Topology.Resources() : []);
+        _running.AddRange(added.Where(one => one.Size > 0).Select(one => new Track(one)));
+        added.Clear();
+        _running.RemoveAll(track => track.Resource is { Process: not null, IsLive: false });
+        foreach (Track track in _running)
+        {
+            ResourceInterval interval = new(_sampledAt, now, track.Last, track.Resource.Read());
+            track.Last = interval.After;
+            track.Usual = faults.FirstStart is null
+                ? new(SimTime.Zero, now, default, interval.After)
+                : track.Usual;
+            if (
+                interval.BusySeconds >= FullFrom * track.Resource.Size * interval.Seconds
+                && track.Resource.IsLive
+            )
+            {
+                _everFull.AddRange(track.Full.Count == 0 ? [track] : []);
+                track.Full.Add(interval);
+            }
+        }
+
+        _sampledAt = now;
+    }
+
+    /// <summary>The samples of one resource.</summary>
+    internal sealed class Track(Resource resource)
+    {
+        public Resource Resource => resource;
+
+        public ResourceReading Last { get; set; }
+
+        /// <summary>The work before the first fault.</summary>
+        public ResourceInterval Usual { get; set; }
+
+        public List<ResourceInterval> Full { get; } = [];
+    }
+}
