@@ -90,7 +90,7 @@ internal sealed class AttemptCounts(ProcessGroups groups, SimTime end)
         return count;
     }
 
-    private void AddCall(string component, in WaitEntry entry)
+    private void AddCall(string component, WaitEntry entry)
     {
         SimTime? failedAt = entry.Failure is null ? null : entry.End;
         for (int index = 0; index < _calls.Count; index++)

@@ -20,6 +20,7 @@ internal sealed class LostWriteTracer
     /// <summary>The events with which leaders changed the set of replicas that they wait for.</summary>
     private readonly Happening[] _syncChanges;
 
+    /// <summary>Collects the copies and conflicts of some writes.</summary>
     /// <param name="writes">The lost writes to trace.</param>
     /// <param name="isKept">Tests whether a write survived.</param>
     public LostWriteTracer(StoreEvidence store, IReadOnlyList<Operation> writes, Func<int, bool> isKept)

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Simulation.Scenarios.Running;
-using Simulation.Testing;
 using static Simulation.DataTier.Tests.Sharding.MoveScenario;
 
 namespace Simulation.DataTier.Tests.Sharding;

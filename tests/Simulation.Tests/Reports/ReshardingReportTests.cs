@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
-using Simulation.Reports.Exporters;
 using Simulation.Reports.Files;
 using Simulation.Reports.Html;
 using Simulation.Reports.Json;
