@@ -16,7 +16,8 @@ public sealed class ReshardingReportTests
         scenario: v1
         name: grow
         duration: 20s
-        components: {db: {kind: database, shards: 1, replication: {factor: 3}, record-size: 10KB}}
+        components:
+          db: {kind: database, shards: 1, replication: {factor: 3}, partition: {by: directory}, record-size: 10KB}
         workload: [{name: users, target: db, rate: 50/s, keys: {count: 10000, preload: true}, timeout: 1s, starts: 1s}]
         faults:
           - {id: grow, at: 4s, inject: add-shard, component: db, move: {rate: 10MB/s}}
@@ -86,7 +87,9 @@ public sealed class ReshardingReportTests
 
         Assert.Contains(
             run.Expectations,
-            one => one.Judgement == Judgement.Unknown && one.That.Contains("slow", StringComparison.Ordinal)
+            one =>
+                one.Judgement == Judgement.Unknown
+                && one.Because.Contains("slow did not finish", StringComparison.Ordinal)
         );
 
         // 8 MB of 33 MB.
