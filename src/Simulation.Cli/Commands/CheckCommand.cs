@@ -83,6 +83,7 @@ internal sealed class CheckCommand : Command
             + "Default: the convention of the file's format.",
         HelpName = "MEANING",
     };
+    private readonly InitialValueFlag _initialValue = new();
     private readonly RepeatOptions _repeat = new();
     private readonly Option<string> _outFolder = CommonOptions.OutOption();
     private readonly Option<string?> _format = CommonOptions.FormatOption("human", "plain", "json");
@@ -120,6 +121,7 @@ internal sealed class CheckCommand : Command
                 _maxAge,
                 _maxVersions,
                 _failedCas,
+                _initialValue.Option,
                 .. _repeat.All,
                 _pictureFile,
                 _outFolder,
@@ -170,7 +172,9 @@ internal sealed class CheckCommand : Command
             PrintProblems(path, file.Problems);
             if (file.Problems.Count == 0)
             {
-                results.AddRange(file.Histories.Select(history => Check(path, history, models, options)));
+                results.AddRange(
+                    file.Histories.Select(history => Check(parsed, path, history, models, options))
+                );
             }
         }
 
@@ -244,10 +248,24 @@ internal sealed class CheckCommand : Command
     }
 
     /// <summary>Checks a history, and warns if it belongs to a stored run that reached a different verdict.</summary>
-    private CheckedHistory Check(string path, History history, string[] models, JudgeOptions options)
+    private CheckedHistory Check(
+        ParseResult parsed,
+        string path,
+        History history,
+        string[] models,
+        JudgeOptions options
+    )
     {
-        CheckedHistory results = CheckedHistory.Of(history, models, options);
-        bool isStandard = options is { Axioms.IsNone: true, StalenessMax: null, VersionsMax: null };
+        History adjusted = _initialValue.Apply(parsed, history);
+        CheckedHistory results = CheckedHistory.Of(adjusted, models, options);
+        if (_initialValue.NoteOn(parsed, history, results.FirstViolation?.Verdict) is { } note)
+        {
+            _shell.Say(note);
+        }
+
+        bool isStandard =
+            ReferenceEquals(adjusted, history)
+            && options is { Axioms.IsNone: true, StalenessMax: null, VersionsMax: null };
         StoredResult? stored = isStandard ? StoredResult.ReadBeside(path) : null;
         foreach (ModelVerdict found in results.Verdicts.Where(one => one.Verdict is not Verdict.Undecided))
         {
