@@ -22,6 +22,7 @@ public sealed class ExampleTests
         "SingleCopy.cs",
         "Proxy.cs",
         "ChangeFeed.cs",
+        "Mirror.cs",
         "NeverDecreasing.cs",
         "PatientCalls.cs",
     ];
