@@ -77,7 +77,8 @@ internal sealed class ScenarioBuilder(DelegateReference body)
         {
             1 => "chance: 60%",
             2 => "version: 2",
-            _ => throw new SimulationException($"A swarm has no version {version}. Pass version: 2."),
+            3 => "version: 3",
+            _ => throw new SimulationException($"A swarm has no version {version}. Pass version: 3."),
         };
         _swarmEnd = until;
         CheckSwarmEnd();

@@ -15,24 +15,29 @@ public sealed class GroupSizeTests
         "wipe, lying-fsync, torn-write, lost-write, bit-rot, misdirected-write, fsync-error-then-clean";
 
     /// <summary>
-    /// A group may stop permanently if the only copy of a record is damaged, so disks stay intact.
+    /// A group may stop permanently if the only copy of a record is damaged. Version 3 avoids that by itself.
     /// </summary>
     private const string IntactDisks = $"without: [{DiskDamage}]";
 
     private const string LyingDisks =
-        $"chance: 70%, faults: [{DiskDamage}, crash, partition, latency, duplicate, clock-jump]";
+        $"version: 2, chance: 70%, faults: [{DiskDamage}, crash, partition, latency, duplicate, clock-jump]";
 
-    public static MatrixTheoryData<string, int> Groups =>
-        new(StoreProtocol.All.Select(protocol => protocol.Name), [1, 2, 3, 4, 5]);
+    public static MatrixTheoryData<string, int, int> Groups =>
+        new(StoreProtocol.All.Select(protocol => protocol.Name), [1, 2, 3, 4, 5], [2, 3]);
 
     [SlowTheory]
     [MemberData(nameof(Groups))]
-    public void A_group_of_any_size_recovers_and_keeps_its_guarantee(string protocol, int replicas)
+    public void A_group_of_any_size_recovers_and_keeps_its_guarantee(
+        string protocol,
+        int replicas,
+        int version
+    )
     {
+        string swarm = version == 2 ? $"version: 2, {IntactDisks}" : "version: 3";
         string claims = protocol is "raft" or "chain" or "craq" ? $"{Recovers}, {IsSafe}" : Recovers;
         for (int seed = 1; seed <= Seeds; seed++)
         {
-            RunResult run = Run(KeysOf(protocol, replicas), replicas, IntactDisks, claims, seed);
+            RunResult run = Run(KeysOf(protocol, replicas), replicas, swarm, claims, seed);
             Assert.True(
                 run.Expectations.All(one => one.Judgement != Judgement.Failed)
                     && run.Expectations[0].Judgement == Judgement.Held,
@@ -83,7 +88,7 @@ public sealed class GroupSizeTests
                 topology: {regions: {dc: {nodes: {{replicas}} } } }
                 components: {db: { {{keys}} } }
                 workload: [{name: users, target: db, rate: 30/s, keys: {count: 5}, timeout: 1s}]
-                swarm: {version: 2, {{swarm}} }
+                swarm: { {{swarm}} }
                 liveness: {heal-at: 20s, must-progress-within: 9s}
                 expect: [{{claims}}]
                 """

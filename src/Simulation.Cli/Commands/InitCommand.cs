@@ -5,13 +5,13 @@ using Simulation.Reports;
 
 namespace Simulation.Cli.Commands;
 
-/// <summary>Sets up a folder with a first scenario and a .gitignore for results.</summary>
+/// <summary>Sets up a folder with two scenarios and a .gitignore for results.</summary>
 internal sealed class InitCommand : Command
 {
-    private const string StarterScenario = "hello-partition";
+    private static readonly string[] StarterScenarios = ["hello-partition", "swarm"];
 
     public InitCommand(Shell shell, ILaboratory laboratory)
-        : base("init", "Set up a folder with a first scenario, its JSON Schema and a .gitignore for results.")
+        : base("init", "Set up a folder with two scenarios, their JSON Schema and a .gitignore for results.")
     {
         Option<string> folder = new("--folder")
         {
@@ -24,11 +24,15 @@ internal sealed class InitCommand : Command
         {
             string home = parsed.GetValue(folder)!;
             Output.FileOutput.WriteTo(home, () => Directory.CreateDirectory(Path.Combine(home, "scenarios")));
-            WriteIfMissing(
-                shell,
-                Path.Combine(home, "scenarios", StarterScenario + ".yaml"),
-                path => ScenarioTemplate.Write(shell, laboratory, StarterScenario, path)
-            );
+            foreach (string name in StarterScenarios)
+            {
+                WriteIfMissing(
+                    shell,
+                    Path.Combine(home, "scenarios", name + ".yaml"),
+                    path => ScenarioTemplate.Write(shell, laboratory, name, path)
+                );
+            }
+
             WriteIfMissing(
                 shell,
                 Path.Combine(home, ".gitignore"),

@@ -16,10 +16,16 @@ internal static class ScenarioTemplate
     private const string SchemaFile = "scenario.v1.schema.json";
     private const string SchemaLink = "# yaml-language-server: $schema=";
 
-    /// <summary>Returns a bundled scenario without its schema link, which resolves only in a clone.</summary>
+    /// <summary>
+    /// Returns a bundled scenario without its schema link, which resolves only in a clone. A copy has no recorded
+    /// seeds, so its swarm gets the latest version.
+    /// </summary>
     public static string ReadTemplate(string name)
     {
-        string text = BundledScenarios.Find(FolderOf(name) + name)!;
+        string text = BundledScenarios
+            .Find(FolderOf(name) + name)!
+            .Replace("\nswarm: {version: 2", "\nswarm: {version: 3", StringComparison.Ordinal)
+            .Replace("\nswarm:\n  version: 2", "\nswarm:\n  version: 3", StringComparison.Ordinal);
         return text.StartsWith(SchemaLink, StringComparison.Ordinal)
             ? text[(text.IndexOf('\n') + 1)..]
             : text;

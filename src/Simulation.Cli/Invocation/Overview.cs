@@ -14,7 +14,7 @@ internal static class Overview
             "Get started",
             [
                 ("learn", "follow a tutorial of ten scenarios"),
-                ("init", "set up a folder with a first scenario"),
+                ("init", "set up a folder with two scenarios"),
                 ("new NAME", "create a scenario by copying a bundled one"),
                 ("import FILES", "create a scenario from traces and manifests"),
                 ("validate FILES", "report errors in scenario files without running them"),

@@ -11,7 +11,7 @@ namespace Simulation.Scenarios.Swarms;
 /// with another fault, and some target a role, the node of their trigger, or the same node as all others.
 /// </summary>
 /// <param name="space">The available fault kinds, times and targets.</param>
-internal sealed class FocusedDraw(SwarmSpace space) : FaultDraw(space)
+internal class FocusedDraw(SwarmSpace space) : FaultDraw(space)
 {
     private const string ModeKey = "mode";
     private const string NodesKey = "nodes";
@@ -31,7 +31,7 @@ internal sealed class FocusedDraw(SwarmSpace space) : FaultDraw(space)
     /// <summary>The percentage of a trial's faults that coincide with the previous one.</summary>
     private static readonly int[] CoincidingPercents = [0, 0, 50, 100];
 
-    private readonly TimingDraw _timing = new(space);
+    protected TimingDraw Timing { get; } = new(space);
 
     public override List<YamlMap> DrawTrial(Ratio? chance, RandomStream random)
     {
@@ -53,8 +53,8 @@ internal sealed class FocusedDraw(SwarmSpace space) : FaultDraw(space)
                 // Most triggers are caused by another fault, so the first fault has none.
                 timings.Add(
                     timings.Count > 0 && own.NextBelow(100) < coincidingPercent
-                        ? _timing.DrawDuring(timings[^1], own)
-                        : _timing.Draw(kind.Fault, timings.Count > 0 && own.NextBelow(5) < 3, own)
+                        ? Timing.DrawDuring(timings[^1], own)
+                        : Timing.Draw(kind.Fault, timings.Count > 0 && own.NextBelow(5) < 3, own)
                 );
                 string id = SwarmExpansion.IdPrefix + kind.Name + (entry == 1 ? "" : $"-{entry}");
                 drawn.Add(DrawFault(kind, own, id, timings[^1], isOnOneNode));
@@ -78,9 +78,6 @@ internal sealed class FocusedDraw(SwarmSpace space) : FaultDraw(space)
     /// </summary>
     public override void RemoveConflicts(List<YamlMap> drawn)
     {
-        SwarmKind KindOf(YamlMap fault) =>
-            Space.Kinds.First(kind => kind.Name == ((YamlScalar)fault["inject"]!).Text);
-
         if (Space.ChangesMembers || drawn.Exists(fault => FixedMembers.Excludes(KindOf(fault).Fault)))
         {
             drawn.RemoveAll(fault => KindOf(fault).Share.LosesData);
@@ -95,7 +92,7 @@ internal sealed class FocusedDraw(SwarmSpace space) : FaultDraw(space)
             kind,
             random,
             id,
-            _timing.Draw(kind.Fault, random.NextBelow(2) == 0, random),
+            Timing.Draw(kind.Fault, random.NextBelow(2) == 0, random),
             isOnVictim: false
         );
 
@@ -104,6 +101,11 @@ internal sealed class FocusedDraw(SwarmSpace space) : FaultDraw(space)
         RandomStream random,
         string? trigger
     ) => DrawParameters(kind, random, trigger, isOnVictim: false);
+
+    protected static string? TextOf(YamlMap fault, string key) => (fault[key] as YamlScalar)?.Text;
+
+    protected SwarmKind KindOf(YamlMap fault) =>
+        Space.Kinds.First(kind => kind.Name == TextOf(fault, "inject"));
 
     /// <summary>
     /// Returns the kinds in a weighted random order. Each kind draws as many numbers as its weight from its own stream,
@@ -125,7 +127,7 @@ internal sealed class FocusedDraw(SwarmSpace space) : FaultDraw(space)
         bool isOnVictim
     )
     {
-        List<KeyValuePair<string, string>> times = _timing.KeysOf(timing, kind, random);
+        List<KeyValuePair<string, string>> times = Timing.KeysOf(timing, kind, random);
         string? trigger = times.Exists(pair => pair.Key == "upon") ? timing.Trigger : null;
         return Space.ToMap([
             new("id", id),
@@ -139,9 +141,9 @@ internal sealed class FocusedDraw(SwarmSpace space) : FaultDraw(space)
     private YamlMap DrawCrashOfVictim(SwarmKind crash, RandomStream random, string id) =>
         Space.ToMap([
             new("id", id),
-            .. _timing.KeysOf(_timing.Draw(crash.Fault, isTriggered: false, random), crash, random),
+            .. Timing.KeysOf(Timing.Draw(crash.Fault, isTriggered: false, random), crash, random),
             new("inject", crash.Name),
-            new(NodesKey, Space.Victim),
+            new(NodesKey, Space.DiskVictim),
         ]);
 
     private IEnumerable<KeyValuePair<string, string>> DrawParameters(

@@ -47,7 +47,14 @@ internal static class SwarmExpansion
     /// <param name="seed">The cell's seed; null for the scenario's own.</param>
     /// <param name="mutations">The ids of the mutations to apply, in order.</param>
     /// <param name="context">The context that receives errors about fault names.</param>
-    public static YamlMap Expand(YamlMap root, ulong? seed, IReadOnlyList<int> mutations, BindContext context)
+    /// <param name="targets">Returns what faults can act on, or null if the scenario is invalid.</param>
+    public static YamlMap Expand(
+        YamlMap root,
+        ulong? seed,
+        IReadOnlyList<int> mutations,
+        BindContext context,
+        Func<ISwarmTargets?> targets
+    )
     {
         if (root[BlockKey] is not YamlMap block)
         {
@@ -65,8 +72,12 @@ internal static class SwarmExpansion
             }
         );
 
-        // Errors in the block or in the run's times are reported when the scenario is bound.
-        if (options is null || SpaceOf(root, options, context.Kinds, random) is not { } field)
+        // Errors in the block, the run's times or the components are reported when the scenario is bound.
+        if (
+            options is null
+            || SpaceOf(root, options, context.Kinds, random, targets) is not { } field
+            || (options.Version >= 3 && field.Targets is null)
+        )
         {
             return root;
         }
@@ -82,7 +93,10 @@ internal static class SwarmExpansion
             );
         }
 
-        FaultDraw draw = options.Version == 1 ? new UniformDraw(field) : new FocusedDraw(field);
+        FaultDraw draw =
+            field.Targets is { } known ? new LayeredDraw(field, known)
+            : options.Version == 1 ? new UniformDraw(field)
+            : new FocusedDraw(field);
         List<YamlMap> drawn = draw.DrawTrial(block["chance"] is null ? null : options.Chance, random);
         foreach (int mutation in mutations)
         {
@@ -102,7 +116,8 @@ internal static class SwarmExpansion
         YamlMap root,
         SwarmOptions options,
         KindCatalog kinds,
-        RandomStream random
+        RandomStream random,
+        Func<ISwarmTargets?> targets
     )
     {
         SimTime begin = SimTime.Zero + (options.At ?? DurationOf(root, "warmup") ?? SimDuration.Zero);
@@ -112,7 +127,7 @@ internal static class SwarmExpansion
             heal is { } end
             && SimTime.Zero + end > begin
             && new DeclaredNames(root, kinds).Of(NameKind.Node).Count > 0
-            ? new SwarmSpace(root, options, kinds, random.Split("victim"), begin, SimTime.Zero + end)
+            ? new SwarmSpace(root, options, kinds, random.Split("victim"), begin, SimTime.Zero + end, targets)
             : null;
     }
 

@@ -15,7 +15,9 @@ namespace Simulation.Scenarios.Swarms;
 /// <summary>The fault kinds, time range and targets from which a swarm can choose.</summary>
 internal sealed class SwarmSpace
 {
-    private const int DisksMin = 3;
+    /// <summary>The number of copies from which a majority survives the loss of one.</summary>
+    public const int DisksMin = 3;
+
     private const string LeaderRoles = "leader primary";
 
     private readonly YamlMap _root;
@@ -31,13 +33,15 @@ internal sealed class SwarmSpace
     /// <param name="victim">The stream that picks the one node that all data-loss faults target.</param>
     /// <param name="begin">When the first fault may begin.</param>
     /// <param name="end">The time by which all faults must end.</param>
+    /// <param name="targets">Returns what faults can act on. It is called only from version 3.</param>
     public SwarmSpace(
         YamlMap root,
         SwarmOptions options,
         KindCatalog kinds,
         RandomStream victim,
         SimTime begin,
-        SimTime end
+        SimTime end,
+        Func<ISwarmTargets?> targets
     )
     {
         var names = new DeclaredNames(root, kinds);
@@ -50,6 +54,12 @@ internal sealed class SwarmSpace
         StartMilliseconds = ToMilliseconds(begin - SimTime.Zero);
         EndMilliseconds = ToMilliseconds(end - SimTime.Zero);
         Victim = nodes[victim.NextBelow(nodes.Count)];
+        Targets = options.Version >= 3 ? targets() : null;
+        DiskVictim =
+            Targets?.RedundantNodes is [_, ..] redundant
+            && !redundant.Contains(Victim, StringComparer.Ordinal)
+                ? victim.Pick(redundant)
+                : Victim;
         Roles = [.. RolesOf(root, kinds).Distinct(StringComparer.Ordinal)];
         ChangesMembers = ((root["faults"] as YamlList)?.Items ?? []).Any(item =>
             (item as YamlMap)?["inject"] is YamlScalar name
@@ -73,8 +83,14 @@ internal sealed class SwarmSpace
     /// <summary>The length of the fault period, in milliseconds.</summary>
     public long LengthMilliseconds => EndMilliseconds - StartMilliseconds;
 
-    /// <summary>The only node whose disk may lose or corrupt data.</summary>
+    /// <summary>What faults can act on, or null before version 3 and for an invalid scenario.</summary>
+    public ISwarmTargets? Targets { get; }
+
+    /// <summary>The node on which the faults of a trial concentrate.</summary>
     public string Victim { get; }
+
+    /// <summary>The only node whose disk may lose or corrupt data.</summary>
+    public string DiskVictim { get; }
 
     /// <summary>The eligible fault kinds, in generation order.</summary>
     public IReadOnlyList<SwarmKind> Kinds { get; }
@@ -95,16 +111,18 @@ internal sealed class SwarmSpace
 
     /// <summary>Returns the source of the options that are specific to a fault kind.</summary>
     public SwarmDraw DrawFor(SwarmKind kind, RandomStream random) =>
-        new(random, Victim, _regions, _workloads, ComponentsOf(kind));
+        new(random, kind.Share.LosesData ? DiskVictim : Victim, _regions, _workloads, ComponentsOf(kind));
 
     /// <summary>Returns what the scenario lacks for a swarm to draw a fault kind, or null.</summary>
     public string? MissingFor(SwarmKind kind) =>
         _regions.Count < kind.Share.RegionsMin ? $"{kind.Share.RegionsMin} regions"
         : kind.Share.NeedsWorkload && !HasWorkloads ? "a workload"
         : kind.Share.LosesData && _nodeCount < DisksMin ? $"{DisksMin} nodes"
+        : Targets is not null && MissingIn(Targets, kind) is { } missing ? missing
         : kind.Fault.ComponentKind is { } wanted && ComponentsOf(kind).Count == 0
             ? $"a component of kind '{wanted}'"
                 + (FixedMembers.Excludes(kind.Fault) ? $" without '{FixedMembers.Section}'" : "")
+                + (Targets is null ? "" : " that supports it")
         : null;
 
     /// <summary>Returns keys and values as a YAML map.</summary>
@@ -113,16 +131,31 @@ internal sealed class SwarmSpace
 
     public YamlScalar Scalar(string text) => new(_span, text, IsPlain: true);
 
+    private string? MissingIn(ISwarmTargets targets, SwarmKind kind) =>
+        kind.Share.LosesData && targets.RedundantNodes.Count == 0
+            ? $"a node that stores only data with at least {DisksMin} copies"
+        : (kind.Fault.Class == FaultClass.Disk || kind.Fault == CompactionStall.Kind) && !targets.HasDisks
+            ? "a component with a simulated disk"
+        : kind.Fault == LeaderKill.Kind && !HasLeaders ? "a component with a leader"
+        : kind.Fault == ReplicationLag.Kind && (_nodeCount == 1 || !targets.HasDisks) ? "a replicated store"
+        : kind.Fault.ComponentKind is null && !targets.Supporting(kind.Fault).Any()
+            ? "a component that supports it"
+        : null;
+
     /// <summary>Returns the scenario's roles. A kind with a leader gives only that, as its other roles vary.</summary>
-    private static IEnumerable<string> RolesOf(YamlMap root, KindCatalog kinds)
+    private IEnumerable<string> RolesOf(YamlMap root, KindCatalog kinds)
     {
         bool hasLocks = ((root["workload"] as YamlList)?.Items ?? []).Any(item =>
             (item as YamlMap)?["kind"] is YamlScalar { Text: LockWorkload.Name }
         );
-        return ((root["components"] as YamlMap)?.Entries ?? [])
-            .Select(entry => (entry.Value as YamlMap)?.KindIn(kinds))
-            .OfType<ComponentKind>()
-            .SelectMany(kind => kind.HasLeaders ? [LeaderRoles] : kind.Roles)
+        IEnumerable<IEnumerable<string>> rolesByComponent =
+            Targets?.RolesByComponent
+            ?? ((root["components"] as YamlMap)?.Entries ?? [])
+                .Select(entry => (entry.Value as YamlMap)?.KindIn(kinds))
+                .OfType<ComponentKind>()
+                .Select(kind => kind.Roles);
+        return rolesByComponent
+            .SelectMany(roles => roles.Any(role => role is "leader" or "primary") ? [LeaderRoles] : roles)
             .Concat(hasLocks ? [LockWorkload.HolderRole] : []);
     }
 
@@ -137,7 +170,10 @@ internal sealed class SwarmSpace
                         !FixedMembers.Excludes(kind.Fault)
                         || ((YamlMap)entry.Value).At(FixedMembers.Section) is not YamlMap
                     )
-                    .Select(entry => entry.Key.Text),
+                    .Select(entry => entry.Key.Text)
+                    .Where(name =>
+                        Targets?.Supporting(kind.Fault).Contains(name, StringComparer.Ordinal) ?? true
+                    ),
             ];
 
     private YamlEntry ToEntry(KeyValuePair<string, string> pair) =>

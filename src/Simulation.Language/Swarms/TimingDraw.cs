@@ -11,7 +11,7 @@ namespace Simulation.Scenarios.Swarms;
 internal sealed record FaultTiming(long Start, long Length, long Every, string? Trigger);
 
 /// <summary>
-/// Draws the timing of faults for version 2 of the swarm. Durations are spread over several orders of magnitude,
+/// Draws the timing of faults from version 2 of the swarm. Durations are spread over several orders of magnitude,
 /// because the timeouts of the system are unknown.
 /// </summary>
 /// <param name="space">The fault period and the roles of the scenario.</param>
@@ -53,6 +53,14 @@ internal sealed class TimingDraw(SwarmSpace space)
         return new FaultTiming(start, length, length + gap, isTriggered ? random.Pick(_triggers) : null);
     }
 
+    /// <summary>Returns a timing that repeats about 8 to 32 times.</summary>
+    public FaultTiming DrawFrequent(RandomStream random)
+    {
+        long length = DrawPartOfPeriod(random.Pick([4, 5, 5]), random);
+        long start = space.StartMilliseconds + random.NextBelow(length);
+        return new FaultTiming(start, length, length * 2, Trigger: null);
+    }
+
     /// <summary>Returns a timing that starts with or during each repetition of another fault.</summary>
     public FaultTiming DrawDuring(FaultTiming other, RandomStream random)
     {
@@ -87,6 +95,10 @@ internal sealed class TimingDraw(SwarmSpace space)
 
         return keys;
     }
+
+    /// <summary>Returns the keys of a fault that lasts for the whole fault period.</summary>
+    public KeyValuePair<string, string>[] KeysOfWholePeriod() =>
+        [new("at", space.StartMilliseconds + "ms"), new("for", Math.Max(1, Period) + "ms")];
 
     /// <summary>Returns between half and all of the fault period after it has been halved several times.</summary>
     private long DrawPartOfPeriod(int halvings, RandomStream random)

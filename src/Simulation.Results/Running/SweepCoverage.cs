@@ -142,7 +142,13 @@ internal sealed class SweepCoverage
             : string.Create(
                 CultureInfo.InvariantCulture,
                 $"The last new coverage appeared in trial {LastNewTrial:N0} of {TrialCount:N0}."
-            ) + (IsGrowing ? " Run more seeds." : "");
+            )
+                + (IsGrowing ? " Run more seeds." : "")
+                + (
+                    _states.Count + _events.Count == 0
+                        ? " This counts only fault kinds, because no replica state or event was observed."
+                        : ""
+                );
 
     private static string? Line(
         string claim,

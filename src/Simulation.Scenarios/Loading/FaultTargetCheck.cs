@@ -57,7 +57,8 @@ internal sealed class FaultTargetCheck(
         (fault["id"], fault["inject"]) is (YamlScalar id, YamlScalar kind)
         && SwarmExpansion.IsDrawn(id.Text, kind.Text);
 
-    private static bool Fits(FaultKind kind, PlannedComponent target) =>
+    /// <summary>Returns whether a component can perform a fault.</summary>
+    public static bool Fits(FaultKind kind, PlannedComponent target) =>
         kind.Requires != StoreAbilities.None && target.Kind.AbilitiesOf(target.Options) is { } abilities
             ? abilities.HasFlag(kind.Requires)
             : kind.ComponentKind is null || kind.ComponentKind == target.Kind.Name;

@@ -359,12 +359,13 @@ public sealed class ScenarioLoader
         );
         ulong? seed = _options.Seed ?? SeedOf(cell);
         plain = _options.IsSwarm ? SwarmExpansion.WithBlock(plain, _options.SwarmVersion) : plain;
-        bool hasSwarm = plain["swarm"] is not null;
-        plain = SwarmExpansion.Expand(plain, seed, _options.Mutations, _context);
         var settings = CellSettings.Of(map["matrix"], resolved, cell);
         List<CellValue> label = [.. cell.Telling.Where(pair => pair.Key != "seed").Select(ToCellValue)];
         ScenarioCell? BindCell(YamlMap root, BindContext context) =>
             CellBinder.Bind(root, label, settings, seed, script, context);
+        ScenarioCell? TryBind(YamlMap root) => BindCell(root, _context with { Problems = new ProblemList() });
+        SwarmTargets? FindTargets() => SwarmTargets.Of(TryBind(plain), plain);
+        plain = SwarmExpansion.Expand(plain, seed, _options.Mutations, _context, FindTargets);
         ScenarioCell? bound = BindCell(plain, _context);
         if (bound is null || !new OperationTotals(bound).Check(plain, _problems))
         {
@@ -372,10 +373,7 @@ public sealed class ScenarioLoader
         }
 
         // The user has not written these settings, so a value that does not fit is dropped without a message.
-        if (
-            SwarmSettings.Draw(plain, bound) is { } varied
-            && BindCell(varied, _context with { Problems = new ProblemList() }) is { } rebound
-        )
+        if (SwarmSettings.Draw(plain, bound) is { } varied && TryBind(varied) is { } rebound)
         {
             (plain, bound) = (varied, rebound);
         }
@@ -393,7 +391,7 @@ public sealed class ScenarioLoader
             UserCode = _extensions.Gate,
             Programs = programs.Programs,
             Resolved = ResolvedScenario.Of(plain.Without("swarm"), bound.Seed, settings.Values, script),
-            ResolveWithSeed = hasSwarm
+            ResolveWithSeed = plain["swarm"] is not null
                 ? null
                 : other => ResolvedScenario.Of(plain, other, settings.Values, script),
         };

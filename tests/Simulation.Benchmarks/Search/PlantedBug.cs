@@ -16,6 +16,9 @@ internal enum SearchKind
     /// <summary>Consecutive seeds with version 2 of the draw.</summary>
     V2,
 
+    /// <summary>Consecutive seeds with version 3 of the draw.</summary>
+    V3,
+
     /// <summary>Coverage-guided search with version 2 of the draw.</summary>
     Guided,
 }
@@ -53,7 +56,12 @@ internal sealed class PlantedBug
     public SearchResult Search(SearchKind kind, ulong firstSeed, int trialsMax)
     {
         var guide = new GuidedSearch(firstSeed, cells: 1);
-        int version = kind == SearchKind.V1 ? 1 : 2;
+        int version = kind switch
+        {
+            SearchKind.V1 => 1,
+            SearchKind.V3 => 3,
+            _ => 2,
+        };
         TimeSpan cpu = TimeSpan.Zero;
         int done = 0;
         while (done < trialsMax)

@@ -123,6 +123,15 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Fact]
+    public void Init_writes_a_swarm_of_the_latest_version()
+    {
+        Run("init", "--folder", _folder);
+
+        string text = File.ReadAllText(Path.Combine(_folder, "scenarios", "swarm.yaml"));
+        Assert.Contains("swarm: {version: 3", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Report_prints_a_stored_run_in_the_requested_format()
     {
         Run("run", Scenario("session"), "--out", _folder, "-o", "plain");

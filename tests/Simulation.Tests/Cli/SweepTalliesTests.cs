@@ -104,6 +104,18 @@ public sealed class SweepTalliesTests
     }
 
     [Fact]
+    public void Coverage_says_that_it_observed_no_state()
+    {
+        var coverage = new SweepCoverage();
+        var silent = new TrialCoverage(["crash"], ["crash"], [], [], [], []);
+
+        coverage.Add(0, silent);
+        coverage.Add(1, silent);
+
+        Assert.Contains("no replica state or event", coverage.Describe().Last(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Coverage_is_omitted_if_an_older_version_stored_a_trial()
     {
         const string Stored = """

@@ -1,0 +1,145 @@
+using System.Security.Cryptography;
+using System.Text;
+using Simulation.Components;
+using Simulation.Kernel.Faults;
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Search;
+using Simulation.Testing;
+
+namespace Simulation.Stores.Tests;
+
+/// <summary>Tests version 3 of the swarm's draw.</summary>
+public sealed class LayeredSwarmTests
+{
+    private const string Raft = "db: {kind: kv-store, protocol: raft}";
+    private const string OnlyRot = ", faults: [bit-rot]";
+
+    private static readonly int[] Seeds = [.. Enumerable.Range(1, 40)];
+
+    /// <summary>Users record failures by their seeds, so this hash must never change.</summary>
+    [Fact]
+    public void A_seed_keeps_drawing_the_same_faults()
+    {
+        IEnumerable<string> faults = Seeds
+            .Select(seed => Load(Raft, "", seed, seed % 3 == 0 ? [seed, 1] : []).Cells.Single().Resolved)
+            .SelectMany(text => text.Split("\nfaults:").Skip(1));
+
+        Assert.Equal(
+            "09cc002ee43c5ed5",
+            Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(faults))))[..16]
+        );
+    }
+
+    [Fact]
+    public void Background_faults_of_the_allowed_kinds_last_for_the_fault_period()
+    {
+        PlannedFault[] background =
+        [
+            .. Draw(Raft, ", without: [duplicate]")
+                .Where(one => one.Id.EndsWith("-background", StringComparison.Ordinal)),
+        ];
+
+        Assert.Equal(
+            ["latency", "packet-loss"],
+            background.Select(one => one.Kind.Name).Distinct().Order(StringComparer.Ordinal)
+        );
+        Assert.All(background, one => Assert.Equal(14.Seconds, one.Length));
+        Assert.Empty(Draw(Raft, ", chance: 0%"));
+    }
+
+    [Theory]
+    [InlineData("kind: kv-store, protocol: raft, runs-on: [u1]")]
+    [InlineData("kind: kv-store, protocol: raft, runs-on: [us]")]
+    [InlineData("kind: database, primary: us, replicas: [us]")]
+    public void Only_data_with_three_copies_is_damaged(string small) =>
+        Assert.Equal(
+            ["e1", "e2", "e3"],
+            Draw($"db: {{product: etcd, runs-on: [eu]}}, small: {{{small}}}", OnlyRot)
+                .SelectMany(one => ((NodeTarget)one.Options).Nodes)
+                .Distinct()
+                .Order(StringComparer.Ordinal)
+        );
+
+    [Theory]
+    [InlineData("kind: kv-store, protocol: raft, replication: {factor: 1}", "bit-rot")]
+    [InlineData("kind: kv-store, protocol: quorum, quorum: {copies: 2}", "bit-rot")]
+    [InlineData("kind: kv-store, protocol: quorum", "membership-change")]
+    [InlineData("kind: kv-store, protocol: quorum", "leader-kill")]
+    [InlineData("kind: service", "disk-stall")]
+    public void A_kind_that_does_not_apply_is_not_drawn(string keys, string kind)
+    {
+        LoadResult loaded = Load($"db: {{{keys}}}", $", faults: [{kind}]", 1);
+
+        Assert.Empty(RunCoverage.PossibleFaults(loaded.Cells.Single()));
+        Assert.Contains(
+            loaded.Problems,
+            one => one.Message.Contains($"never draws '{kind}'", StringComparison.Ordinal)
+        );
+        Assert.Contains(kind, RunCoverage.PossibleFaults(Load(Raft, "", 1).Cells.Single()));
+    }
+
+    [Fact]
+    public void No_fault_waits_for_a_trigger_that_cannot_occur() =>
+        Assert.DoesNotContain(
+            Draw("db: {kind: service}", ", faults: [pause, partition]"),
+            one =>
+                one.Upon?.Signal
+                    is FaultTrigger.NodeRestarted
+                        or FaultTrigger.UnsyncedData
+                        or FaultTrigger.NewLeader
+        );
+
+    [SlowTheory]
+    [InlineData("1ms")]
+    [InlineData("3ms")]
+    [InlineData("8s")]
+    public void Mutated_faults_are_valid_in_a_run_of_any_length(string duration) =>
+        Assert.All(Seeds, seed => Assert.Single(Load(Raft, "", seed, [seed, 2, 3, 4], duration).Cells));
+
+    [SlowFact]
+    public void A_hundred_trials_find_that_five_replicas_trust_their_disks()
+    {
+        const string Planted = "db: {kind: kv-store, protocol: raft, raft: {planted: trust-the-disk}}";
+        static Judgement Judge(string components, int seed) =>
+            TestScenario.Run(Load(components, "", seed).Cells.Single()).Expectations[0].Judgement;
+
+        int found = Enumerable.Range(1, 100).First(seed => Judge(Planted, seed) == Judgement.Failed);
+
+        Assert.Equal(Judgement.Held, Judge(Raft, found));
+    }
+
+    private static IEnumerable<PlannedFault> Draw(string components, string swarm) =>
+        Seeds.SelectMany(seed => Load(components, swarm, seed).Cells.Single().Faults);
+
+    private static LoadResult Load(
+        string components,
+        string swarm,
+        int seed,
+        int[]? mutations = null,
+        string duration = "16s"
+    ) =>
+        ScenarioLoader.Load(
+            "drawn.yaml",
+            $$"""
+            scenario: v1
+            name: drawn
+            duration: {{duration}}
+            topology:
+              regions: {eu: {nodes: [e1, e2, e3]}, us: {nodes: [u1, u2]} }
+              links: [{between: [eu, us], latency: 1ms}]
+            components: { {{components}} }
+            workload: [{name: users, target: db, rate: 100/s, keys: {count: 20}, timeout: 500ms}]
+            swarm: {version: 3{{swarm}} }
+            expect: [{that: history(users) is linearizable}]
+            """,
+            new LoadOptions
+            {
+                Kinds = LabCatalog.Kinds,
+                ReadFile = _ => null,
+                Seed = (ulong)seed,
+                Mutations = mutations ?? [],
+            }
+        );
+}
