@@ -102,12 +102,12 @@ public sealed class LayeredSwarmTests
     public void A_hundred_trials_find_that_five_replicas_trust_their_disks()
     {
         const string Planted = "db: {kind: kv-store, protocol: raft, raft: {planted: trust-the-disk}}";
-        static Judgement Judge(string components, int seed) =>
+        static Judgement Check(string components, int seed) =>
             TestScenario.Run(Load(components, "", seed).Cells.Single()).Expectations[0].Judgement;
 
-        int found = Enumerable.Range(1, 100).First(seed => Judge(Planted, seed) == Judgement.Failed);
+        int found = Enumerable.Range(1, 100).First(seed => Check(Planted, seed) == Judgement.Failed);
 
-        Assert.Equal(Judgement.Held, Judge(Raft, found));
+        Assert.Equal(Judgement.Held, Check(Raft, found));
     }
 
     private static IEnumerable<PlannedFault> Draw(string components, string swarm) =>
