@@ -366,6 +366,9 @@ public sealed record Component(
     /// <summary>Reads a real server's writes once, at the end of the run. Null for other components.</summary>
     internal Func<ServerContents>? Inspect { get; init; }
 
+    /// <summary>The processes that only decide on failovers, which the topology does not count as replicas.</summary>
+    internal IReadOnlyList<ProcessRef> Arbiters { get; init; } = [];
+
     /// <summary>The component's sagas, or null if it runs none or their audit is off.</summary>
     internal SagaJournal? Sagas { get; init; }
 

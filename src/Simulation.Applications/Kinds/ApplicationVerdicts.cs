@@ -253,6 +253,7 @@ internal sealed class ApplicationVerdicts(
         [
             .. Host
                 .Log.Where(line => line.Process == process && line.Time <= until && !line.IsNote)
+                .Where(line => !ApplicationLogLine.IsStackFrame(line.Text))
                 .TakeLast(LogLinesShown)
                 .Select(line => InvariantMonitor.Excerpt(line.Text.Trim())),
         ];

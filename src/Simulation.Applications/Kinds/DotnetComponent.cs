@@ -1,6 +1,7 @@
 using Simulation.Applications.Processes;
 using Simulation.Components;
 using Simulation.Components.Stores;
+using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
@@ -106,6 +107,11 @@ internal sealed class DotnetComponent
         ProcessRef[] gateways = Options.IsCalled
             ? [.. Instances.Select(instance => HttpGateway.Deploy(this, instance))]
             : [];
+        foreach ((int index, Instance instance) in Instances.Index())
+        {
+            ObservedLinks.Of(World).Add(instance.Address, gateways.ElementAtOrDefault(index));
+        }
+
         foreach (InvariantMonitor invariant in Invariants)
         {
             invariant.ScheduleProbes(World, gateways, deployment.LoadEnd);

@@ -19,14 +19,14 @@ internal static class ServerVerdicts
             );
             if (invariant.Violation is var (at, result))
             {
-                string was = InvariantMonitor.Excerpt(result);
+                string was = InvariantMonitor.Excerpt(result.Rows.Count == 0 ? "no rows" : result.ToString());
                 string because =
                     $"At {at}, {query} returned {was} instead of {invariant.Options.Expected ?? "no rows"}.";
                 yield return held with
                 {
                     Judgement = Judgement.Failed,
                     Was = was,
-                    Because = because,
+                    Because = string.Join('\n', invariant.Writers.Prepend(because)),
                     At = at,
                 };
             }

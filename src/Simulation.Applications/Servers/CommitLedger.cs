@@ -10,6 +10,9 @@ internal sealed class Commit(int writes, SimTime time)
 {
     public int Writes => writes;
 
+    /// <summary>The client and its statements, or null if they are not recorded.</summary>
+    public SqlTransaction? Transaction { get; init; }
+
     /// <summary>The time of the commit, or of the later failover or restart that discarded it.</summary>
     public SimTime Time { get; set; } = time;
 

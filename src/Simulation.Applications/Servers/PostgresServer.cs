@@ -157,7 +157,7 @@ internal sealed class PostgresServer : RunningServer
     }
 
     // A backend writes its own commit record before it waits or replies, unless synchronous_commit is off.
-    public override IReadOnlyList<(long Position, int Writes)> ReadCommits(bool servedClient) =>
+    public override IReadOnlyList<(long Position, int Writes, uint Id)> ReadCommits(bool servedClient) =>
         _wal?.ReadCommits() ?? [];
 
     /// <summary>Looks for ReadyForQuery. A backend that is terminated while it waits sends only a warning.</summary>
@@ -221,6 +221,7 @@ internal sealed class PostgresServer : RunningServer
         protected override QueryResult? Parse(ReadOnlySpan<byte> bytes)
         {
             List<string[]> rows = [];
+            string[] columns = [];
             string? error = null;
             int readyCount = 0;
             while (
@@ -232,6 +233,9 @@ internal sealed class PostgresServer : RunningServer
                 ReadOnlySpan<byte> body = bytes[5..(size + 1)];
                 switch ((char)bytes[0])
                 {
+                    case 'T':
+                        columns = ParseColumns(body);
+                        break;
                     case 'D':
                         rows.Add(ParseRow(body));
                         break;
@@ -242,7 +246,9 @@ internal sealed class PostgresServer : RunningServer
                             .First(field => field.StartsWith('M'))[1..];
                         break;
                     case 'Z' when ++readyCount == _readyCount:
-                        return error is null ? new QueryResult(rows) : QueryResult.Failed(error);
+                        return error is null
+                            ? new QueryResult(rows) { Columns = columns }
+                            : QueryResult.Failed(error);
                     default:
                         break;
                 }
@@ -258,6 +264,21 @@ internal sealed class PostgresServer : RunningServer
             byte[] message = [0, 0, 0, 0, .. Encoding.UTF8.GetBytes(text)];
             BinaryPrimitives.WriteInt32BigEndian(message, message.Length);
             return message;
+        }
+
+        private static string[] ParseColumns(ReadOnlySpan<byte> body)
+        {
+            const int AttributeBytes = 18;
+            string[] names = new string[BinaryPrimitives.ReadInt16BigEndian(body)];
+            body = body[2..];
+            for (int index = 0; index < names.Length; index++)
+            {
+                int length = body.IndexOf((byte)0);
+                names[index] = Encoding.UTF8.GetString(body[..length]);
+                body = body[(length + 1 + AttributeBytes)..];
+            }
+
+            return names;
         }
 
         private static string[] ParseRow(ReadOnlySpan<byte> body)

@@ -10,7 +10,10 @@ internal sealed class QueryInvariant(string name, QueryInvariantOptions options)
     public QueryInvariantOptions Options => options;
 
     /// <summary>The first result that was not as expected, or null if there was none.</summary>
-    public (SimTime At, string Result)? Violation { get; private set; }
+    public (SimTime At, QueryResult Result)? Violation { get; private set; }
+
+    /// <summary>The lines that say which transactions wrote the rows of the violation.</summary>
+    public IReadOnlyList<string> Writers { get; set; } = [];
 
     /// <summary>Why the query gave no result at the end of the run, or null if it did.</summary>
     public string? FinalError { get; private set; } = "it did not run";
@@ -24,7 +27,7 @@ internal sealed class QueryInvariant(string name, QueryInvariantOptions options)
             : result.ToString() == options.Expected;
         if (result.Error is null && !holds)
         {
-            Violation ??= (time, result.Rows.Count == 0 ? "no rows" : result.ToString());
+            Violation ??= (time, result);
         }
     }
 }

@@ -45,7 +45,7 @@ internal sealed class RedisServer(ServerMachine machine) : RunningServer(machine
     public override bool WatchCommits() =>
         (_changeCount = ReadInfo() is { } info ? Changes(info) : null) is not null;
 
-    public override IReadOnlyList<(long Position, int Writes)> ReadCommits(bool servedClient)
+    public override IReadOnlyList<(long Position, int Writes, uint Id)> ReadCommits(bool servedClient)
     {
         if (!servedClient || _changeCount is not { } before || ReadInfo() is not { } info)
         {
@@ -56,7 +56,7 @@ internal sealed class RedisServer(ServerMachine machine) : RunningServer(machine
         long changes = Changes(info);
         long writes = changes < before ? Math.Min(changes, 1) : changes - before;
         _changeCount = changes;
-        return writes > 0 ? [(Position(info), (int)writes)] : [];
+        return writes > 0 ? [(Position(info), (int)writes, 0)] : [];
     }
 
     public override bool IsAcknowledgement(ReadOnlySpan<byte> output) => true;

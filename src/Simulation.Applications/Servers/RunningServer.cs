@@ -51,9 +51,9 @@ internal abstract class RunningServer(ServerMachine machine) : IDisposable
     /// <summary>Inspects the bytes that an application sends.</summary>
     public virtual void OnInput(ReadOnlySpan<byte> bytes) { }
 
-    /// <summary>Returns the commits of the turn that has just ended, each with its end in the log.</summary>
+    /// <summary>Returns the commits of the last turn, each with its end in the log and its ID, or 0.</summary>
     /// <param name="servedClient">Whether the thread serves an application. Otherwise the result is not used.</param>
-    public abstract IReadOnlyList<(long Position, int Writes)> ReadCommits(bool servedClient);
+    public abstract IReadOnlyList<(long Position, int Writes, uint Id)> ReadCommits(bool servedClient);
 
     /// <summary>Returns whether output acknowledges a client's earlier commits.</summary>
     public abstract bool IsAcknowledgement(ReadOnlySpan<byte> output);

@@ -74,6 +74,9 @@ internal sealed class ServerComponent
 
     public CommitLedger Ledger { get; } = new();
 
+    /// <summary>Whether to keep the statements of each commit, to explain a violated invariant.</summary>
+    public bool RecordsStatements => Options is PostgresOptions && Invariants.Count > 0;
+
     /// <summary>Whether an application has sent a request to a primary.</summary>
     public bool HasReceivedRequest { get; set; }
 
@@ -170,6 +173,7 @@ internal sealed class ServerComponent
         )
         {
             Applications = _arbiters,
+            Arbiters = _arbiters,
             Inspect = Inspect,
         };
     }
@@ -219,6 +223,11 @@ internal sealed class ServerComponent
         }
 
         QueryResult? stored = Options.Stored is null ? null : Query(Options.Stored);
+        foreach (QueryInvariant invariant in Invariants)
+        {
+            invariant.Writers = FindWriters(invariant);
+        }
+
         return new ServerContents
         {
             RolledBack = [.. Ledger.RolledBack().Select(commit => (commit.Time, commit.Writes))],
@@ -228,6 +237,29 @@ internal sealed class ServerComponent
             RowsError = stored?.Error,
             Workload = Options.Stored?.Workload,
         };
+    }
+
+    private string[] FindWriters(QueryInvariant invariant)
+    {
+        // An asynchronous commit cannot be traced to its connection.
+        if (
+            !RecordsStatements
+            || invariant.Violation is not var (at, result)
+            || WhyRollbacksAreUnknown() is not null
+        )
+        {
+            return [];
+        }
+
+        using ServerSession session = Primary.Process!.Server!.Connect(
+            invariant.Options.Database,
+            isReadOnly: true
+        );
+        IEnumerable<SqlTransaction> transactions = Ledger
+            .Current.Commits.Select(one => one.Commit.Transaction)
+            .OfType<SqlTransaction>();
+        var tracer = new RowTracer(session.Query, [.. transactions.Where(one => one.Time <= at)]);
+        return [.. tracer.Trace(invariant.Options.Text, result)];
     }
 
     private string? WhyRollbacksAreUnknown() =>

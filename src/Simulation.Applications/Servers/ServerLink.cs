@@ -34,6 +34,13 @@ internal sealed class ServerLink(TcpSocket tcp, ServerSocket socket, RunningServ
     /// <summary>The commits that the server has not yet acknowledged on this connection.</summary>
     public List<Commit> Commits { get; } = [];
 
+    /// <summary>Collects the application's statements, or is null if they are not recorded.</summary>
+    public StatementReader? Reader { private get; init; }
+
+    /// <summary>Returns the transaction that has just committed, or null if statements are not recorded.</summary>
+    public SqlTransaction? DescribeCommit(uint id, SimTime now) =>
+        Reader is null ? null : new(id, _stream.RemoteProcess.Name, now, [.. Reader.Statements]);
+
     /// <summary>Passes the input that is due to the server. Returns whether there was any.</summary>
     public bool PassInput(SimTime now, SimDuration serviceTime)
     {
@@ -54,6 +61,7 @@ internal sealed class ServerLink(TcpSocket tcp, ServerSocket socket, RunningServ
         {
             server.OnInput(chunk.AsSpan(0, IsOfApplication ? count : 0));
             count = socket.Send(chunk.AsSpan(0, count)) is >= 0 and var sent ? sent : count;
+            Reader?.OnInput(chunk.AsSpan(0, count));
             _stream.Receive(chunk.AsSpan(0, count), peeks: false, out _);
         }
         else if (error == SocketError.Success)
@@ -83,6 +91,7 @@ internal sealed class ServerLink(TcpSocket tcp, ServerSocket socket, RunningServ
         }
 
         ReadOnlySpan<byte> added = _output.WrittenSpan[before..];
+        Reader?.OnOutput(added);
         _outputTotal += added.Length;
         if (Commits.Count > 0 && added.Length > 0 && server.IsAcknowledgement(added))
         {

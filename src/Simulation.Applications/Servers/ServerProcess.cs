@@ -53,13 +53,10 @@ internal sealed class ServerProcess(ServerComponent cluster, ServerReplica repli
         var site = new ServerSite(Address.Name, replica.Folder, Random, ReadClock);
         Server = cluster.Options.Engine.Start(cluster.Options, site, replica.IpAddress, role);
         Server.Machine.TurnEnded = RecordCommits;
-        _relay = new ServerRelay(
-            Server,
-            cluster.Options.Engine.Port,
-            cluster.Host.Network,
-            _sockets,
-            RunSoon
-        );
+        _relay = new ServerRelay(Server, cluster.Options.Engine.Port, cluster.Host.Network, _sockets, RunSoon)
+        {
+            RecordsStatements = cluster.RecordsStatements,
+        };
         Server.Machine.Boot(Server.Socket);
         _relay.KeepAlive(Server.KeepAlive);
         RunSoon();
@@ -252,9 +249,12 @@ internal sealed class ServerProcess(ServerComponent cluster, ServerReplica repli
             link?.CollectOutput();
         }
 
-        foreach ((long position, int writes) in Server.ReadCommits(servedClient: link is not null))
+        foreach ((long position, int writes, uint id) in Server.ReadCommits(servedClient: link is not null))
         {
-            var commit = new Commit(writes, World.Loop.Now);
+            var commit = new Commit(writes, World.Loop.Now)
+            {
+                Transaction = link?.DescribeCommit(id, World.Loop.Now),
+            };
             cluster.Ledger.Add(replica.Term!, position, commit);
             link?.Commits.Add(commit);
         }

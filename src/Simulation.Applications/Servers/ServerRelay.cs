@@ -35,6 +35,9 @@ internal sealed class ServerRelay
         _listener = Listen(network, owner, port, onChanged);
     }
 
+    /// <inheritdoc cref="ServerComponent.RecordsStatements"/>
+    public bool RecordsStatements { get; init; }
+
     /// <summary>Returns a socket that listens on all addresses of a server's node.</summary>
     public static TcpSocket Listen(TcpNetwork network, ProcessScheduler owner, int port, Action onChanged)
     {
@@ -152,7 +155,12 @@ internal sealed class ServerRelay
             : client;
         if (_server.Machine.Connect(_server.Socket, client) is { } socket)
         {
-            _links.Add(new ServerLink(accepted, socket, _server));
+            _links.Add(
+                new ServerLink(accepted, socket, _server)
+                {
+                    Reader = RecordsStatements && !accepted.Stream!.IsOpaque ? new() : null,
+                }
+            );
         }
         else
         {

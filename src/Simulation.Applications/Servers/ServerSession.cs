@@ -8,6 +8,9 @@ namespace Simulation.Applications.Servers;
 /// <param name="Error">The server's error message, or null if the query succeeded.</param>
 internal sealed record QueryResult(IReadOnlyList<string[]> Rows, string? Error = null)
 {
+    /// <summary>The names of the columns, if the server reports them.</summary>
+    public IReadOnlyList<string> Columns { get; init; } = [];
+
     public static QueryResult Failed(string error) => new([], error);
 
     /// <inheritdoc/>

@@ -28,20 +28,21 @@ internal sealed class WalReader(ServerFolder folder, string timeline, long start
     private long _position = start;
     private long _writtenPage;
 
-    /// <summary>Returns the end of each commit record that has been written since the last call.</summary>
-    public IReadOnlyList<(long Position, int Writes)> ReadCommits()
+    /// <summary>Returns the end and transaction ID of each commit record written since the last call.</summary>
+    public IReadOnlyList<(long Position, int Writes, uint Id)> ReadCommits()
     {
-        List<(long, int)>? commits = null;
+        List<(long, int, uint)>? commits = null;
 
         // A header's third word has the operation, the resource manager and the checksum.
         while (ReadWord(Advance(_position, 16)) is not 0 and var word)
         {
             (long operation, long manager) = (word & 0xF0, (word >> 8) & 0xFF);
-            long length = ReadWord(_position) & uint.MaxValue;
+            long first = ReadWord(_position);
+            (long length, uint id) = (first & uint.MaxValue, (uint)(first >>> 32));
             _position = Advance(_position, (length + 7) & ~7);
             if (manager == TransactionManager && (operation & 0x70) is Commit or CommitPrepared)
             {
-                (commits ??= []).Add((_position, 1));
+                (commits ??= []).Add((_position, 1, id));
             }
             else if (manager == XlogManager && operation == Switch)
             {
@@ -49,7 +50,7 @@ internal sealed class WalReader(ServerFolder folder, string timeline, long start
             }
         }
 
-        return commits ?? (IReadOnlyList<(long, int)>)[];
+        return commits ?? (IReadOnlyList<(long, int, uint)>)[];
     }
 
     /// <inheritdoc/>

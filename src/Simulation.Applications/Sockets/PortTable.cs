@@ -1,4 +1,5 @@
 using System.Net;
+using Simulation.Kernel.Nodes;
 
 namespace Simulation.Applications.Sockets;
 
@@ -9,7 +10,7 @@ internal sealed class PortTable
     private const int EphemeralPortCount = 28_232;
 
     private readonly List<TcpSocket> _bound = [];
-    private readonly HashSet<int> _listenedPorts = [];
+    private readonly Dictionary<int, ProcessRef> _lastListeners = [];
     private int _ephemeralCount;
 
     /// <summary>The tables of the nodes that share one space of ports, including this one.</summary>
@@ -18,7 +19,7 @@ internal sealed class PortTable
     public PortTable() => _machine = [this];
 
     /// <summary>The ports on which any process has ever listened, in no particular order.</summary>
-    public IReadOnlyCollection<int> ListenedPorts => _listenedPorts;
+    public IReadOnlyCollection<int> ListenedPorts => _lastListeners.Keys;
 
     /// <summary>The ports that this node has to itself, even if it shares all others.</summary>
     public HashSet<int> OwnPorts { get; } = [];
@@ -49,10 +50,13 @@ internal sealed class PortTable
 
     public void Remove(TcpSocket socket) => _bound.Remove(socket);
 
-    public void RecordListening(int port) => _listenedPorts.Add(port);
+    public void RecordListening(int port, ProcessRef process) => _lastListeners[port] = process;
+
+    /// <summary>Returns the process that has last listened on a port, even if it has ended, or null.</summary>
+    public ProcessRef? LastListenerOn(int port) => _lastListeners.GetValueOrDefault(port);
 
     /// <summary>Returns whether any process has ever listened on a port.</summary>
-    public bool HasListened(int port) => _listenedPorts.Contains(port);
+    public bool HasListened(int port) => _lastListeners.ContainsKey(port);
 
     public bool IsListening(int port) => ListenersOn(port).Any();
 

@@ -129,7 +129,7 @@ internal sealed class TcpSocket
 
         _backlogLimit = backlog is < 0 or > BacklogMax ? BacklogMax : backlog;
         Backlog ??= [];
-        Ports.RecordListening(Local!.Port);
+        Ports.RecordListening(Local!.Port, Process.Address);
         return SocketError.Success;
     }
 
@@ -184,6 +184,11 @@ internal sealed class TcpSocket
         using var _ = HookTable.Suspend();
         Connection connection = Connection.Open(Process.Address, server, ConnectionOptions.Default);
         Stream = new TcpStream(connection, Process, Options, OnChanged);
+        if (ports.LastListenerOn(remote.Port) is { } listener)
+        {
+            Stream.Observe(listener);
+        }
+
         connection.Peer.Port = new ConnectionRequest(ports, Local, Remote);
         return SocketError.Success;
     }
@@ -209,6 +214,7 @@ internal sealed class TcpSocket
     /// <summary>Abandons a connection attempt.</summary>
     public void CancelConnect()
     {
+        Stream?.OnAbandoned();
         Stream?.Close(isAbortive: true);
         Stream = null;
         Remote = null;
@@ -224,6 +230,7 @@ internal sealed class TcpSocket
             Ports.Remove(this);
         }
 
+        Stream?.OnAbandoned();
         Stream?.Close(isAbortive || Options.Linger is { Enabled: true, LingerTime: 0 });
         foreach (TcpSocket waiting in Backlog ?? [])
         {
@@ -287,6 +294,7 @@ internal sealed class TcpSocket
                 Listener = listener,
             };
             accepted.Stream = new TcpStream(endpoint, listener.Process, accepted.Options, accepted.OnChanged);
+            accepted.Stream.OnAccepted(listener.Process.Address);
             listener.Backlog!.Add(accepted);
             return listener.Process.Address;
         }

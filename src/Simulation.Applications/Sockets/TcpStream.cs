@@ -1,7 +1,9 @@
 using System.Net.Sockets;
 using Simulation.Applications.Threading;
+using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Tracing;
 using Simulation.Runtime;
 
@@ -29,6 +31,7 @@ internal sealed class TcpStream
     private long _unreadByPeer;
     private bool _isReceiveEnded;
     private bool _isSendEnded;
+    private ObservedConnection? _observed;
 
     /// <summary>Whether the kernel's connection has ended.</summary>
     private bool _isDisconnected;
@@ -65,10 +68,33 @@ internal sealed class TcpStream
 
     public bool IsWritable => _isSendEnded || _isDisconnected || (WasEstablished && Window > 0);
 
+    /// <summary>The process at the other end.</summary>
+    public ProcessRef RemoteProcess => _connection.Peer.Local;
+
     private TcpStream? Peer => _connection.Peer.Owner as TcpStream;
 
     /// <summary>The number of bytes that still fit into the send buffer and the peer's receive buffer.</summary>
     private long Window => (long)_options.SendBufferBytes + Peer!._options.ReceiveBufferBytes - _unreadByPeer;
+
+    /// <summary>Records the handshake and all later use, if this end belongs to an application.</summary>
+    public void Observe(ProcessRef target)
+    {
+        _observed ??= ObservedLinks.Of(target.World).Connect(_connection.Local, target);
+        _observed?.OnSent();
+    }
+
+    /// <summary>Observes the client's end, and this one between peers, which call in both directions.</summary>
+    public void OnAccepted(ProcessRef server)
+    {
+        Peer?.Observe(server);
+        if (server.GroupName == RemoteProcess.GroupName)
+        {
+            _observed = ObservedLinks.Of(server.World).Connect(server, RemoteProcess);
+        }
+    }
+
+    /// <summary>Records that the owner is about to close this end.</summary>
+    public void OnAbandoned() => _observed?.OnClosed(hasFailed: _isDisconnected);
 
     public SocketError TakeError()
     {
@@ -81,6 +107,7 @@ internal sealed class TcpStream
     public SocketError Send(ReadOnlySpan<byte> bytes, out int sentCount)
     {
         sentCount = 0;
+        _observed?.OnSent();
         if (PendingError != SocketError.Success || _isSendEnded)
         {
             return PendingError != SocketError.Success ? TakeError() : SocketError.Shutdown;
@@ -186,6 +213,7 @@ internal sealed class TcpStream
     public void OnConnected()
     {
         WasEstablished = true;
+        _observed?.EndWait();
         _prober.Restart();
         _onChanged();
     }
@@ -198,6 +226,7 @@ internal sealed class TcpStream
         }
         else
         {
+            _observed?.OnReceived();
             _received.Enqueue(data.Bytes);
             Available += data.Bytes.Length;
         }
@@ -232,6 +261,8 @@ internal sealed class TcpStream
         {
             error = SocketError.ConnectionRefused;
         }
+
+        _observed?.OnFailed();
 
         // After the peer's FIN, a reset only makes sends fail.
         PendingError = error == SocketError.ConnectionReset && _isReceiveEnded ? SocketError.Success : error;

@@ -1,4 +1,5 @@
 using Simulation.Applications.Processes;
+using Simulation.Components.Waits;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -21,6 +22,7 @@ internal sealed record SqlReply;
 internal sealed class SqliteLink : IConnectionOwner
 {
     private readonly Connection _connection;
+    private readonly ObservedConnection? _observed;
     private bool _hasArrived;
     private bool _hasReply;
 
@@ -30,6 +32,7 @@ internal sealed class SqliteLink : IConnectionOwner
         Client = client;
         _connection = Connection.Open(client.Ref, server, ConnectionOptions.Default);
         _connection.Owner = this;
+        _observed = ObservedLinks.Of(server.World).Connect(client.Ref, server);
     }
 
     public ApplicationProcess Client { get; }
@@ -44,6 +47,7 @@ internal sealed class SqliteLink : IConnectionOwner
     {
         using var _ = HookTable.Suspend();
         _hasArrived = _hasReply = false;
+        _observed?.OnSent();
         _connection.Send(request);
     }
 
@@ -66,6 +70,7 @@ internal sealed class SqliteLink : IConnectionOwner
     public void Abort()
     {
         using var _ = HookTable.Suspend();
+        _observed?.OnClosed(hasFailed: Cause != ResetCause.None);
         _connection.Abort();
     }
 
@@ -79,10 +84,15 @@ internal sealed class SqliteLink : IConnectionOwner
     void IConnectionOwner.OnMessage(object message)
     {
         _hasReply = true;
+        _observed?.OnReceived();
         Wake();
     }
 
-    void IConnectionOwner.OnReset() => Wake();
+    void IConnectionOwner.OnReset()
+    {
+        _observed?.OnFailed();
+        Wake();
+    }
 
     private void Wake() => Client.Host.Scheduler.Waiters.WakeAll(this);
 

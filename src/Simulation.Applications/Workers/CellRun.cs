@@ -7,8 +7,10 @@ using Simulation.Applications.Threading;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Events;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Blame;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
@@ -22,8 +24,14 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
     private readonly ReplicaCensus? _census = request.TakesCensus ? new ReplicaCensus() : null;
     private DeployedApplications? _deployed;
     private IReadOnlyList<string> _waitingThreads = [];
+    private IReadOnlyList<FaultChoices> _choices = [];
+    private World? _world;
+    private bool _isCut;
 
     public TraceJournal Journal { get; } = new(request.KeepsWholeTrace);
+
+    /// <summary>The number of events at which a repeat is stopped, or null.</summary>
+    private long? EventsMax { get; init; }
 
     /// <summary>Returns the result of a run that could not finish. Its only verdict is unknown.</summary>
     public static RunReply Aborted(ScenarioCell cell, string because)
@@ -99,6 +107,31 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
         };
     }
 
+    /// <summary>Repeats this run without faults, and adds the verdicts on them to its reply.</summary>
+    public RunReply TestBlame(RunReply reply, BlameScope scope)
+    {
+        bool isAborted = false;
+        RecordedRun? Repeat(ScenarioCell changed, long eventsMax)
+        {
+            var run = new CellRun(changed, new(request.Scenario, request.CellIndex, changed.Seed))
+            {
+                EventsMax = eventsMax,
+            };
+            RunReply repeated = run.Execute(_ => { });
+
+            // A worker cannot continue after an aborted run.
+            isAborted = repeated.IsAborted;
+            return isAborted ? throw new OperationCanceledException()
+                : run._isCut ? null
+                : new(repeated.Result, run._choices);
+        }
+
+        RunResult result = BlameTester.AddTo(
+            new FaultRepeats(cell, new(reply.Result, _choices), scope, Repeat)
+        );
+        return reply with { Result = result, NeedsRecycling = isAborted };
+    }
+
     private static ApplicationOutput OutputOf(ApplicationHost host) =>
         new(
             [.. host.Log.Select(line => new ApplicationLogLine(line.Time, line.Process, line.Text))],
@@ -117,6 +150,8 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
         {
             Progress = progress,
             Sink = Journal,
+            IsCancelled = EventsMax is null ? null : () => _isCut = _world?.Loop.EventCount > EventsMax,
+            OnFaultsScheduled = choices => _choices = choices,
             NamesObserved = request.NamesObserved,
             Until = request.Until,
             Census = _census,
@@ -133,6 +168,7 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
             OnWorldCreated = world =>
             {
                 (Journal.Trace, _deployed) = (world.Trace, DeployedApplications.Of(world));
+                _world = world;
                 _deployed.StartDate = cell.Options.StartInstant;
 
                 // A server would create the host without the start date.

@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Kernel.Tracing;
 using Simulation.Runtime;
 using Simulation.Scenarios.Loading;
@@ -33,6 +34,9 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
     /// <summary>Whether to repeat the run if it fails or its seed is in the sample.</summary>
     public bool ChecksRepeat { get; init; } = true;
 
+    /// <inheritdoc cref="RunOptions.Blame"/>
+    public BlameScope Blame { get; init; }
+
     /// <summary>Returns the runtime on which a cell's applications can run.</summary>
     public static RuntimeNeeds NeedsOf(ScenarioCell cell) =>
         RuntimeNeeds.Of(cell.Programs.Select(program => program.Path));
@@ -64,7 +68,7 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
                         Sink!.Write(record.Time, record.Kind, record.Source, record.Target, record.Detail);
                     }
 
-                    return reply;
+                    return NeedsBlame(reply) ? TestBlame(worker, reply) : reply;
                 }
             );
         }
@@ -72,6 +76,25 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
         {
             return null;
         }
+    }
+
+    private bool NeedsBlame(RunReply reply) =>
+        Blame != BlameScope.None
+        && cell.Isolation != Isolation.Machine
+        && reply is { IsAborted: false, Result: { Offences.Count: 0, Faults.Count: > 0 } }
+        && (Blame == BlameScope.All || FailureSignature.Of(reply.Result) is not null);
+
+    /// <summary>Tests the blame of the worker's last run. It stays untested if a repeat ends the worker.</summary>
+    private RunReply TestBlame(WorkerProcess worker, RunReply reply)
+    {
+        WorkerMessage? answer = worker.Call(new BlameRequest(Blame), progress: null, IsCancelled);
+        worker.IsReusable &= answer is RunReply { NeedsRecycling: false };
+        return answer switch
+        {
+            RunReply tested => reply with { Result = tested.Result },
+            ErrorReply { Kind: WorkerErrorKind.Bug } error => throw new WorkerException(error),
+            _ => reply,
+        };
     }
 
     private bool NeedsRepeat(RunReply reply) =>

@@ -33,6 +33,9 @@ internal sealed record RunRequest(ScenarioSnapshot Scenario, int CellIndex, ulon
     public bool SkipsWarmUp { get; init; }
 }
 
+/// <summary>Asks for the last run's <see cref="RunReply"/> again, with the blame of its faults tested.</summary>
+internal sealed record BlameRequest(BlameScope Scope) : WorkerMessage;
+
 /// <summary>The completed fraction of a request, from 0 to 1.</summary>
 internal sealed record ProgressReply(double Fraction) : WorkerMessage;
 

@@ -26,6 +26,7 @@ internal sealed class WorkerServer
     private readonly HashSet<string> _warmSettings = new(StringComparer.Ordinal);
     private (long Id, LoadResult Loaded)? _scenario;
     private TraceJournal _journal = new(isWhole: false);
+    private (CellRun Run, RunReply Reply)? _last;
     private int _runCount;
 
     private WorkerServer(KindCatalog kinds, BinaryWriter replies) => (_kinds, _replies) = (kinds, replies);
@@ -76,6 +77,7 @@ internal sealed class WorkerServer
             return request switch
             {
                 TraceRequest trace => _journal.Page(trace.Start),
+                BlameRequest blame => TestBlame(blame),
                 SelfTestRequest => SelfTest.Execute(),
                 _ => Run((RunRequest)request),
             };
@@ -123,6 +125,13 @@ internal sealed class WorkerServer
         };
     }
 
+    private RunReply TestBlame(BlameRequest request)
+    {
+        (CellRun run, RunReply reply) = _last!.Value;
+        reply = run.TestBlame(reply, request.Scope);
+        return reply with { NeedsRecycling = reply.NeedsRecycling || IsLowOnMemory() };
+    }
+
     /// <summary>Returns the number of warm-up runs. New settings may reach code that is not yet set up.</summary>
     private int WarmUpsFor(ScenarioCell cell)
     {
@@ -140,9 +149,9 @@ internal sealed class WorkerServer
     private RunReply Execute(ScenarioCell cell, RunRequest request, int runIndex, int runCount)
     {
         var run = new CellRun(cell, request);
-        _journal = run.Journal;
+        (_journal, _last) = (run.Journal, null);
         int reported = 0;
-        return run.Execute(fraction =>
+        RunReply reply = run.Execute(fraction =>
         {
             if ((int)(fraction * ProgressSteps) > reported)
             {
@@ -150,6 +159,8 @@ internal sealed class WorkerServer
                 MessageCodec.Write(_replies, new ProgressReply((runIndex + fraction) / runCount));
             }
         });
+        _last = (run, reply);
+        return reply;
     }
 
     private static bool IsLowOnMemory() =>

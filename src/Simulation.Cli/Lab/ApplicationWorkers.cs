@@ -75,6 +75,7 @@ internal sealed class ApplicationWorkers
                 Progress = options.Progress,
                 IsCancelled = options.IsCancelled,
                 Sink = options.Sink,
+                Blame = options.Blame,
                 SinkRecordsMax = options.SinkRecordsMax,
                 ChecksRepeat = !options.SkipsRepeat && !options.IsTraceOnly,
             }

@@ -250,8 +250,7 @@ internal sealed class ScenarioWork
     }
 
     private string[] BlameNotes() =>
-        _settings.Blame == BlameScope.All
-        && Runs.Any(run => run.Scenario is { HasPrograms: true } or { Isolation: Isolation.Machine })
+        _settings.Blame == BlameScope.All && Runs.Any(run => run.Scenario is { Isolation: Isolation.Machine })
             ? [$"--blame cannot repeat {_scenario.Name}, which needs its own process. Use 'simlab shrink'."]
             : [];
 

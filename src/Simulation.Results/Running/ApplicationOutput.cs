@@ -57,6 +57,11 @@ internal sealed record ApplicationOutput(
 /// <param name="Text">The line, without its line ending.</param>
 internal sealed record ApplicationLogLine(SimTime Time, string Process, string Text)
 {
+    /// <summary>Returns whether a line is a frame or a separator of a stack trace.</summary>
+    public static bool IsStackFrame(string text) =>
+        text.TrimStart().StartsWith("--- End of ", StringComparison.Ordinal)
+        || (text.StartsWith(' ') && text.TrimStart().StartsWith("at ", StringComparison.Ordinal));
+
     /// <summary>Returns the line with its time in seconds and its process.</summary>
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"{Time.Nanoseconds / 1e9, 8:0.000}s {Process}  {Text}");

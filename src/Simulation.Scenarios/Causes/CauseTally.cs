@@ -29,7 +29,10 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
     public string Cause { get; } = first.Cause;
 
     /// <summary>The cause without its shard or partition.</summary>
-    public string Family { get; } = CauseOutcome.FamilyOf(first.Cause);
+    public string Family { get; } = CauseOutcome.FamilyOf((first.Direct ?? first).Cause);
+
+    /// <inheritdoc cref="Diagnosis.Direct"/>
+    public Diagnosis? Direct { get; } = first.Direct;
 
     /// <summary>The ID of the fault, or null.</summary>
     public string? Fault => _fault?.Id;

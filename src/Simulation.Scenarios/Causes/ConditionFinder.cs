@@ -98,8 +98,10 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
     private static bool IsLeader(ProcessRef process, Leadership? leadership) =>
         leadership?.Leaders.Any(leader => ReferenceEquals(leader.Node, process.Node)) == true;
 
-    private static string LeaderWord(ProcessGroup group) =>
-        group.Members.Exists(member => member.World.Roles.Of(member) is "primary" or "backup")
+    /// <summary>The servers that applications call have primaries, but no role while they are down.</summary>
+    private string LeaderWord(GroupCall call) =>
+        groups.Links.ApplicationOf(call.Caller) is not null
+        || call.Group.Members.Exists(member => member.World.Roles.Of(member) is "primary" or "backup")
             ? "primary"
             : "leader";
 
@@ -114,7 +116,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
 
     private Condition Leaderless(GroupCall call, Leadership period)
     {
-        string word = LeaderWord(call.Group);
+        string word = LeaderWord(call);
         SimTime from = period.Start - Aftermath;
         FaultFootprint? fault =
             FindDeposing(call, period.Start)
@@ -152,7 +154,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
             return null;
         }
 
-        string word = LeaderWord(call.Group);
+        string word = LeaderWord(call);
         return new(
             $"new {word} starting",
             $"the new {word} of {call.Place} was starting",
@@ -169,7 +171,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         }
 
         string state = outage.IsPause ? "paused" : "down";
-        string word = LeaderWord(call.Group);
+        string word = LeaderWord(call);
 
         // The members include those that an autoscaler has not started, so their number would mislead.
         bool isAlone = !call.Group.Members.Exists(member =>
@@ -218,7 +220,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         List<ProcessRef> members = call.Group.Members;
         int reachable = members.Count(member => !cut.Cuts(call.Caller, member));
         string replicas = FormattableString.Invariant($"{reachable} of {members.Count} replicas");
-        string word = LeaderWord(call.Group);
+        string word = LeaderWord(call);
         return reachable == 0
             ? null
             : new(
@@ -282,7 +284,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
             return null;
         }
 
-        string who = IsLeader(server, leadership) ? "the " + LeaderWord(call.Group) : "a replica";
+        string who = IsLeader(server, leadership) ? "the " + LeaderWord(call) : "a replica";
         string others =
             CountCut(cut) == members.Count - 1
                 ? "all other"

@@ -22,6 +22,9 @@ internal sealed record Diagnosis(string Component, string Cause, FaultFootprint?
     /// <summary>The queue in which the request waited, or null.</summary>
     public QueueBacklog? Backlog { get; init; }
 
+    /// <summary>The diagnosis that names only the application, if this one rests on its connections.</summary>
+    public Diagnosis? Direct { get; init; }
+
     /// <summary>The index of the wait that the cause names.</summary>
     public int Entry { get; init; }
 }
@@ -39,10 +42,18 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
     /// <inheritdoc cref="ConditionFinder.LastChange"/>
     public SimTime LastChange => _conditions.LastChange;
 
+    private DependencyFinder Dependencies => field ??= new(groups, _conditions, faults);
+
     /// <summary>Returns the cause of a request that ends at a time.</summary>
     public Diagnosis Diagnose(RequestTimeline timeline, SimTime end, bool hasFailed)
     {
         _path.Load(timeline, end);
+        Diagnosis direct = OfPath(hasFailed);
+        return Dependencies.Follow(direct, _path.Entries[direct.Entry], end);
+    }
+
+    private Diagnosis OfPath(bool hasFailed)
+    {
         int? origin = _path.Explain(hasFailed);
         if (origin is not { } call)
         {

@@ -46,8 +46,20 @@ internal sealed class FaultBlame(
                 Failed = tally.Failed - failed,
                 Slow = tally.Slow - slow,
             };
+            if (tally.Direct is { } direct)
+            {
+                rest = rest with
+                {
+                    Component = direct.Component,
+                    Cause = direct.Cause,
+                    Description = direct.Cause,
+                    Condition = null,
+                };
+            }
+
+            bool isRestUnexplained = tally.Direct?.IsUnexplained ?? tally.IsUnexplained;
             outcomes.Add(tally.IsUnexplained ? WithDetail(blamed, "slow or no reply") : blamed);
-            outcomes.Add(tally.IsUnexplained ? WithDetail(rest, "no reply in time") : rest);
+            outcomes.Add(isRestUnexplained ? WithDetail(rest, "no reply in time") : rest);
         }
 
         return outcomes

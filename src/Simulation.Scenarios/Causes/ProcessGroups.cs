@@ -1,3 +1,4 @@
+using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Scenarios.Loading;
@@ -62,6 +63,8 @@ internal sealed class ProcessGroups(
     private readonly List<ProcessGroup> _groups = [];
     private readonly List<ProcessGroup> _groupByProcess = [];
 
+    public ObservedLinks Links { get; } = ObservedLinks.Of(world);
+
     public ProcessGroup Of(ProcessRef process)
     {
         while (_groupByProcess.Count < world.Processes.Count)
@@ -122,6 +125,7 @@ internal sealed class ProcessGroups(
             component,
             place,
             ComponentGraph.Find(components, component)?.Kind.HoldsData == true
+                && Links.ApplicationOf(first) is null
         )
         {
             IsShard = isShard,

@@ -63,11 +63,12 @@ internal sealed class InstanceCounter(LiveRun live, TopologyMembers members)
             }
         }
 
+        HashSet<int> arbiters = [.. live.Components.SelectMany(one => one.Arbiters).Select(one => one.Index)];
         _sites =
         [
             .. from process in live.World.Processes
             let member = MemberOf(process)
-            where member is not null
+            where member is not null && !arbiters.Contains(process.Index)
             group process by (Member: member.Value, Node: process.Node.Index) into site
             let types = site.GroupBy(
                 TypeOf,

@@ -1,4 +1,5 @@
 using Simulation.Kernel;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
@@ -41,6 +42,9 @@ public sealed record RunOptions
 
     /// <summary>The faults to test by repeating the run without them.</summary>
     internal BlameScope Blame { get; init; }
+
+    /// <summary>Receives the record of each fault's choices, for a caller that repeats the run. May be null.</summary>
+    internal Action<IReadOnlyList<FaultChoices>>? OnFaultsScheduled { get; init; }
 
     /// <summary>Whether to record the abstract states of replicas. A run with a swarm always records them.</summary>
     internal bool RecordsStates { get; init; }

@@ -119,6 +119,7 @@ public static class ScenarioRunner
         using LiveRun live = Start(cell, options);
         ReferenceRun.Compare(cell, live, references);
         choices = [.. live.Faults.Select(fault => fault.Choices)];
+        options.OnFaultsScheduled?.Invoke(choices);
         options.Census?.Attach(live.World);
         TopologyRecorder? recorder = options.RecordsTopology ? new TopologyRecorder(cell, live) : null;
         CauseRecorder? causeRecorder = options.RecordsCauses

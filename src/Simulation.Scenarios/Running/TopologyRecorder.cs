@@ -1,3 +1,4 @@
+using Simulation.Components.Waits;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
@@ -96,7 +97,7 @@ internal sealed class TopologyRecorder
                 )),
             ],
             _members.All,
-            _members.Calls,
+            [.. _members.Calls, .. ObservedCalls().Except(_members.Calls)],
             [
                 .. _cell.Faults.Select(fault => new TopologyFault(
                     fault.Id,
@@ -120,6 +121,14 @@ internal sealed class TopologyRecorder
         && (fault.Options is not OutageTarget outage || outage.Partial == Ratio.One);
 
     private static HashSet<int> IndexesOf(IEnumerable<Node> nodes) => [.. nodes.Select(node => node.Index)];
+
+    /// <summary>Returns the connections from applications to other components.</summary>
+    private IEnumerable<TopologyCall> ObservedCalls() =>
+        from link in _live.World.Processes.SelectMany(ObservedLinks.Of(_live.World).From)
+        let caller = _instances.MemberOf(link.Caller)
+        let target = _instances.MemberOf(link.Target)
+        where caller is not null && target is not null && caller != target
+        select new TopologyCall(caller.Value, target.Value, CallRole.Request);
 
     private void Observe(Node node)
     {

@@ -9,6 +9,7 @@ namespace Simulation.Reports.Html.Sections;
 internal static class LogsSection
 {
     private const int LinesShown = 300;
+    private const int ErrorsShown = 30;
 
     public static void Write(HtmlText html, Report report)
     {
@@ -27,8 +28,14 @@ internal static class LogsSection
             SimTime? failedAt = ApplicationLogs.FailureTime(run);
             ApplicationLogLine[] lines = [.. output.LogUntil(failedAt).TakeLast(LinesShown)];
             string until = failedAt is null ? "" : $" before the failure at {failedAt}";
-            html.Element("h3", design.Title)
-                .Element(
+            html.Element("h3", design.Title);
+            if (LoggedErrors.Summarize(output.Log, ErrorsShown) is { Count: > 0 } errors)
+            {
+                html.Element("p", "The first of each logged error, with its count.")
+                    .Element("pre", string.Join('\n', errors), "log");
+            }
+
+            html.Element(
                     "p",
                     $"The last {Figures.Some(lines.Length, "line")}{until} for seed {run.Seed}, from all nodes in "
                         + $"simulated time. {ApplicationLogs.FileName} has the whole log."

@@ -44,7 +44,7 @@ internal static class WarningBlocks
     /// <summary>Returns the runs that ended early or did not finish.</summary>
     public static Section Stopped(Report report) => new("Stopped", [BulletList.Of(StoppedRuns.Of(report))]);
 
-    /// <summary>Returns the applications' last log lines before a failure, or null if no run failed.</summary>
+    /// <summary>Returns the logged errors of a failed run, or else its last log lines. Null if none failed.</summary>
     public static Section? LastLogLines(Report report)
     {
         if (ApplicationLogs.RunToShow(report.Runs) is not { } run || !ApplicationLogs.HasFailed(run))
@@ -53,14 +53,23 @@ internal static class WarningBlocks
         }
 
         SimTime? failedAt = ApplicationLogs.FailureTime(run);
-        IEnumerable<string> lines = run.Applications!.LogUntil(failedAt)
+        IReadOnlyList<string> errors = LoggedErrors.Summarize(run.Applications!.Log, LogLinesShown);
+        IEnumerable<string> last = run
+            .Applications.LogUntil(failedAt)
+            .Where(line => !LoggedErrors.IsRoutine(line))
             .TakeLast(LogLinesShown)
-            .Select(line => line.ToString())
-            .Select(text => text.Length > LogLineLengthMax ? text[..LogLineLengthMax] + "..." : text);
+            .Select(line => line.ToString());
+        string selection =
+            errors.Count > 0 ? "the first of each error"
+            : failedAt is null ? "the last lines"
+            : $"up to {failedAt}";
+        IEnumerable<string> lines = (errors.Count > 0 ? errors : last).Select(text =>
+            text.Length > LogLineLengthMax ? text[..LogLineLengthMax] + "..." : text
+        );
         return new Section("Application logs", [BulletList.Of(lines)])
         {
             Subtitle =
-                $"{Design.RunLabel(run)}, {(failedAt is null ? "the last lines" : $"up to {failedAt}")}"
+                $"{Design.RunLabel(run)}, {selection}"
                 + (report.IsStored ? $"; all are in {ApplicationLogs.FileName}" : ""),
         };
     }
