@@ -95,6 +95,8 @@ public sealed partial class KindNameTests
         "Simulation.Reports/Html/Sections/SpaceTimeSection.cs: latency",
         "Simulation.Reports/Runs/RunDocument.cs: latency",
         "Simulation.Reports/Designs/WorkloadHarm.cs: latency",
+        "Simulation.Scenarios/Loading/DefaultPartitioning.cs: partition",
+        "Simulation.Reports/Designs/CauseMechanisms.cs: restart",
         "Simulation.Scenarios/Evidence/MetGap.cs: latency",
         "Simulation.Scenarios/Headlines/ClientHeadlines.cs: latency",
         "Simulation.Scenarios/Loading/FaultTargetCheck.cs: service",
