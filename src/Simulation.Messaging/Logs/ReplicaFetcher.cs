@@ -134,7 +134,7 @@ internal sealed class ReplicaFetcher(LogBroker broker, int source, ProcessTimer 
                 replica.TruncateTo(own.Epoch == parted.Epoch ? Math.Min(own.End, parted.End) : own.End)
             );
         }
-        else if (from.Error == LogError.None)
+        else if (from.Error == LogError.None && !OverlapsLog(replica, from))
         {
             replica.AppendAsFollower(from);
             if (from.Batches.Length > 0)
@@ -143,6 +143,15 @@ internal sealed class ReplicaFetcher(LogBroker broker, int source, ProcessTimer 
             }
         }
     }
+
+    /// <summary>
+    /// Returns whether the first batch starts inside the log, which has then diverged unnoticed. Kafka's
+    /// <c>UnifiedLog.append</c> refuses such a batch, so the follower falls out of the ISR.
+    /// </summary>
+    private bool OverlapsLog(PartitionReplica replica, in ReplicaBatches from) =>
+        !broker.TruncatesByEpoch
+        && from.Batches is [var first, ..]
+        && first.FirstOffset < replica.Log.LastBatch?.EndOffset;
 
     private void OnDurable()
     {
