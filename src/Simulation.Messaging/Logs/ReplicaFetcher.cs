@@ -61,7 +61,7 @@ internal sealed class ReplicaFetcher(LogBroker broker, int source, ProcessTimer 
                 && state.LeaderEpoch == one.LeaderEpoch
             )
             {
-                isRefused |= one.Error == LogError.NotLeader;
+                isRefused |= one.Error == LogError.NotLeader || OverlapsLog(replica, one);
                 Apply(replica, one);
             }
         }
