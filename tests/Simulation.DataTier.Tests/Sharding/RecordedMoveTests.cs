@@ -134,5 +134,7 @@ public sealed class RecordedMoveTests
               await visit(id);
             }
             {{functions}}
-            """.ReplaceLineEndings("\n  ");
+            """.ReplaceLineEndings(
+            "\n  "
+        );
 }
