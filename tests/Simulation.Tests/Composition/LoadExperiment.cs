@@ -126,6 +126,7 @@ internal sealed record LoadExperiment(LoadCaller Caller, LoadCallee Callee, int 
         {
             NamesObserved = false,
             RecordsTopology = false,
+            RecordsCauses = false,
             OnWorldCreated = created => (world = created).Resources = [],
             Until = times[^1],
             Looks = times,

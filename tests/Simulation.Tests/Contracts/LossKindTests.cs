@@ -157,7 +157,7 @@ public sealed class LossKindTests
 
     [Theory]
     [InlineData("cassandra-skew", @"destroyed writes +201\s+concurrent overwrites +27\n")]
-    [InlineData("cassandra-skew", @"201 destroyed,\s+27\s+concurrently")]
+    [InlineData("cassandra-skew", @"(?s)201 writes destroyed.*27 writes overwritten")]
     [InlineData("cassandra", "counts 36, but earlier releases counted 0")]
     [InlineData("aurora-storage-survives", @"lost writes +0\n")]
     public void The_terminal_names_the_kind_of_loss(string name, string pattern) =>
