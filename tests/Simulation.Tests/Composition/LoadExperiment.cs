@@ -177,6 +177,7 @@ internal sealed record LoadExperiment(LoadCaller Caller, LoadCallee Callee, int 
         [
             .. from resource in world.Resources!.Concat(world.Topology.Resources())
             where (resource.Node ?? resource.Process?.Node)?.IsIn("callee") == true
+            where resource.Kind != "locks"
             where Callee.Bottleneck != Bottleneck.Pages || resource.Kind == "disk"
             select resource.Read().BusyNanoseconds / 1e9,
         ];
