@@ -31,6 +31,12 @@ switch (args[0])
     case "contend":
         await ServerCases.ContendAsync(args[1], int.Parse(args[2]));
         break;
+    case "steps":
+        await ServerCases.ServeStepsAsync();
+        break;
+    case "races":
+        await SqlRaces.RunAsync(args[1], int.Parse(args[2]), int.Parse(args[3]), args[4..]);
+        break;
     case "orders":
         ServerCases.ServeOrders(args[1]);
         break;

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using System.Net.Sockets;
@@ -98,17 +99,35 @@ internal static class ServerCases
                     );
                 }
 
-                if (server.Contains("Pooling=true", StringComparison.Ordinal))
-                {
-                    session.Dispose();
-                }
-                else
-                {
-                    idle.Push(session);
-                }
+                session.Release(idle.Push);
             }
         );
         app.Run();
+    }
+
+    /// <summary>Runs the lines of the setting Start, and then those of Write for each POST request.</summary>
+    public static async Task ServeStepsAsync()
+    {
+        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
+        builder.Logging.ClearProviders();
+        WebApplication app = builder.Build();
+        string server = app.Configuration["Server"]!;
+        ConcurrentStack<Session> idle = [];
+        async Task RunAsync(string setting, string value)
+        {
+            Session session = idle.TryPop(out Session? open) ? open : new Session(server);
+            string lines = app.Configuration[setting] ?? "";
+            foreach (string line in lines.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+            {
+                await session.QueryAsync(line.Replace("@value", value, StringComparison.Ordinal));
+            }
+
+            session.Release(idle.Push);
+        }
+
+        await RunAsync("Start", "");
+        app.MapPost("/{value}", (string value) => RunAsync("Write", value));
+        await app.RunAsync();
     }
 
     /// <summary>A connection that opens on first use, and again after it has broken.</summary>
@@ -157,6 +176,19 @@ internal static class ServerCases
                 CultureInfo.InvariantCulture
             )!;
             return value.Length > 1_000 ? $"{value.Length} characters" : value;
+        }
+
+        /// <summary>Returns the connection to Npgsql's pool if it has one, and else keeps the session.</summary>
+        public void Release(Action<Session> keep)
+        {
+            if (server.Contains("Pooling=true", StringComparison.Ordinal))
+            {
+                Dispose();
+            }
+            else
+            {
+                keep(this);
+            }
         }
 
         public void Dispose()

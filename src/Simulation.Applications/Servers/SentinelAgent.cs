@@ -1,5 +1,4 @@
 using Simulation.Applications.Servers.Native;
-using Simulation.Components;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Applications.Servers;
@@ -17,9 +16,6 @@ internal sealed class SentinelAgent(
 
     private SimDuration _disconnectedFor;
     private SimDuration _replacedFor;
-
-    /// <summary>The heartbeats since another replica became the primary. The first sees only older replies.</summary>
-    private long _heartbeatsSinceReplaced;
 
     /// <summary>Whether the server has loaded data of which the ledger does not know the extent.</summary>
     private bool _hasUnknownData;
@@ -56,27 +52,12 @@ internal sealed class SentinelAgent(
                 $"{Replica.Address.Name} restarted from a snapshot at {Now}.";
         }
 
-        if (Cluster.Primary == Replica && hasLog && HadUnsyncedCommit())
-        {
-            RunNotes
-                .Of(Cluster.World)
-                .HiddenLosses.Add(
-                    (
-                        Cluster.Name,
-                        "Without 'appendfsync: always', Redis can lose its latest writes in a power failure. simlab "
-                            + "keeps unsynced file data.",
-                        "Set 'appendfsync: always' or 'lose-unsynced: false'"
-                    )
-                );
-        }
-
         _hasUnknownData = Replica.Term is not null && (hasLog || hasSnapshot);
         RestartInRole(Replica.Role, keepsCommits: hasLog || hasSnapshot);
     }
 
     protected override void OnStatusRead()
     {
-        _heartbeatsSinceReplaced = Cluster.Primary == Replica ? 0 : _heartbeatsSinceReplaced + 1;
         bool isConnected = Replica.Role.IsPrimary || Status is { IsStreaming: true };
         if (isConnected || CountVotes(FindsPrimaryDown) == 0)
         {
@@ -91,6 +72,7 @@ internal sealed class SentinelAgent(
 
     protected override void OnPromoted()
     {
+        _replacedFor = SimDuration.Zero;
         if (_hasUnknownData)
         {
             Cluster.Ledger.IncompleteBecause ??=
@@ -102,10 +84,7 @@ internal sealed class SentinelAgent(
     {
         var role = new ServerRole(IsPrimary: false, Cluster.Primary.IpAddress);
         bool wasPrimary = Replica.Role.IsPrimary;
-        _replacedFor =
-            wasPrimary && _heartbeatsSinceReplaced > 1
-                ? _replacedFor + Cluster.HeartbeatInterval
-                : SimDuration.Zero;
+        _replacedFor = wasPrimary ? _replacedFor + Cluster.HeartbeatInterval : SimDuration.Zero;
         if (
             Replica.Role != role
             && (!wasPrimary || _replacedFor >= DemotedAfter)
@@ -118,19 +97,4 @@ internal sealed class SentinelAgent(
     }
 
     private bool FindsPrimaryDown(Vote vote) => vote.FailedTerm == Cluster.Ledger.Current.Number;
-
-    /// <summary>Returns whether the power failed before Redis would have synced an acknowledged write.</summary>
-    private bool HadUnsyncedCommit()
-    {
-        SimDuration syncDelay = options.Setting("appendfsync")?.ToLowerInvariant() switch
-        {
-            "always" => SimDuration.Zero,
-            "no" => UnsyncedWrites.WritebackDelay,
-            // With everysec, a write waits up to a second for the next sync, which can take another second.
-            _ => 2.Seconds,
-        };
-        return Replica.Term?.Commits.Exists(one =>
-                one.Commit.IsAcknowledged && Replica.LostPowerAt - one.Commit.Time < syncDelay
-            ) == true;
-    }
 }

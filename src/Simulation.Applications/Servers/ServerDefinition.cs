@@ -60,7 +60,8 @@ internal abstract class ServerDefinition<TOptions>(ServerEngine engine) : Compon
     internal override IEnumerable<string> AbsentNames(TOptions options) =>
         options.IsReplicated ? [] : [ServerComponent.FailedOver];
 
-    internal override StoreAbilities? Abilities(TOptions options) => StoreAbilities.None;
+    internal override StoreAbilities? Abilities(TOptions options) =>
+        options.IsReplicated ? StoreAbilities.ForcedPromotion : StoreAbilities.None;
 
     public override CallKinds AcceptedCalls(TOptions options) => CallKinds.None;
 

@@ -31,15 +31,22 @@ internal sealed class StandaloneServer : IDisposable
 
     /// <summary>Runs clients that contend for locks.</summary>
     /// <returns>The hash of every reply, its time and the log, and the number of requests that had to wait.</returns>
-    /// <exception cref="ServerException">The server does not start, or keeps the turn.</exception>
+    /// <exception cref="ServerException">The server does not start, keeps the turn or bypasses the disk.</exception>
     public static (string Transcript, int WaitCount) RunContention(
         ServerOptions options,
         ulong seed,
         int requests
     )
     {
+        options = options is RedisOptions ? options with { Settings = [new("appendonly", "yes")] } : options;
         using var standalone = new StandaloneServer(options, seed);
-        return standalone.Contend(standalone.Start(), requests);
+        var disk = new ProbeDisk();
+        RunningServer server = standalone.Start(disk);
+        (string, int) result = standalone.Contend(server, requests);
+        return server.Machine.LacksSymbol
+                ? throw server.Machine.Failure("does not export the symbols that simlab needs to find races")
+            : disk.HasLogWrite ? result
+            : throw server.Machine.Failure("writes its log in a way that a power failure cannot undo");
     }
 
     /// <inheritdoc/>
@@ -49,7 +56,7 @@ internal sealed class StandaloneServer : IDisposable
         _folder.Dispose();
     }
 
-    private RunningServer Start()
+    private RunningServer Start(IServerDisk? disk = null)
     {
         _folder.ReplaceData(_options.Engine.Template(_options));
         var site = new ServerSite(
@@ -59,6 +66,7 @@ internal sealed class StandaloneServer : IDisposable
             () => (_uptime.Nanoseconds, StartUnixNanoseconds + _uptime.Nanoseconds)
         );
         _server = _options.Engine.Start(_options, site, IPAddress.Loopback, ServerRole.Primary);
+        _server.Machine.Syncs.Disk = disk;
         _server.Machine.Boot(_server.Socket);
         return _server.ReadStatus() is null ? throw _server.Machine.Failure("did not start") : _server;
     }
@@ -82,6 +90,7 @@ internal sealed class StandaloneServer : IDisposable
         while (requests > 0)
         {
             _uptime += new SimDuration(_random.NextBelow(2.Milliseconds.Nanoseconds));
+            server.Machine.Syncs.Complete(ProbeDisk.Ticket);
             int index = _random.NextBelow(ClientCount);
             (ServerSession session, IEnumerator<string> script, bool wasWaiting) = clients[index];
             if (!wasWaiting && script.MoveNext())
@@ -106,5 +115,20 @@ internal sealed class StandaloneServer : IDisposable
             Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(transcript.ToString()))),
             waitCount
         );
+    }
+
+    /// <summary>A disk that only notes whether library.c sees the server's writes to its log.</summary>
+    private sealed class ProbeDisk : IServerDisk
+    {
+        public const long Ticket = 1;
+
+        public bool HasLogWrite { get; private set; }
+
+        public void Record(string path, JournalEntry entry, ReadOnlyMemory<byte> oldBytes) =>
+            HasLogWrite |= entry.Size > 0;
+
+        public long Sync() => Ticket;
+
+        public void CompleteSyncs() { }
     }
 }

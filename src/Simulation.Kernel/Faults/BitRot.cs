@@ -25,6 +25,7 @@ public sealed class BitRot(BitRotOptions options)
         ) with
         {
             Class = FaultClass.Disk,
+            NeedsRecords = true,
             Swarm = new(draw => draw.Percent("share", 1, 20).AtTheVictim())
             {
                 Order = 34,
@@ -34,7 +35,7 @@ public sealed class BitRot(BitRotOptions options)
         };
 
     /// <inheritdoc/>
-    private protected override NodeRequirement Requirement => NodeRequirement.Disk;
+    private protected override NodeRequirement Requirement => NodeRequirement.Records;
 
     /// <inheritdoc/>
     internal override FaultShortfall? ShortfallWithoutEffect =>

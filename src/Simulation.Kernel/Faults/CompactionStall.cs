@@ -38,11 +38,12 @@ public sealed class CompactionStall(CompactionStallOptions options)
         ) with
         {
             Class = FaultClass.Store,
+            NeedsRecords = true,
             Swarm = new(draw => draw.With("stall-max", "1s").AtOneNodeOrAll()) { Order = 44 },
         };
 
     /// <inheritdoc/>
-    private protected override NodeRequirement Requirement => NodeRequirement.Disk;
+    private protected override NodeRequirement Requirement => NodeRequirement.Records;
 
     /// <inheritdoc/>
     protected override void Hurt(Node node, FaultContext context)

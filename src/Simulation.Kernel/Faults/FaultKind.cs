@@ -20,6 +20,9 @@ public sealed record FaultKind(string Name, string Summary, Type OptionsType, Fu
     /// <summary>The ability that a target of any kind needs. If none, <see cref="ComponentKind"/> decides.</summary>
     internal StoreAbilities Requires { get; init; }
 
+    /// <summary>Whether the fault acts on the records of a simulated store, which a real server lacks.</summary>
+    internal bool NeedsRecords { get; init; }
+
     /// <summary>The protocol that a target without the ability must name to load, or null for any.</summary>
     internal string? ToleratedProtocol { get; init; }
 

@@ -23,8 +23,12 @@ public sealed class LostWrite(LostWriteOptions options) : DiskFault(options)
         ) with
         {
             Class = FaultClass.Disk,
+            NeedsRecords = true,
             Swarm = new(draw => draw.Percent("share", 1, 30).AtTheVictim()) { Order = 31, LosesData = true },
         };
+
+    /// <inheritdoc/>
+    private protected override NodeRequirement Requirement => NodeRequirement.Records;
 
     /// <inheritdoc/>
     internal override FaultShortfall? ShortfallWithoutEffect => FaultShortfall.IfRandom(options.Share);

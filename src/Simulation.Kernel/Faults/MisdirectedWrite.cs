@@ -23,8 +23,12 @@ public sealed class MisdirectedWrite(MisdirectedWriteOptions options) : DiskFaul
         ) with
         {
             Class = FaultClass.Disk,
+            NeedsRecords = true,
             Swarm = new(draw => draw.Percent("share", 1, 10).AtTheVictim()) { Order = 35, LosesData = true },
         };
+
+    /// <inheritdoc/>
+    private protected override NodeRequirement Requirement => NodeRequirement.Records;
 
     /// <inheritdoc/>
     internal override FaultShortfall? ShortfallWithoutEffect => FaultShortfall.IfRandom(options.Share);

@@ -52,8 +52,8 @@ public sealed class ReplicationLag(ReplicationLagOptions options) : Fault
         context.Activation.Require(() =>
             !context.Effect.IsEmpty
             || (
-                nodes.Any(node => node.UsesDisk)
-                && context.World.Topology.Nodes.Count(node => node.UsesDisk) > 1
+                nodes.Any(node => node.HasSimulatedRecords)
+                && context.World.Topology.Nodes.Count(node => node.HasSimulatedRecords) > 1
             )
                 ? null
                 : new("the selected nodes replicate from no other server", "select the replicas of a store")

@@ -66,6 +66,9 @@ public sealed class Node
     /// <summary>Whether a process has opened a file on the node's simulated disk, or synced it.</summary>
     internal bool UsesDisk { get; set; }
 
+    /// <summary>Whether a process other than a real server has used its disk.</summary>
+    internal bool HasSimulatedRecords { get; set; }
+
     /// <summary>The node's local clock.</summary>
     public NodeClock Clock { get; }
 

@@ -14,6 +14,9 @@ internal interface ISwarmTargets
     /// <summary>Whether a component may use a simulated disk.</summary>
     bool HasDisks { get; }
 
+    /// <summary>Whether a component other than a real server may use a simulated disk.</summary>
+    bool HasSimulatedRecords { get; }
+
     /// <summary>Whether a component or a workload can emit an event.</summary>
     bool HasEvents { get; }
 

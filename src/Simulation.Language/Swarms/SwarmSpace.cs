@@ -137,7 +137,8 @@ internal sealed class SwarmSpace
         : (kind.Fault.Class == FaultClass.Disk || kind.Fault == CompactionStall.Kind) && !targets.HasDisks
             ? "a component with a simulated disk"
         : kind.Fault == LeaderKill.Kind && !HasLeaders ? "a component with a leader"
-        : kind.Fault == ReplicationLag.Kind && (_nodeCount == 1 || !targets.HasDisks) ? "a replicated store"
+        : kind.Fault == ReplicationLag.Kind && (_nodeCount == 1 || !targets.HasSimulatedRecords)
+            ? "a replicated store"
         : kind.Fault.ComponentKind is null && !targets.Supporting(kind.Fault).Any()
             ? "a component that supports it"
         : null;

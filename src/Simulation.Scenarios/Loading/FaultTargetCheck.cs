@@ -86,8 +86,7 @@ internal sealed class FaultTargetCheck(
             StoreAbilities.MemberChanges => "acts on a Raft-based kv-store without bounded staleness",
             StoreAbilities.Handover => "acts on a message-broker or store whose leader can hand over",
             StoreAbilities.Repair => "acts on a store with the quorum protocol",
-            StoreAbilities.ForcedPromotion =>
-                "promotes a replica only in a simulated Raft or primary-backup group",
+            StoreAbilities.ForcedPromotion => "promotes a replica only in a Raft or primary-backup group",
             _ => $"acts on a component of kind '{kind.ComponentKind}'",
         };
         return kind.Requires == StoreAbilities.None

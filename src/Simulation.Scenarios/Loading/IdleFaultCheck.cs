@@ -120,10 +120,10 @@ internal sealed class IdleFaultCheck(ScenarioCell cell, YamlMap root, ProblemLis
     private Obstacle? CheckKind(FaultKind kind, YamlNode name, NodeTarget? target) =>
         kind.Name == LeaderKill.Kind.Name && !HasLeaders
             ? new(name, "because no component has a leader", "use 'crash'")
-        : kind.Class == FaultClass.Disk ? CheckDisks(name, target)
+        : kind.NeedsRecords ? CheckRecords(name, target)
         : null;
 
-    private Obstacle? CheckDisks(YamlNode name, NodeTarget? target)
+    private Obstacle? CheckRecords(YamlNode name, NodeTarget? target)
     {
         if (cell.Components.All(one => one.Kind.Programs?.Server is null))
         {
@@ -132,14 +132,13 @@ internal sealed class IdleFaultCheck(ScenarioCell cell, YamlMap root, ProblemLis
 
         HashSet<NodeSite> selected = [.. Nodes.Where(node => target is null || CanSelect(target, node))];
         PlannedComponent[] reached = [.. cell.Components.Where(one => NodesOf(one).Any(selected.Contains))];
-        bool hasSimulatedDisk = reached.Any(one =>
+        bool hasRecords = reached.Any(one =>
             one.Kind.Programs is null && (one.Kind.HoldsData || one.Kind.SyncsOwnState)
         );
-        return
-            !hasSimulatedDisk && Array.Find(reached, one => one.Kind.Programs?.Server is not null) is { } real
+        return !hasRecords && Array.Find(reached, one => one.Kind.Programs?.Server is not null) is { } real
             ? new(
                 name,
-                $"because the real server '{real.Name}' has no simulated disk",
+                $"on the files of the real server '{real.Name}'",
                 $"use 'product: {real.Kind.Programs!.Server!.Model}'"
             )
             : null;

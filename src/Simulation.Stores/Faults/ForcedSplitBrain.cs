@@ -88,6 +88,7 @@ public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
         [
             .. others,
             .. world.Installed<PrimaryBackupGroup>(leader.GroupName)?.Arbiter?.Members ?? [],
+            .. (leader.CurrentProcess as IPromotableReplica)?.Arbiters ?? [],
         ];
         _links =
         [
@@ -123,13 +124,13 @@ public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
             // A Raft replica always campaigns. If it loses, the protocol has withstood the fault.
             ReplicatedProcess => null,
             PrimaryBackupWitness => FaultShortfall.ByChance,
-            PrimaryBackupReplica => new(
+            PrimaryBackupReplica or IPromotableReplica => new(
                 $"{replica.Name} was not promoted before the fault ended",
                 "increase 'for'"
             ),
             _ => new(
                 $"{replica.Name} cannot be promoted by force",
-                "inject 'partition', or use a simulated Raft or primary-backup store"
+                "inject 'partition', or use a Raft or primary-backup store"
             ),
         };
         context.Activation.TrackAction(_ => promotion.HasMoved ? null : withoutPromotion);

@@ -51,7 +51,7 @@ public sealed class RealServerTests
                 "c 5 set lock_timeout = 500; update t set v = 3",
                 "c 6 set statement_timeout = 250; select pg_sleep(3)",
                 "b 6.5 commit",
-                "c 7 select to_char(now(), 'YYYY-MM-DD HH24:MI:SS')"
+                "c 7.1 select to_char(now(), 'YYYY-MM-DD HH24:MI:SS')"
             )
         );
 
@@ -271,8 +271,8 @@ public sealed class RealServerTests
     }
 
     [SlowTheory]
-    [InlineData("no", "at: 6s", Judgement.Unknown)]
-    [InlineData("everysec", "at: 1500ms", Judgement.Unknown)]
+    [InlineData("no", "at: 6s", Judgement.Failed)]
+    [InlineData("everysec", "at: 1500ms", Judgement.Failed)]
     [InlineData("everysec", "at: 6s", Judgement.Held)]
     [InlineData("always", "at: 1500ms", Judgement.Held)]
     [InlineData("no", "at: 1500ms, lose-unsynced: false", Judgement.Held)]
@@ -286,7 +286,8 @@ public sealed class RealServerTests
             JudgeRollbacks(
                 $"{KeysOf("redis")}, settings: {{appendonly: yes, appendfsync: {sync}}}",
                 $"{crash}, for: 1s, inject: crash",
-                "a 1 SET key 1"
+                "a 1 SET key 1",
+                "a 1.2 SET key 2"
             )
         );
 

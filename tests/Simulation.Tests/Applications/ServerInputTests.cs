@@ -74,8 +74,8 @@ public sealed class ServerInputTests
     }
 
     [Theory]
-    [InlineData("faults: [{id: f, at: 1s, inject: disk-stall}]", "has no simulated disk")]
-    [InlineData("swarm: {faults: [disk-full]}", "has no simulated disk")]
+    [InlineData("faults: [{id: f, at: 1s, inject: bit-rot}]", "files of the real server")]
+    [InlineData("swarm: {faults: [lost-write]}", "files of the real server")]
     [InlineData("expect: [{that: never leader-elected}]", "cannot fail")]
     public void An_experiment_that_a_single_server_cannot_take_gets_a_warning(string block, string message) =>
         Assert.Contains(
@@ -87,10 +87,10 @@ public sealed class ServerInputTests
     [Theory]
     [InlineData("postgres")]
     [InlineData("redis")]
-    public void A_forced_promotion_on_a_server_gets_a_warning(string kind)
+    public void A_forced_promotion_on_a_single_server_gets_a_warning(string kind)
     {
         string text = Script(
-            $"kind: {kind}, program: {App}, replicas: 2",
+            $"kind: {kind}, program: {App}",
             "faults: [{id: f, at: 1s, inject: forced-split-brain}]",
             "a"
         );
