@@ -205,6 +205,7 @@ internal sealed record StorePlan(
             { Conflict: ConflictRule.Merge } => ("conflict", "crdt"),
             { Protocol: { } protocol } => ("protocol", protocol),
             { Consistency: { } level } => ("consistency", DefaultProtocolOf(level)),
+            { Conflict: ConflictRule.LastWriterWins } => ("conflict", "multi-leader"),
             _ => (null, "raft"),
         };
 

@@ -148,12 +148,16 @@ internal static class ClusterProducts
                         Equivalent("target-cpu-percentile", "vpa.percentile", Fraction),
                         Equivalent("recommendation-margin-fraction", "vpa.margin", Fraction),
                         Equivalent("cpu-histogram-decay-half-life", "vpa.half-life"),
+                        Approximate("nodeSelector", "runs-on", "list the nodes or zones under 'runs-on'"),
+                        Approximate(
+                            "affinity/nodeAffinity",
+                            "runs-on",
+                            "list the required nodes or zones under 'runs-on'"
+                        ),
                         .. NotModelled(
                             "resources/limits/nvidia.com/gpu",
                             "restartPolicy",
                             "initContainers",
-                            "nodeSelector",
-                            "affinity/nodeAffinity",
                             "priorityClassName",
                             "revisionHistoryLimit",
                             "imagePullPolicy"

@@ -40,6 +40,16 @@ internal static class StoreProducts
                             "workers",
                             "connections are not modelled; write 'workers: VALUE' to limit concurrent requests"
                         ),
+                        Approximate(
+                            "shared_buffers",
+                            "storage.memory",
+                            "set 'storage.memory' to it plus the operating system's cache"
+                        ),
+                        Approximate(
+                            "checkpoint_timeout",
+                            "storage.checkpoint",
+                            "set 'storage.checkpoint', the mean time for which a page stays dirty"
+                        ),
                         .. PostgresReplication,
                     ]
                 ),
@@ -52,14 +62,13 @@ internal static class StoreProducts
                             "primary-backup.reads",
                             "write 'primary-backup: {reads: any}' to read from standbys"
                         ),
-                        .. NotModelled(
+                        Approximate(
                             "recovery_min_apply_delay",
-                            "wal_level",
-                            "max_wal_senders",
-                            "shared_buffers",
-                            "checkpoint_timeout",
-                            "hot_standby_feedback"
+                            "primary-backup.shipping-delay",
+                            "set 'primary-backup.shipping-delay', which delays all standbys and also their "
+                                + "receipt of the log"
                         ),
+                        .. NotModelled("wal_level", "max_wal_senders", "hot_standby_feedback"),
                     ]
                 ),
                 .. WithOptionPrefix(

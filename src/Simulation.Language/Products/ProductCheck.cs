@@ -156,7 +156,7 @@ internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)
         string title = product.Model.Title;
         if (product.SettingOf(entry) is { } setting)
         {
-            return CheckValue(entry.Value, setting, title);
+            return !IsDefaultOfEveryMember(entry.Value, setting) && CheckValue(entry.Value, setting, title);
         }
 
         if (product.Model.Refused.FirstOrDefault(one => one.Name == key) is { } refused)
@@ -271,11 +271,24 @@ internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)
         }
     }
 
+    /// <summary>Returns whether a value is the default of each member, as in <c>hidden: false</c>.</summary>
+    private static bool IsDefaultOfEveryMember(YamlNode value, ModelSetting setting) =>
+        IsFlagForPlaces(value, setting, "false")
+        || (setting.Type == SettingType.CountsByPlace && (value as YamlScalar)?.Text == setting.Default);
+
+    /// <summary>Returns whether a boolean is written for a list of places.</summary>
+    private static bool IsFlagForPlaces(YamlNode value, ModelSetting setting, string flag) =>
+        setting.Type == SettingType.Places
+        && !setting.Name.Contains("region", StringComparison.OrdinalIgnoreCase)
+        && value is YamlScalar { Text.Length: > 1 } word
+        && ModelSetting.IsSameWord(word.Text, flag);
+
     private bool CheckValue(YamlNode value, ModelSetting setting, string title)
     {
         bool isValid = value switch
         {
             YamlScalar { IsNull: false } scalar => setting.Type != SettingType.CountsByPlace
+                && !IsFlagForPlaces(scalar, setting, "true")
                 && setting.Accepts(scalar.Text),
             YamlMap map => setting.Type == SettingType.CountsByPlace
                 && map.Entries.All(one => one.Value is YamlScalar count && setting.Accepts(count.Text)),

@@ -91,7 +91,8 @@ public sealed class RealNameTests
 
     [Theory]
     [InlineData("hpa: {max: 3, averageValue: 5}", "modelled differently: name the metric")]
-    [InlineData("nodeSelector: {disk: ssd}", "Kubernetes's 'nodeSelector' is not modelled")]
+    [InlineData("nodeSelector: {disk: ssd}", "Kubernetes's 'nodeSelector' is modelled differently")]
+    [InlineData("priorityClassName: high", "Kubernetes's 'priorityClassName' is not modelled")]
     [InlineData("livenessProbe: {httpGet: {port: 80}}", "'livenessProbe.httpGet' is not modelled")]
     [InlineData(
         "hpa: {max: 3, stabilizationWindowSeconds: 5}",
