@@ -55,6 +55,7 @@ public static class CommandLine
     /// <returns>The process exit code. See <see cref="ExitCode"/>.</returns>
     public static int Run(IReadOnlyList<string> words, Shell shell, ILaboratory laboratory)
     {
+        Redaction.RegisterArguments(words);
         int exit = Execute(words, shell, laboratory);
         return shell.IsInterrupted ? (int)ExitCode.Interrupted : exit;
     }
@@ -140,8 +141,8 @@ public static class CommandLine
         shell.Say(mistake.Report);
         shell.Say(
             mistake is { RunArguments: { } arguments, At: not null }
-                ? $"to see what led to it: simlab replay {arguments}"
-                : "to reproduce: simlab " + string.Join(' ', words.Select(ShellArgument.Quote))
+                ? "to see what led to it: " + PrintedCommand.Of(["replay", .. arguments])
+                : "to reproduce: " + PrintedCommand.Of(words)
         );
         return (int)ExitCode.WrongInput;
     }
@@ -151,7 +152,7 @@ public static class CommandLine
     {
         string place = UserAssembly.FileOfDefect(bug) ?? "simlab";
         shell.Say($"simlab: a bug in {place}: {bug.Message.ReplaceLineEndings(" ")}");
-        shell.Say("to reproduce: simlab " + string.Join(' ', words.Select(ShellArgument.Quote)));
+        shell.Say("to reproduce: " + PrintedCommand.Of(words));
         if (GlobalFlags.IsVerbose(words))
         {
             shell.Error.Write(VisibleText.Of(bug.ToString()) + "\n");

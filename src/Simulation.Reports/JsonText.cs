@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Encodings.Web;
+using Simulation.Scenarios.Problems;
 
 namespace Simulation.Reports;
 
@@ -50,9 +51,9 @@ public static class JsonText
         return text.Append('\n').ToString();
     }
 
-    /// <summary>Returns a JSON string literal.</summary>
+    /// <summary>Returns a JSON string literal, in which the secrets of loaded scenarios are masked.</summary>
     public static string Quote(string text) =>
-        $"\"{JavaScriptEncoder.UnsafeRelaxedJsonEscaping.Encode(text)}\"";
+        $"\"{JavaScriptEncoder.UnsafeRelaxedJsonEscaping.Encode(Redaction.Mask(text))}\"";
 
     private static void Append(StringBuilder text, object? value, int depth)
     {

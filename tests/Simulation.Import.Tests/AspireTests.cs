@@ -70,12 +70,21 @@ public sealed class AspireTests : ImportTestBase
     [InlineData("'env': {'X': 'smtp://{pw.value}:hunter2@example.test'}")]
     [InlineData("'env': {'X': 'Password=a{b.c}hunter2'}")]
     [InlineData("'args': ['--token', '{size.value}']")]
+    [InlineData(
+        "'env': {'DB_PASSWORD_PROD': 'hunter2', 'API_KEY_OPENAI': 'hunter2', 'X': 'A=b;PWD={a;hunter2}'}"
+    )]
     public void No_secret_is_copied(string keys)
     {
         Write("appsettings.json", """{"Parameters": {"pw": "hunter2", "size": "hunter2"}}""");
 
         Assert.DoesNotContain("hunter2", ScenarioOf(keys));
     }
+
+    [Theory]
+    [InlineData("OpenAI__MaxTokens", "4096")]
+    [InlineData("Rabbit__RoutingKey", "orders.created")]
+    public void An_ordinary_setting_is_not_taken_for_a_secret(string name, string value) =>
+        Assert.Contains($"{name}: \"{value}\"", ScenarioOf($"'env': {{'{name}': '{value}'}}"));
 
     [Theory]
     [InlineData("'type': 'container.v0', 'image': 'mongo:8'")]

@@ -124,7 +124,10 @@ internal sealed class RealCommand : Command
         string? folder = parsed.GetValue(_noReport)
             ? null
             : worlds.Write(report, parsed.GetValue(_outFolder)!);
-        RunPrinter printer = new(_shell, _output.Read(parsed, _shell), scenarios: 1);
+        RunPrinter printer = new(_shell, _output.Read(parsed, _shell), scenarios: 1)
+        {
+            Root = parsed.GetValue(_outFolder),
+        };
         ExitCode exit = _shell.IsInterrupted ? ExitCode.Interrupted : report.Exit;
         string? page = folder is null ? null : Path.Combine(folder, "report.html");
         TerminalFacts facts = new(_shell.Elapsed, page, report.Runs.Count, Width: null, HasBar: false, exit);

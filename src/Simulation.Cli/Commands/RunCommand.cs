@@ -118,6 +118,7 @@ internal sealed class RunCommand : Command
         string[] files = parsed.GetValue(_files)!;
         RunPrinter printer = new(_shell, _output.Read(parsed, _shell), files.Length)
         {
+            Root = parsed.GetValue(_outFolder),
             IsQuiet = parsed.GetValue(_quiet),
             IsBrief = !GlobalFlags.IsVerbose(parsed),
         };
@@ -263,14 +264,16 @@ internal sealed class RunCommand : Command
                 continue;
             }
 
-            string words = string.Join(
-                ' ',
-                RerunArguments(parsed, sources[index]).Prepend(sources[index].Path)
-            );
-            FileOutput.WriteTo(
-                root,
-                () => SummaryFolder.Write(report, root, $"simlab run {words} --summary results/reports")
-            );
+            // The summary is meant for version control, so it names no folder of this machine.
+            string folder = Path.IsPathRooted(root) ? "results/reports" : root;
+            string command = PrintedCommand.Of([
+                "run",
+                sources[index].Path,
+                .. RerunArguments(parsed, sources[index]),
+                "--summary",
+                folder,
+            ]);
+            FileOutput.WriteTo(root, () => SummaryFolder.Write(report, root, command));
         }
     }
 

@@ -109,7 +109,7 @@ internal sealed class ServeCommand : Command
             throw new CommandFailure(
                 ExitCode.NoSuchFile,
                 $"the results folder {root} does not exist; choose another with --out, or create it with "
-                    + $"'simlab run scenarios/hello-partition.yaml --out {root}'"
+                    + $"'{PrintedCommand.Of("run", "scenarios/hello-partition.yaml", "--out", root)}'"
             );
         }
 

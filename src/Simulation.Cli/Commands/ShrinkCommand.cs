@@ -121,6 +121,7 @@ internal sealed class ShrinkCommand : Command
 
         // A search that reaches its time limit has succeeded, so only an interrupt makes the result partial.
         path = PartialOutput.WriteScenario(_shell, path, summary.FileText, _shell.IsInterrupted);
+        _shell.NoteSecretsIn(path == "-" ? "the scenario" : path, summary.FileText);
         if (path != "-")
         {
             _output.Read(parsed, _shell).Print(summary.ToReport(path));

@@ -132,6 +132,7 @@ internal static class StoredRuns
         {
             1 => Newest(found),
             0 when matrixRuns.Count > 0 => throw AmbiguousRunError(run, matrixRuns),
+            0 when root == PrintedCommand.DefaultRoot && FindNearby(run) is [_, ..] nearby => Newest(nearby),
             0 => throw new CommandFailure(
                 ExitCode.NoSuchFile,
                 $"no run '{run}' in {root}; run 'simlab list runs' to see the stored runs"
@@ -141,6 +142,29 @@ internal static class StoredRuns
                 $"several runs begin with '{run}': {string.Join(", ", ids)}"
             ),
         };
+    }
+
+    /// <summary>
+    /// Returns the folders of a run at or below the current folder. The commands in stored reports have only its id.
+    /// </summary>
+    private static string[] FindNearby(string id)
+    {
+        // This depth reaches ROOT/SCENARIO/ID/runs/RUN with a root such as artifacts/simlab.
+        EnumerationOptions options = new()
+        {
+            RecurseSubdirectories = true,
+            MaxRecursionDepth = 5,
+            AttributesToSkip = FileAttributes.Hidden | FileAttributes.ReparsePoint,
+        };
+        return id.Length == 6 && id.All(char.IsAsciiHexDigitLower)
+            ?
+            [
+                .. Directory
+                    .EnumerateDirectories(".", id + "*", options)
+                    .Append(Directory.GetCurrentDirectory())
+                    .Where(folder => IdOf(folder) == id && IsSingleRun(folder)),
+            ]
+            : [];
     }
 
     private static CommandFailure AmbiguousRunError(string run, IReadOnlyList<string> parts) =>

@@ -77,6 +77,7 @@ internal sealed class ValidateCommand : Command
         OutputEstimate.Warn(shell.Say, file, scenario, storage: default);
         if (isResolved)
         {
+            shell.NoteSecretsIn("the resolved scenario", scenario.Runs.Select(run => run.Resolved));
             shell.Out.Write(
                 string.Join(
                     "---\n",

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Reports;
 
 namespace Simulation.Cli.Comparisons;
 
@@ -50,7 +51,7 @@ internal static class MoreSeedsAdvice
         ];
         return canRunFiles && parsed.GetValue<string?>("--baseline") is null
             ? $"{advice}\nOr run the stored scenarios under more seeds:\n"
-                + $"  simlab compare {string.Join(' ', words.Select(ShellArgument.Quote))} {more}"
+                + $"  {PrintedCommand.Of(["compare", .. words])} {more}"
             : advice;
     }
 }

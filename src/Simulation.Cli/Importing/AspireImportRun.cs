@@ -185,7 +185,7 @@ internal sealed class AspireImportRun(Shell shell, ILaboratory laboratory, Aspir
         return text.Append($"\nWrote {_files.ScenarioPath}.")
             .Append(application.Selection.Skipped.Count > 0 ? " Choose other pages with --page." : "")
             .Append(application.Incomplete.Any() ? " If a resource is optional, name it with --omit." : "")
-            .Append($"\nNext: simlab survey {ShellArgument.Quote(_files.ScenarioPath)}\n")
+            .Append($"\nNext: {PrintedCommand.Of("survey", _files.ScenarioPath)}\n")
             .ToString();
     }
 

@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Text;
-using Simulation.Cli.Invocation;
 using Simulation.Import;
 using Simulation.Import.Checking;
 using Simulation.Import.Input;
 using Simulation.Import.Model;
 using Simulation.Import.Writing;
+using Simulation.Reports;
 
 namespace Simulation.Cli.Importing;
 
@@ -56,7 +56,7 @@ internal static class ImportText
         ];
         return text.Append($"\nWrote {string.Join(", ", written.OfType<string>())}.")
             .Append(result.FactsPath is null ? "\n" : $" Used the facts in {result.FactsPath}.\n")
-            .Append($"Next: simlab survey {ShellArgument.Quote(result.Files.ScenarioPath)}\n")
+            .Append($"Next: {PrintedCommand.Of("survey", result.Files.ScenarioPath)}\n")
             .ToString();
     }
 

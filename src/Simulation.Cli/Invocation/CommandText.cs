@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Simulation.Reports;
 
 namespace Simulation.Cli.Invocation;
 
@@ -12,6 +13,6 @@ internal static class CommandText
         IEnumerable<string> kept = words.Where(
             (word, index) => !options.Contains(word) && (index == 0 || !options.Contains(words[index - 1]))
         );
-        return "simlab " + string.Join(' ', kept.Select(ShellArgument.Quote));
+        return PrintedCommand.Of(kept);
     }
 }

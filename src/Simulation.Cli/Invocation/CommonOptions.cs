@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Simulation.Kernel.Time;
+using Simulation.Reports;
 
 namespace Simulation.Cli.Invocation;
 
@@ -55,7 +56,7 @@ internal static class CommonOptions
         };
 
     /// <summary>The default results folder.</summary>
-    public const string DefaultResultsFolder = "results";
+    public const string DefaultResultsFolder = PrintedCommand.DefaultRoot;
 
     public static Option<string> OutOption() =>
         new("--out")

@@ -126,7 +126,7 @@ public sealed class Shell : IDisposable
     /// <summary>Writes wrapped report lines to standard output, in colour if a colour mode is given.</summary>
     internal void Print(IReadOnlyList<Line> lines, string? color)
     {
-        lines = LineWrapper.Wrap(lines, Width);
+        lines = [.. LineWrapper.Wrap(lines, Width).Select(EscapeWorkflowCommand)];
         if (color is null)
         {
             Out.Write(TerminalReport.Plain(lines));
@@ -151,6 +151,15 @@ public sealed class Shell : IDisposable
             LineWrapper.Wrap(VisibleText.Of(text).ReplaceLineEndings("\n").TrimEnd('\n'), Width) + "\n"
         );
 
+    /// <summary>Prints a note if a file that has to be stored unmasked contains a secret.</summary>
+    internal void NoteSecretsIn(string file, params IEnumerable<string> contents)
+    {
+        if (contents.Any(Redaction.IsSensitive))
+        {
+            Say("note: " + Redaction.NoteOn(file));
+        }
+    }
+
     /// <summary>
     /// Treats SIGTERM as Ctrl+C until the result is disposed. Exits with code 130 if shutdown takes over 30
     /// seconds.
@@ -167,6 +176,15 @@ public sealed class Shell : IDisposable
         Console.CancelKeyPress -= OnCancelKey;
         _sigterm?.Dispose();
     }
+
+    /// <summary>Keeps GitHub Actions from running a line that starts with a name such as <c>::notice::</c>.</summary>
+    private static Line EscapeWorkflowCommand(Line line) =>
+        line.ToString().AsSpan().TrimStart().StartsWith("::")
+            ? line with
+            {
+                Spans = [new Span("\\"), .. line.Spans],
+            }
+            : line;
 
     /// <summary>Uses UTF-8 for the standard streams regardless of the locale.</summary>
     private static void UseUtf8()

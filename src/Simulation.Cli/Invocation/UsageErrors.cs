@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Simulation.Reports;
 
 namespace Simulation.Cli.Invocation;
 
@@ -27,12 +28,12 @@ internal static class UsageErrors
         if (command is { Name: "models" or "bench" } && unknown.Find(IsScenario) is { } scenario)
         {
             lines.Add(
-                $"to find the highest load that a scenario sustains, run 'simlab capacity "
-                    + $"{ShellArgument.Quote(scenario)}'"
+                "to find the highest load that a scenario sustains, run '"
+                    + $"{PrintedCommand.Of("capacity", scenario)}'"
             );
             lines.Add(
-                "to compare levels on its topology, run 'simlab bench models --topology "
-                    + $"{ShellArgument.Quote(scenario)}'"
+                "to compare levels on its topology, run '"
+                    + $"{PrintedCommand.Of("bench", "models", "--topology", scenario)}'"
             );
         }
 

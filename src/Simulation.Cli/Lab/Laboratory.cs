@@ -252,15 +252,12 @@ internal sealed class Laboratory(KindCatalog kinds, Shell? shell = null) : ILabo
         };
     }
 
-    private string ArgumentsOf(ScenarioSource source, ScenarioCell cell) =>
-        string.Join(
-            ' ',
-            RepeatCommand
-                .ArgumentsFor(this, source, cell.Cell, cell.Seed)
-                .Prepend(source.Path)
-                .Concat(source.SwarmArguments)
-                .Select(ShellArgument.Quote)
-        );
+    private string[] ArgumentsOf(ScenarioSource source, ScenarioCell cell) =>
+        [
+            source.Path,
+            .. RepeatCommand.ArgumentsFor(this, source, cell.Cell, cell.Seed),
+            .. source.SwarmArguments,
+        ];
 
     private RunResult? RunSupervised(ScenarioCell cell, RunWishes options) =>
         RunUnderWatchdog(

@@ -24,7 +24,7 @@ internal static class ProblemPrinter
         ScriptException cause,
         string label,
         SimTime? at,
-        string? runArguments
+        IReadOnlyList<string>? runArguments
     )
     {
         (ScriptText script, ScriptSite site) = (cause.Script, cause.Site);

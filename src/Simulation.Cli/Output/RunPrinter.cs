@@ -35,6 +35,9 @@ internal sealed class RunPrinter
     /// <summary>The name of the output format.</summary>
     public string Format => _printer.Format;
 
+    /// <summary>The root of all results, which printed commands name.</summary>
+    public string? Root { get; init; }
+
     /// <summary>Whether to print only what did not pass.</summary>
     public bool IsQuiet { get; init; }
 
@@ -45,6 +48,7 @@ internal sealed class RunPrinter
     /// <remarks>The formats for CI also record the runs that did not finish, which are not a pass.</remarks>
     public void Print(IReadOnlyList<(string Name, Report? Report, TerminalFacts Facts)> scenarios)
     {
+        scenarios = [.. scenarios.Select(one => one with { Report = one.Report?.WithRoot(Root) })];
         bool showsPasses = !IsQuiet || Format is OutputFormat.Json or OutputFormat.JUnit;
         (Report Report, TerminalFacts Facts)[] shown =
         [

@@ -1,6 +1,7 @@
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Sweeps;
+using Simulation.Reports;
 using Simulation.Scenarios.Running;
 using Simulation.Server.Lab;
 
@@ -14,9 +15,6 @@ namespace Simulation.Cli.Serving;
 internal sealed class StoredSweeps(ILaboratory laboratory, string root, ValidatorProcess? validator = null)
     : ISweptTrials
 {
-    private readonly string _outArgument =
-        root == CommonOptions.DefaultResultsFolder ? "" : " --out " + ShellArgument.Quote(root);
-
     /// <inheritdoc/>
     public SweptTrials? Read(string brief) =>
         SweepBrief.ReadOfAnyVersion(brief)
@@ -41,6 +39,6 @@ internal sealed class StoredSweeps(ILaboratory laboratory, string root, Validato
             : new SweptTrial(
                 plan.DrawOf(trial),
                 plan.LabelOf(trial),
-                $"simlab run {plan.ReproArguments(trial)}{_outArgument}"
+                plan.CommandFor("run", trial, PrintedCommand.Out(root))
             );
 }

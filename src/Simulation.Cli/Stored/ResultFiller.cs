@@ -1,5 +1,6 @@
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Reports;
 using Simulation.Reports.Files;
 using Simulation.Scenarios.Running;
 
@@ -108,16 +109,22 @@ internal sealed class ResultFiller(StoredRun run, StoredRunRepeater repeater)
     /// <summary>Returns the commands with which any version writes the files that are still missing.</summary>
     private IEnumerable<string> ExportArguments()
     {
-        string Export(string options, string file) =>
-            $"export {ShellArgument.Quote(Path.GetFullPath(run.Folder))} --to {options} "
-            + $"--file {ShellArgument.Quote(Path.GetFullPath(Path.Combine(run.Folder, file)))}";
+        string Export(string file, params string[] options) =>
+            PrintedCommand.Arguments([
+                "export",
+                Path.GetFullPath(run.Folder),
+                "--to",
+                .. options,
+                "--file",
+                Path.GetFullPath(Path.Combine(run.Folder, file)),
+            ]);
         return
         [
             .. from workload in run.Outline?.Workloads ?? []
             let file = run.Outline!.HistoryOf(workload.Name)
             where run.OmittedHistories.Contains(file)
-            select Export($"history --workload {ShellArgument.Quote(workload.Name)}", file),
-            .. LacksEvents ? [Export("events", StorageManifest.EventsFile)] : Array.Empty<string>(),
+            select Export(file, "history", "--workload", workload.Name),
+            .. LacksEvents ? [Export(StorageManifest.EventsFile, "events")] : Array.Empty<string>(),
         ];
     }
 

@@ -39,7 +39,7 @@ internal sealed record ShrinkSummary(string Scenario, string Claim, Tried? Run, 
                     new Paragraph($"{Size} still break it, after {Trials} trials: {path}"),
                     .. Because.Split('\n').Select(line => new Paragraph(line)),
                     .. Switches.Select(line => new Paragraph($"It needs {line}.")),
-                    new CodeLine("see it", Because.Length == 0 ? null : $"simlab run {path}"),
+                    new CodeLine("see it", Because.Length == 0 ? null : PrintedCommand.Of("run", path)),
                     new Section("Scenario", [new Listing(Scenario.TrimEnd().Split('\n'))])
                     {
                         In = Formats.Files,

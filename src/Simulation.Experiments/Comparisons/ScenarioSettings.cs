@@ -1,3 +1,4 @@
+using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
@@ -27,6 +28,7 @@ internal static class ScenarioSettings
             return null;
         }
 
+        ScenarioSecrets.Register(root, []);
         OrderedDictionary<string, string> settings = new(StringComparer.Ordinal);
         foreach (
             (string path, string value) in Flatten(
@@ -35,7 +37,10 @@ internal static class ScenarioSettings
             )
         )
         {
-            settings[path.TrimStart('.')] = value;
+            // A table separates a value from its name, which a secret may need in order to be recognized.
+            string labelled = $"{path.Split('.')[^1]}={value}";
+            settings[path.TrimStart('.')] =
+                Redaction.IsSensitive(labelled) && !Redaction.IsSensitive(value) ? labelled : value;
         }
 
         return settings;

@@ -99,8 +99,7 @@ internal sealed class SelectedRuns
                         CommandFailure.Read(Path.Combine(folder, StoredResult.ScenarioFile))
                     )
                     : null,
-            FindCommand = () =>
-                FindFolder() is { } folder ? $"simlab replay {ShellArgument.Quote(folder)}" : null,
+            FindCommand = () => FindFolder() is { } folder ? PrintedCommand.Of("replay", folder) : null,
         };
     }
 

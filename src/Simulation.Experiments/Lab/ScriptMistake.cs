@@ -19,5 +19,5 @@ internal sealed class ScriptMistake(string message, Exception cause) : Exception
     public SimTime? At { get; init; }
 
     /// <summary>The arguments that select the run, or null if a command derived its scenario.</summary>
-    public string? RunArguments { get; init; }
+    public IReadOnlyList<string>? RunArguments { get; init; }
 }

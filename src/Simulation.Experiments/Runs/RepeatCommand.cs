@@ -1,5 +1,5 @@
-using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Reports;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Runs;
@@ -18,14 +18,10 @@ internal static class RepeatCommand
         string[] overrides = [.. source.Sets, .. cell.Select(value => $"{value.Key}={value.Value}")];
         IReadOnlyList<PlannedRun> pinned = laboratory.Load(source with { Sets = overrides }).Runs;
 
-        // --set rejects a matrix value of another type than the default. The command then runs every cell.
-        bool isSelected = pinned.Count > 0;
-        bool hasSeed = source.Seed is not null || !isSelected || pinned.Any(run => run.Seed != seed);
+        bool hasSeed = source.Seed is not null || pinned.Any(run => run.Seed != seed);
         return
         [
-            .. (isSelected ? overrides : source.Sets)
-                .Distinct(StringComparer.Ordinal)
-                .SelectMany(set => new[] { "--set", set }),
+            .. overrides.Distinct(StringComparer.Ordinal).SelectMany(set => new[] { "--set", set }),
             .. source.ParamsPath is { } path ? ["--params", path] : Array.Empty<string>(),
             .. source.Extensions.SelectMany(file => new[] { "--extension", file }),
             .. hasSeed ? ["--seed", $"{seed}"] : Array.Empty<string>(),
@@ -34,5 +30,5 @@ internal static class RepeatCommand
 
     /// <summary>Returns the command, quoted for a shell.</summary>
     public static string Of(ScenarioSource source, IEnumerable<string> arguments) =>
-        "simlab run " + string.Join(' ', arguments.Prepend(source.Path).Select(ShellArgument.Quote));
+        PrintedCommand.Of(["run", source.Path, .. arguments]);
 }

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Reports;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
 
@@ -53,22 +54,21 @@ internal sealed record SweepPlan(
     public string LabelOf(int trial) => string.Join(' ', SettingsOf(trial));
 
     /// <summary>
-    /// Returns the arguments that reproduce a trial, such as <c>swarm.yaml --seed 17 --swarm</c>.
+    /// Returns a command that reproduces a trial, such as <c>simlab run swarm.yaml --seed 17 --swarm</c>.
     /// </summary>
-    public string ReproArguments(int trial)
+    public string CommandFor(string verb, int trial, params string[] options)
     {
         string[] sets = SettingsOf(trial);
-        IEnumerable<string> words =
-        [
-            ShellArgument.Quote(Brief.File),
-            $"--seed {Brief.SeedOf(trial)}",
+        return PrintedCommand.Of([
+            verb,
+            Brief.File,
+            "--seed",
+            $"{Brief.SeedOf(trial)}",
             .. Brief.Source(trial).SwarmArguments,
-            .. sets.Select(set => $"--set {ShellArgument.Quote(set)}"),
-            .. Options
-                .Where(option => !sets.Any(set => option == $"--set={set}"))
-                .Select(ShellArgument.Quote),
-        ];
-        return string.Join(' ', words);
+            .. sets.SelectMany(set => PrintedCommand.Option("--set", set)),
+            .. Options.Where(option => !sets.Any(set => option == $"--set={set}")),
+            .. options,
+        ]);
     }
 
     /// <summary>Creates the plan for a scenario that was loaded with the first seed.</summary>

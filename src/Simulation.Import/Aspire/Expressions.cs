@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Simulation.Import.Input;
+using Simulation.Scenarios.Secrecy;
 
 namespace Simulation.Import.Aspire;
 
@@ -51,7 +52,8 @@ internal sealed partial class Expressions(AspireManifest manifest)
         }
 
         // A password and the key that reveals it can come from different pieces.
-        Expansion whole = new(Secrets.RedactCredentials(text.ToString()), [.. uses]);
+        string joined = UserInfo().Replace(text.ToString(), Secrets.Placeholder);
+        Expansion whole = new(Redact(joined, Secrets.FindIn(joined, TextOrigin.Program)), [.. uses]);
         return IsSecret(whole, name) ? whole with { Text = Secrets.Placeholder } : whole;
     }
 
@@ -70,16 +72,19 @@ internal sealed partial class Expressions(AspireManifest manifest)
                     or "secrets"
         );
 
-    private static string Literal(string text) => Braces().Replace(Secrets.RedactTokens(text), "{$0}");
+    private static string Literal(string text) =>
+        Braces().Replace(Redact(text, Secrets.FindTokens(text)), "{$0}");
+
+    private static string Redact(string text, IEnumerable<FoundSecret> secrets) =>
+        Secrets.Replace(text, secrets, _ => Secrets.Placeholder);
 
     private bool IsSecret(Expansion value, string name)
     {
         // A database or a project may be called auth, and Orleans selects a resource with a ServiceKey.
         bool isHarmless =
-            value is { UsesComponent: true } or { Text: "" or ServerImage.Guest }
-            || bool.TryParse(value.Text, out _)
+            value.UsesComponent
             || name.EndsWith("ServiceKey", StringComparison.Ordinal) && manifest.Find(value.Text) is not null;
-        return Secrets.IsSecretName(name) && !isHarmless;
+        return Secrets.IsSecret(name, value.Text, TextOrigin.Program) && !isHarmless;
     }
 
     private Expansion Resolve(string reference, YamlValue at)
@@ -182,7 +187,7 @@ internal sealed partial class Expressions(AspireManifest manifest)
         if (
             input["secret"].Text == "true"
             || input["default"].Has("generate")
-            || Secrets.IsSecretName(parameter.Label)
+            || SecretNames.HintOf(parameter.Label) != SecretHint.None
         )
         {
             return Secrets.Placeholder;
@@ -198,4 +203,8 @@ internal sealed partial class Expressions(AspireManifest manifest)
 
     [GeneratedRegex(@"\{[\w.-]+\}")]
     private static partial Regex Braces();
+
+    /// <summary>Matches the user of a URL too, which can be a token.</summary>
+    [GeneratedRegex(@"(?<=://)[^/\s]+(?=@)")]
+    private static partial Regex UserInfo();
 }

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Simulation.Import.Input;
+using Simulation.Scenarios.Secrecy;
 
 namespace Simulation.Import.Aspire;
 

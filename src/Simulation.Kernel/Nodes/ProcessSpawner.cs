@@ -74,6 +74,10 @@ internal sealed class ProcessSpawner : IIndirectActorProducer
         // The process ends with its actor.
     }
 
+    /// <summary>Encodes a name for an actor path. Different names get different elements.</summary>
+    public static string PathElementOf(string name) =>
+        ActorPath.IsValidPathElement(name) && !name.Contains('%') ? name : Uri.EscapeDataString(name);
+
     private static ChildActorPath ChildPath(ActorPath parent, string name) =>
         new(parent, name, ThreadLocalRandom.Current.Next());
 
@@ -113,9 +117,7 @@ internal sealed class ProcessSpawner : IIndirectActorProducer
                     && process.Faults?.IsCrashed != true
                 )
                 {
-                    string name = ActorPath.IsValidPathElement(process.ActorName)
-                        ? process.ActorName
-                        : Uri.EscapeDataString(process.ActorName);
+                    string name = PathElementOf(process.ActorName);
                     process.AttachActor(new ProcessActor(process, spawner, this, ChildPath(path, name)));
                 }
 

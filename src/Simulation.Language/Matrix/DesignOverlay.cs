@@ -9,17 +9,37 @@ internal sealed class DesignOverlay(ProblemList problems)
 {
     private const string Components = "components";
 
+    /// <summary>The most missing names that get a suggestion, each of which takes a search of all names.</summary>
+    private const int SuggestionsMax = 20;
+
     /// <summary>The keys that select a component's model.</summary>
     private static readonly string[] ModelKeys = ["kind", "product"];
 
     /// <summary>The maps in which a misspelled name would silently add a valid entry.</summary>
     private static readonly string[] OpenMaps = ["endpoints", "deployments", "regions"];
 
+    private int _missingCount;
+
     /// <summary>Returns the scenario with the overrides applied.</summary>
     public YamlMap Apply(YamlMap scenario, YamlMap overlay) => MergeMaps(scenario, overlay, []);
 
     private static YamlScalar? NameOf(YamlNode item) =>
         item is YamlMap map ? (map["name"] ?? map["id"]) as YamlScalar : null;
+
+    /// <summary>Returns the index of the first item with each name.</summary>
+    private static Dictionary<string, int> IndexByName(YamlList list)
+    {
+        Dictionary<string, int> indexes = new(StringComparer.Ordinal);
+        foreach ((int index, YamlNode item) in list.Items.Index())
+        {
+            if (NameOf(item) is { } name)
+            {
+                indexes.TryAdd(name.Text, index);
+            }
+        }
+
+        return indexes;
+    }
 
     private static bool AreNamed(YamlList list) => list.Items.All(item => NameOf(item) is not null);
 
@@ -45,17 +65,15 @@ internal sealed class DesignOverlay(ProblemList problems)
 
     private YamlMap MergeMaps(YamlMap original, YamlMap overlay, string[] path)
     {
-        YamlMap merged = original;
+        Dictionary<string, YamlEntry?> changed = new(StringComparer.Ordinal);
+        List<YamlEntry> added = [];
         foreach ((YamlScalar key, YamlNode value) in overlay.Entries)
         {
-            bool isRemoval = value is YamlScalar { IsNull: true };
             if (original[key.Text] is { } old)
             {
-                merged = isRemoval
-                    ? merged.Without(key.Text)
-                    : merged.With(key, Merge(old, value, [.. path, key.Text]));
+                changed[key.Text] = Override(key, old, value, path) is { } merged ? new(key, merged) : null;
             }
-            else if (isRemoval)
+            else if (value is YamlScalar { IsNull: true })
             {
                 ReportMissing(key, original.Keys, path, "remove this entry");
             }
@@ -66,16 +84,37 @@ internal sealed class DesignOverlay(ProblemList problems)
             else
             {
                 WarnIfMisspelled(key, original, path);
-                merged = merged.With(key, value);
+                added.Add(new(key, value));
             }
         }
 
-        return merged;
+        IEnumerable<YamlEntry?> kept = original.Entries.Select(one =>
+            changed.GetValueOrDefault(one.Key.Text, one)
+        );
+        return original with { Entries = [.. kept.OfType<YamlEntry>(), .. added] };
+    }
+
+    /// <summary>Returns the new value of an entry, or null if the design removes it.</summary>
+    private YamlNode? Override(YamlScalar key, YamlNode old, YamlNode value, string[] path)
+    {
+        if (value is YamlScalar { IsBlank: true })
+        {
+            problems.Warning(
+                ProblemCode.Ambiguous,
+                key.Span,
+                $"'{key.Text}' has no value, so the design removes it",
+                $"write '{key.Text}: null' to confirm that, or delete the key to keep the shared value"
+            );
+        }
+
+        return value is YamlScalar { IsNull: true } ? null : Merge(old, value, [.. path, key.Text]);
     }
 
     private YamlList MergeLists(YamlList original, YamlList overlay, string[] path)
     {
         List<YamlNode> items = [.. original.Items];
+        Dictionary<string, int> indexes = IndexByName(original);
+        HashSet<string> written = new(StringComparer.Ordinal);
         string? required = path switch
         {
             ["workload"] => "target",
@@ -84,19 +123,34 @@ internal sealed class DesignOverlay(ProblemList problems)
         };
         foreach (YamlNode item in overlay.Items)
         {
-            YamlScalar? name = NameOf(item);
-            int index = name is null ? -1 : items.FindIndex(old => NameOf(old)?.Text == name.Text);
-            if (index >= 0)
+            if (NameOf(item) is not { } name)
             {
-                items[index] = MergeItem((YamlMap)items[index], (YamlMap)item, [.. path, name!.Text]);
+                items.Add(item);
+                continue;
             }
-            else if (name is not null && required is not null && ((YamlMap)item)[required] is null)
+
+            if (!written.Add(name.Text))
+            {
+                problems.Warning(
+                    ProblemCode.Ambiguous,
+                    name.Span,
+                    $"the design lists '{name.Text}' twice, so this entry overrides the earlier one",
+                    "give each entry its own name"
+                );
+            }
+
+            if (indexes.TryGetValue(name.Text, out int index))
+            {
+                items[index] = MergeItem((YamlMap)items[index], (YamlMap)item, [.. path, name.Text]);
+            }
+            else if (required is not null && ((YamlMap)item)[required] is null)
             {
                 IEnumerable<string> names = items.Select(old => NameOf(old)?.Text).OfType<string>();
                 ReportMissing(name, names, path, $"to add an entry, give it its '{required}'");
             }
             else
             {
+                indexes.Add(name.Text, items.Count);
                 items.Add(item);
             }
         }
@@ -116,28 +170,24 @@ internal sealed class DesignOverlay(ProblemList problems)
     /// <summary>Changes or removes the items of a list that the keys of a map name.</summary>
     private YamlList MergeByKey(YamlList original, YamlMap overlay, string[] path)
     {
-        List<YamlNode> items = [.. original.Items];
+        YamlNode?[] items = [.. original.Items];
+        Dictionary<string, int> indexes = IndexByName(original);
         foreach ((YamlScalar key, YamlNode value) in overlay.Entries)
         {
-            int index = items.FindIndex(old => NameOf(old)?.Text == key.Text);
-            if (index < 0)
+            if (!indexes.TryGetValue(key.Text, out int index))
             {
                 IEnumerable<string> names = original.Items.Select(old => NameOf(old)!.Text);
                 ReportMissing(key, names, path, "to add an entry, write a list");
             }
-            else if (value is YamlScalar { IsNull: true })
-            {
-                items.RemoveAt(index);
-            }
             else
             {
-                items[index] = Merge(items[index], value, [.. path, key.Text]);
+                items[index] = Override(key, original.Items[index], value, path);
             }
         }
 
         return original with
         {
-            Items = items,
+            Items = [.. items.OfType<YamlNode>()],
         };
     }
 
@@ -164,6 +214,6 @@ internal sealed class DesignOverlay(ProblemList problems)
             ProblemCode.UnknownName,
             name.Span,
             $"{(path is [] ? "the scenario" : $"'{string.Join('.', path)}'")} has no '{name.Text}' to override",
-            Suggestion.DidYouMean(name.Text, names) ?? otherwise
+            (++_missingCount > SuggestionsMax ? null : Suggestion.DidYouMean(name.Text, names)) ?? otherwise
         );
 }

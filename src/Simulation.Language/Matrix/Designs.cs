@@ -36,6 +36,12 @@ internal sealed class Designs(YamlScalar key, YamlMap overlays, ProblemList prob
     public Parameter Parameter =>
         new(Selector, key, new YamlScalar(key.Span, "", IsPlain: false), IsPinned: false);
 
+    /// <summary>Whether a blank top-level key, such as <c>faults:</c>, removes the shared block.</summary>
+    public bool RemovesBlankBlocks { get; set; }
+
+    /// <summary>Whether a design with a blank top-level key has kept the shared block.</summary>
+    public bool HasKeptBlankBlock { get; private set; }
+
     /// <summary>Returns the designs of a scenario, or null if it has no valid ones.</summary>
     public static Designs? Read(YamlMap scenario, IncludeResolver includes, ProblemList problems)
     {
@@ -129,7 +135,10 @@ internal sealed class Designs(YamlScalar key, YamlMap overlays, ProblemList prob
         Dictionary<string, YamlScalar> values = ReadParameters(overlay[ParamsKey], parameters, cell);
         values[Selector] = name;
         return (
-            new DesignOverlay(problems).Apply(scenario.Without(Key), overlay.Without(ParamsKey)),
+            new DesignOverlay(problems).Apply(
+                scenario.Without(Key),
+                WithoutBlankBlocks(overlay.Without(ParamsKey), scenario)
+            ),
             [
                 .. parameters.Select(one =>
                     one.IsPinned ? one : one with { Value = values.GetValueOrDefault(one.Name, one.Value) }
@@ -166,7 +175,31 @@ internal sealed class Designs(YamlScalar key, YamlMap overlays, ProblemList prob
             );
         }
 
-        return SharedKeys.Aggregate(overlay, (map, shared) => map.Without(shared));
+        return overlay with
+        {
+            Entries = [.. overlay.Entries.Where(one => !SharedKeys.Contains(one.Key.Text))],
+        };
+    }
+
+    /// <summary>Drops the keys whose content is missing, as when their only item is commented out.</summary>
+    private YamlMap WithoutBlankBlocks(YamlMap overlay, YamlMap scenario)
+    {
+        foreach ((YamlScalar block, YamlNode value) in RemovesBlankBlocks ? [] : overlay.Entries)
+        {
+            if (value is YamlScalar { IsBlank: true } && scenario[block.Text] is not null)
+            {
+                problems.Warning(
+                    ProblemCode.Ambiguous,
+                    block.Span,
+                    $"'{block.Text}' has no value, so the design keeps the shared '{block.Text}'",
+                    $"delete the key, or write '{block.Text}: null' to remove the shared value"
+                );
+                overlay = overlay.Without(block.Text);
+                HasKeptBlankBlock = true;
+            }
+        }
+
+        return overlay;
     }
 
     /// <summary>Returns the parameter values that a design sets.</summary>

@@ -112,16 +112,10 @@ public sealed class MatrixExpander(IReadOnlyList<Parameter> parameters, ProblemL
             }
 
             YamlScalar[] values = [.. list.Items.Cast<YamlScalar>()];
-            for (int index = 1; index < values.Length; index++)
+            HashSet<string> seen = new(StringComparer.Ordinal);
+            foreach (YamlScalar duplicate in values.Where(value => !seen.Add(value.Text)))
             {
-                if (values.Take(index).Any(value => value.Text == values[index].Text))
-                {
-                    problems.Error(
-                        ProblemCode.BadMatrix,
-                        values[index].Span,
-                        $"duplicate value '{values[index].Text}'"
-                    );
-                }
+                problems.Error(ProblemCode.BadMatrix, duplicate.Span, $"duplicate value '{duplicate.Text}'");
             }
 
             axes.Add(

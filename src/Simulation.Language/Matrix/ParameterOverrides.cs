@@ -1,5 +1,6 @@
 using System.Globalization;
 using Simulation.Scenarios.Problems;
+using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Matrix;
 
@@ -23,6 +24,17 @@ public static class ParameterOverrides
         IReadOnlyList<Parameter> declared,
         IReadOnlyList<string> sets,
         ProblemList problems
+    ) => Apply(declared, sets, problems, scenario: null);
+
+    /// <summary>
+    /// Applies overrides to a scenario. A value may have another type than the default if the matrix lists it, or
+    /// if an option receives the parameter and so checks the value.
+    /// </summary>
+    internal static IReadOnlyList<Parameter> Apply(
+        IReadOnlyList<Parameter> declared,
+        IReadOnlyList<string> sets,
+        ProblemList problems,
+        YamlMap? scenario
     )
     {
         List<Parameter> parameters = [.. declared];
@@ -49,7 +61,18 @@ public static class ParameterOverrides
             }
 
             ValueKind expected = KindOf(declared.First(parameter => parameter.Name == parts[0]).Value.Text);
-            if (KindOf(parts[1]) != expected && expected != ValueKind.Text)
+            bool isListed = scenario?["matrix"] is YamlMap matrix && Lists(matrix, parts[0], parts[1]);
+            if (!isListed && expected == ValueKind.Boolean && bool.TryParse(parts[1], out bool isTrue))
+            {
+                parts[1] = isTrue ? "true" : "false";
+            }
+
+            if (
+                KindOf(parts[1]) != expected
+                && expected != ValueKind.Text
+                && !isListed
+                && !ReachesOption(scenario, parts[0])
+            )
             {
                 problems.Error(
                     ProblemCode.BadOverride,
@@ -70,6 +93,24 @@ public static class ParameterOverrides
 
         return parameters;
     }
+
+    private static bool Lists(YamlMap matrix, string name, string value) =>
+        ((matrix["include"] as YamlList)?.Items ?? [])
+            .Select(cell => (cell as YamlMap)?[name])
+            .Concat((matrix[name] as YamlList)?.Items ?? [])
+            .Any(item => (item as YamlScalar)?.Text == value);
+
+    private static bool ReachesOption(YamlNode? node, string name) =>
+        node switch
+        {
+            YamlScalar { Text: var text } => text.Contains($"${{{name}}}", StringComparison.Ordinal)
+                || text.Contains($"${{{name}:-", StringComparison.Ordinal),
+            YamlList list => list.Items.Any(item => ReachesOption(item, name)),
+            YamlMap map => map.Entries.Any(one =>
+                one.Key.Text is not ("title" or "description" or "script") && ReachesOption(one.Value, name)
+            ),
+            _ => false,
+        };
 
     private static ValueKind KindOf(string text) =>
         text switch

@@ -135,6 +135,7 @@ internal sealed class DistributionBinder(BindContext context)
             && PathsOf(file).Select(read).FirstOrDefault(one => one is not null) is { } text
         )
         {
+            WarnAboutOtherColumns(file, text);
             return BindValues(LinesOf(text), file, $"'{file.Text}'");
         }
 
@@ -145,6 +146,20 @@ internal sealed class DistributionBinder(BindContext context)
                 ?? $"file '{file.Text}' not found"
         );
         return null;
+    }
+
+    private void WarnAboutOtherColumns(YamlScalar file, string table)
+    {
+        int index = Array.FindIndex(table.Split('\n'), line => line.AsSpan().TrimEnd(", \t\r").Contains(','));
+        if (index >= 0)
+        {
+            context.Problems.Warning(
+                ProblemCode.Ambiguous,
+                file.Span,
+                $"line {index + 1} of '{file.Text}' has several columns, but only the first is read, as one sample",
+                "write one duration per line, or give a histogram as {mixture: [{weight: 99%, of: 1ms}, ...]}"
+            );
+        }
     }
 
     private Distribution? BindValues(IEnumerable<string> lines, YamlNode node, string source)

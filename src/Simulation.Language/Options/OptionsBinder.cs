@@ -230,6 +230,16 @@ public sealed class OptionsBinder
             && !option.Type.IsEnum;
         if (isOff && option.IsNullable)
         {
+            if (node is YamlScalar { IsBlank: true })
+            {
+                _context.Problems.Warning(
+                    ProblemCode.Ambiguous,
+                    node.Span,
+                    $"'{option.Key}' has no value, so it is read as null",
+                    "give it a value, write null, or remove the key"
+                );
+            }
+
             option.Property.SetValue(record, null);
             return;
         }

@@ -58,6 +58,12 @@ public static class ProblemCatalog
             "A scenario file must be a YAML map that starts with 'scenario: v1'."
         ),
         new(
+            ProblemCode.Ambiguous,
+            "ambiguous or ignored input",
+            "The file is valid, but a part of it is ignored or may be read differently than you meant, such as "
+                + "a key without a value, or 1,500 in a list. The message says how it is read."
+        ),
+        new(
             ProblemCode.UnknownKey,
             "unknown key",
             "The key is not valid at this position. Unknown keys are errors because a misspelled "
@@ -147,8 +153,8 @@ public static class ProblemCatalog
         new(
             ProblemCode.BadOverride,
             "invalid parameter override",
-            "--set takes key=value. The key must be declared under 'params:', and the value must "
-                + "have the same type as its default."
+            "--set takes key=value. The key must be declared under 'params:'. Unless an option "
+                + "receives the value or the matrix lists it, it must have the same type as the default."
         ),
         new(
             ProblemCode.BadParameter,

@@ -27,6 +27,9 @@ public static class ProblemCode
     /// <summary>A file without a scenario in it.</summary>
     public const string NotAMap = "LAB108";
 
+    /// <summary>Valid input that probably does not mean what its author intended.</summary>
+    public const string Ambiguous = "LAB109";
+
     /// <summary>An unknown key.</summary>
     public const string UnknownKey = "LAB110";
 

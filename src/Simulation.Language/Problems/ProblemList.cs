@@ -6,8 +6,8 @@ public sealed class ProblemList
     private readonly List<Problem> _problems = [];
     private readonly HashSet<Problem> _seenProblems = [];
     private readonly List<SourceSpan> _suppressedSpans = [];
-    private readonly List<string> _designs = [];
-    private readonly HashSet<(Problem Problem, string Design)> _problemsOfDesigns = [];
+    private readonly HashSet<string> _designs = new(StringComparer.Ordinal);
+    private readonly List<(Problem Problem, string Design)> _problemsOfDesigns = [];
 
     /// <summary>
     /// The number of errors found, including duplicates and suppressed ones but not warnings. Compare it before
@@ -27,8 +27,14 @@ public sealed class ProblemList
     /// <summary>The real setting names that were replaced with options.</summary>
     internal WrittenNames WrittenNames { get; } = new();
 
-    /// <summary>The number of YAML nodes read from all files of the scenario.</summary>
+    /// <summary>The number of YAML nodes counted in the files of the scenario.</summary>
     internal int YamlNodeCount { get; set; }
+
+    /// <summary>An upper bound on the YAML nodes of all files of the scenario.</summary>
+    internal long YamlNodeBound { get; set; }
+
+    /// <summary>The files whose nodes are not counted yet, because the bound is within the limit.</summary>
+    internal Queue<(string File, string Text)> UncountedFiles { get; } = new();
 
     /// <summary>The design that is being checked, or null. A problem that only some designs have names them.</summary>
     internal string? Design
@@ -37,7 +43,7 @@ public sealed class ProblemList
         set
         {
             field = value;
-            if (value is not null && !_designs.Contains(value))
+            if (value is not null)
             {
                 _designs.Add(value);
             }
@@ -60,15 +66,19 @@ public sealed class ProblemList
     public void Spoil(SourceSpan value) => _suppressedSpans.Add(value);
 
     /// <summary>Returns the problems sorted by file, line and column, and then in order of discovery.</summary>
-    public IReadOnlyList<Problem> Sorted() =>
+    public IReadOnlyList<Problem> Sorted()
+    {
+        ILookup<Problem, string> designs = _problemsOfDesigns.ToLookup(one => one.Problem, one => one.Design);
+        return
         [
             .. _problems
                 .OrderBy(problem => problem.Where.File, StringComparer.Ordinal)
                 .ThenBy(problem => problem.Where.Line)
                 .ThenBy(problem => problem.Where.Column)
-                .Select(NameDesigns)
+                .Select(problem => NameDesigns(problem, designs[problem]))
                 .Select(WrittenNames.Annotate),
         ];
+    }
 
     /// <summary>Adds a problem. Duplicates are listed once.</summary>
     public void Add(Problem problem)
@@ -86,9 +96,9 @@ public sealed class ProblemList
         }
     }
 
-    private Problem NameDesigns(Problem problem)
+    private Problem NameDesigns(Problem problem, IEnumerable<string> designs)
     {
-        List<string> affected = _designs.FindAll(design => _problemsOfDesigns.Contains((problem, design)));
+        List<string> affected = [.. designs.Distinct(StringComparer.Ordinal)];
         return affected.Count == 0 || affected.Count == _designs.Count
             ? problem
             : problem with

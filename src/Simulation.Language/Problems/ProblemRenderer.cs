@@ -11,6 +11,9 @@ public static class ProblemRenderer
     private const int LineWidthMax = 160;
     private const int MessageLengthMax = 500;
 
+    /// <summary>More of a line is read than shown, so that a secret at the cut is still recognized.</summary>
+    private const int MaskedWidthMax = 4096;
+
     /// <summary>
     /// Formats each problem with its source line, followed by a count. Ends with a line feed unless empty.
     /// </summary>
@@ -79,7 +82,7 @@ public static class ProblemRenderer
         while (lines.Count < count && ranges.MoveNext())
         {
             ReadOnlySpan<char> line = text.AsSpan(ranges.Current);
-            lines.Add(line[..Math.Min(line.Length, LineWidthMax + 1)].ToString());
+            lines.Add(line[..Math.Min(line.Length, MaskedWidthMax)].ToString());
         }
 
         return [.. lines];
@@ -120,7 +123,7 @@ public static class ProblemRenderer
     /// <summary>Replaces each tab or control character with one space, so that the caret stays aligned.</summary>
     private static string SanitizeSourceLine(string line)
     {
-        string cut = line.TrimEnd('\r');
+        string cut = VisibleText.MaskSourceLine(line.TrimEnd('\r'));
         return SanitizeMessage(cut.Length > LineWidthMax ? cut[..LineWidthMax] : cut).TrimEnd();
     }
 

@@ -17,6 +17,10 @@ internal sealed class Anchors(ProblemList problems)
 
     private bool IsOverLimit => _expandedCharacters > ScenarioLimits.AliasCharacters.Most;
 
+    /// <summary>Returns whether a top-level key is reserved for the user's own definitions.</summary>
+    public static bool IsDefinitionKey(YamlNode key) =>
+        key is YamlScalar word && word.Text.StartsWith(DefinitionPrefix, StringComparison.Ordinal);
+
     /// <summary>Defines an anchor. A later definition with the same name replaces an earlier one.</summary>
     public void Define(string name, YamlNode node)
     {

@@ -1,3 +1,5 @@
+using Simulation.Scenarios.Problems;
+
 namespace Simulation.Scenarios.Yaml;
 
 /// <summary>
@@ -46,10 +48,10 @@ internal static class FlowArguments
             && pairs[index + 1]
                 is { Key: YamlScalar { IsPlain: true } rest, Value: YamlScalar { IsNull: true } }
             && char.IsAsciiDigit(rest.Text.FirstOrDefault())
-            && rest.Span == value.Span.Part(value.Span.Length + 1, rest.Span.Length)
+            && AreAdjacent(value, rest)
         )
         {
-            Problems.SourceSpan whole = value.Span with { Length = value.Span.Length + 1 + rest.Span.Length };
+            SourceSpan whole = value.Span with { Length = value.Span.Length + 1 + rest.Span.Length };
             pairs[index] = (
                 pairs[index].Key,
                 value with
@@ -85,6 +87,48 @@ internal static class FlowArguments
         return joined;
     }
 
+    /// <summary>
+    /// Warns about the first comma of a list that may be a thousands or decimal separator. The other commas decide:
+    /// <c>[100, 1,500]</c> gets a warning, and <c>[1,10,100]</c> does not.
+    /// </summary>
+    public static void WarnAboutSplitNumber(IReadOnlyList<YamlNode> items, ProblemList problems)
+    {
+        IEnumerable<(YamlNode First, YamlNode Second)> neighbours = items.Zip(items.Skip(1));
+        bool hasSpaces = neighbours.Any(pair => !AreAdjacent(pair.First, pair.Second));
+        foreach ((YamlNode, YamlNode) pair in neighbours)
+        {
+            if (
+                pair is not (YamlScalar { IsPlain: true } left, YamlScalar { IsPlain: true } right)
+                || !AreAdjacent(left, right)
+                || left.Text.Length > 3
+                || !left.Text.All(char.IsAsciiDigit)
+            )
+            {
+                continue;
+            }
+
+            int digits = right.Text.TakeWhile(char.IsAsciiDigit).Count();
+            bool isOnlyNumber = items.Count == 2 && left.Text.Length < 3;
+            if (hasSpaces ? digits > 0 : digits == 3 && (right.Text[0] == '0' || isOnlyNumber))
+            {
+                problems.Warning(
+                    ProblemCode.Ambiguous,
+                    left.Span with
+                    {
+                        Length = left.Span.Length + 1 + right.Span.Length,
+                    },
+                    $"'{left.Text},{right.Text}' is read as two values, {left.Text} and {right.Text}",
+                    $"write {left.Text}{(digits == 3 ? "" : ".")}{right.Text}, or put a space after the comma"
+                );
+                return;
+            }
+        }
+    }
+
+    /// <summary>Returns whether only a comma separates two nodes.</summary>
+    private static bool AreAdjacent(YamlNode left, YamlNode right) =>
+        right.Span == left.Span.Part(left.Span.Length + 1, right.Span.Length);
+
     /// <summary>Appends following values until the parentheses balance. Takes none if they never do.</summary>
     private static (YamlScalar Whole, int Taken) JoinUntilBalanced(
         YamlScalar value,
@@ -105,7 +149,7 @@ internal static class FlowArguments
         }
 
         string text = string.Join(", ", rest.Take(taken).Prepend(value).Select(part => part.Text));
-        Problems.SourceSpan last = rest[taken - 1].Span;
+        SourceSpan last = rest[taken - 1].Span;
         int length =
             last.Line == value.Span.Line ? last.Column + last.Length - value.Span.Column : value.Span.Length;
         return (value with { Text = text, Span = value.Span with { Length = length } }, taken);

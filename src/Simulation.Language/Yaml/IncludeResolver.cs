@@ -43,6 +43,7 @@ public sealed class IncludeResolver(Func<string, string?> readFile, ProblemList 
             }
             else if (ReadFragment(reference) is { } fragment)
             {
+                WarnAboutReplacedBlocks(merged, fragment, reference);
                 merged = Merge(merged, fragment);
             }
         }
@@ -123,24 +124,44 @@ public sealed class IncludeResolver(Func<string, string?> readFile, ProblemList 
         }
     }
 
-    private static YamlMap Merge(YamlMap winner, YamlMap other)
+    /// <summary>Warns if included faults or checks are lost, or if a blank key hides an included value.</summary>
+    private void WarnAboutReplacedBlocks(YamlMap winner, YamlMap fragment, YamlScalar reference)
     {
-        YamlMap merged = winner;
-        foreach (YamlEntry entry in other.Entries)
+        foreach ((YamlScalar key, YamlNode value) in winner.Entries)
         {
-            YamlNode? own = winner[entry.Key.Text];
-            if (own is null)
+            bool losesItems =
+                key.Text is "faults" or "expect" or "check"
+                && (value, fragment[key.Text])
+                    is (YamlList { Items.Count: > 0 }, YamlList { Items.Count: > 0 } included)
+                && included.Span != value.Span;
+            if (losesItems || (value is YamlScalar { IsBlank: true } && fragment[key.Text] is not null))
             {
-                merged = merged.With(entry.Key, entry.Value);
-            }
-            else if (own is YamlMap ownMap && entry.Value is YamlMap otherMap)
-            {
-                merged = merged.With(winner.EntryOf(entry.Key.Text)!.Key, Merge(ownMap, otherMap));
+                problems.Warning(
+                    ProblemCode.Ambiguous,
+                    key.Span,
+                    $"'{key.Text}' replaces the '{key.Text}' of '{reference.Text}', and does not add to it",
+                    $"write '{key.Text}' in only one of the files"
+                );
             }
         }
-
-        return merged;
     }
+
+    private static YamlMap Merge(YamlMap winner, YamlMap other) =>
+        winner with
+        {
+            Entries =
+            [
+                .. winner.Entries.Select(entry =>
+                    (entry.Value, other[entry.Key.Text]) is (YamlMap own, YamlMap included)
+                        ? entry with
+                        {
+                            Value = Merge(own, included),
+                        }
+                        : entry
+                ),
+                .. other.Entries.Where(entry => winner[entry.Key.Text] is null),
+            ],
+        };
 
     /// <summary>Resolves a path relative to a file's folder and removes <c>.</c> and <c>..</c> segments.</summary>
     private static string ResolvePath(string file, string path)

@@ -19,6 +19,25 @@ internal static class NodeLimit
     /// <param name="problems">The list that holds the total and receives the error.</param>
     public static bool ReportExcess(string file, string text, int depthMax, ProblemList problems)
     {
+        // Counting parses a file a second time. One indicator starts at most a map, a key and a value.
+        problems.YamlNodeBound += 1 + (3L * ":,-.?[{".Sum(indicator => text.AsSpan().Count(indicator)));
+        problems.UncountedFiles.Enqueue((file, text));
+        while (
+            problems.YamlNodeBound > ScenarioLimits.YamlNodes.Most
+            && problems.UncountedFiles.TryDequeue(out (string File, string Text) next)
+        )
+        {
+            if (CountAndReport(next.File, next.Text, depthMax, problems))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private static bool CountAndReport(string file, string text, int depthMax, ProblemList problems)
+    {
         ScenarioLimits limit = ScenarioLimits.YamlNodes;
         try
         {

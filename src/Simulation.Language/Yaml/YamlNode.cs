@@ -41,6 +41,9 @@ public sealed record YamlScalar(SourceSpan Span, string Text, bool IsPlain) : Ya
 {
     /// <summary>Whether the value was left out.</summary>
     public bool IsNull => IsPlain && Text is "" or "~" or "null";
+
+    /// <summary>Whether nothing follows the key, not even <c>null</c>.</summary>
+    internal bool IsBlank => IsPlain && Text.Length == 0;
 }
 
 /// <summary>A list.</summary>

@@ -245,10 +245,13 @@ public sealed class YamlReader
             Advance();
         }
 
-        return new YamlList(
-            SpanOf(start.Start, 1),
-            start.Style == SequenceStyle.Flow ? FlowArguments.Join(items) : items
-        );
+        if (start.Style == SequenceStyle.Flow)
+        {
+            items = [.. FlowArguments.Join(items)];
+            FlowArguments.WarnAboutSplitNumber(items, _problems);
+        }
+
+        return new YamlList(SpanOf(start.Start, 1), items);
     }
 
     private YamlMap ReadMap(MappingStart start)
@@ -262,7 +265,7 @@ public sealed class YamlReader
             Advance();
             int anchorCount = _anchors.DefinitionCount;
             YamlNode value = ReadNode();
-            if (_depth > 1 || _anchors.DefinitionCount == anchorCount || !IsDefinitionKey(key))
+            if (_depth > 1 || _anchors.DefinitionCount == anchorCount || !Anchors.IsDefinitionKey(key))
             {
                 pairs.Add((key, value));
             }
@@ -305,9 +308,6 @@ public sealed class YamlReader
 
         return new YamlMap(SpanOf(start.Start, 1), entries);
     }
-
-    private static bool IsDefinitionKey(YamlNode key) =>
-        key is YamlScalar word && word.Text.StartsWith(Anchors.DefinitionPrefix, StringComparison.Ordinal);
 
     private bool ValidateKey(YamlScalar key, Dictionary<string, int> linesByKey, bool allowsNumber)
     {

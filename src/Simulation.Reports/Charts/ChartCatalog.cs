@@ -41,6 +41,11 @@ public static class ChartCatalog
     public static IReadOnlyList<Chart> Draw(Report report)
     {
         IReadOnlyList<string> workloads = ClientView.Workloads(report);
+        Dictionary<string, string> files = DistinctNames.Encode(
+            workloads,
+            FileName.Of,
+            StringComparer.OrdinalIgnoreCase
+        );
         return
         [
             .. KeyMetricCharts.Draw(report),
@@ -48,7 +53,7 @@ public static class ChartCatalog
                 All.Select(kind => new Chart(
                     workloads.Count == 1
                         ? $"{kind.Name}.svg"
-                        : FileName.Within($"{kind.Name}-{FileName.Of(workload)}", ".svg"),
+                        : FileName.Within($"{kind.Name}-{files[workload]}", ".svg"),
                     workloads.Count == 1 ? kind.Summary : $"{kind.Summary}: {workload}",
                     kind.Draw(report, workload)
                 ))

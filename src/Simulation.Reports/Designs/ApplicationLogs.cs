@@ -1,4 +1,5 @@
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;
@@ -29,5 +30,5 @@ internal static class ApplicationLogs
     /// <summary>Returns the contents of <see cref="FileName"/>.</summary>
     public static string Text(ApplicationOutput output) =>
         (output.DroppedLines > 0 ? $"({Figures.Some(output.DroppedLines, "earlier line")} omitted)\n" : "")
-        + string.Concat(output.Log.Select(line => line + "\n"));
+        + string.Concat(output.Log.Select(line => Redaction.Mask(line + "\n")));
 }

@@ -22,6 +22,22 @@ public static class FaultPlan
                 )
         );
 
+    /// <summary>Returns a warning if runs that differ only in their <c>design</c> have different faults.</summary>
+    internal static IEnumerable<string> Differences(Report report) =>
+        (
+            from run in report.Runs
+            from design in run.Cell
+            where design.Key == "design"
+            group (Name: design.Value, Faults: string.Join('\n', Lines(run.ResolvedScenario))) by (
+                run.Seed,
+                string.Join(' ', run.Cell.Except([design]))
+            ) into alike
+            let first = alike.First()
+            let others = alike.Where(one => one.Faults != first.Faults).Select(one => one.Name).ToList()
+            where others.Count > 0
+            select $"The faults of {string.Join(", ", others)} differ from those of {first.Name}."
+        ).Take(1);
+
     private static IEnumerable<string> Lines(string resolved)
     {
         bool isInside = false;

@@ -76,20 +76,22 @@ public sealed record Finding(
     /// <summary>
     /// Returns the command that replays the run up to the failure, or null if the run was not simulated.
     /// </summary>
-    public static string? Replay(RunResult run, ExpectationOutcome expectation)
-    {
-        if (!run.IsRepeatable)
-        {
-            return null;
-        }
+    public static string? Replay(RunResult run, ExpectationOutcome expectation) =>
+        Replay(run, expectation, root: null);
 
-        string instant = expectation.At is { } at ? $" --at {at}" : "";
-        string focus =
-            expectation.Key is { } key
-            && key.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_')
-                ? $" --key {key}"
-                : "";
-        return $"simlab replay {run.Id}{instant}{focus}";
+    /// <summary>Returns the replay command for a report, or null if its runs cannot be replayed by id.</summary>
+    internal static string? Replay(Report report, RunResult run, ExpectationOutcome expectation) =>
+        report.IsStored ? Replay(run, expectation, report.Root) : null;
+
+    private static string? Replay(RunResult run, ExpectationOutcome expectation, string? root)
+    {
+        string? key =
+            expectation.Key?.All(letter => char.IsLetterOrDigit(letter) || letter is '-' or '_') == true
+                ? expectation.Key
+                : null;
+        return run.IsRepeatable
+            ? PrintedCommand.Replay(run, root, expectation.At, PrintedCommand.Option("--key", key))
+            : null;
     }
 }
 

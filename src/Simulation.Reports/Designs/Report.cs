@@ -67,6 +67,20 @@ public sealed class Report
     /// <summary>The cache of <see cref="HeadlineRow.Of"/>.</summary>
     internal IReadOnlyList<HeadlineRow>? HeadlineRows { get; set; }
 
+    /// <summary>
+    /// The root of all results, for printed commands. It is null in stored files, whose bytes must not depend on
+    /// their location.
+    /// </summary>
+    internal string? Root { get; private set; }
+
+    /// <summary>Returns the report with commands that find its runs in a results folder.</summary>
+    internal Report WithRoot(string? root)
+    {
+        var copy = (Report)MemberwiseClone();
+        copy.Root = root;
+        return copy;
+    }
+
     /// <summary>Adds the world as a matrix key if some runs were not simulated.</summary>
     private static IReadOnlyList<RunResult> ByWorld(IReadOnlyList<RunResult> runs) =>
         runs.All(run => run.IsRepeatable) || runs.Any(run => run.Cell.Any(value => value.Key == WorldKey))

@@ -36,8 +36,8 @@ public readonly record struct Span(string Text, Tone Tone = Tone.Plain)
     public string Text
     {
         get;
-        init => field = VisibleText.Of(value);
-    } = VisibleText.Of(Text);
+        init => field = VisibleText.OneLine(value);
+    } = VisibleText.OneLine(Text);
 }
 
 /// <summary>One line of output.</summary>

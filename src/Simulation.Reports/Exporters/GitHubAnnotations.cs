@@ -11,14 +11,13 @@ public static class GitHubAnnotations
 {
     /// <summary>Returns one annotation per finding, up to GitHub's limit.</summary>
     public static string Write(Report report) =>
-        GitHubAnnotation.Write([.. Finding.Of(report).Select(finding => Of(finding, report.IsStored))]);
+        GitHubAnnotation.Write([.. Finding.Of(report).Select(finding => Of(finding, report))]);
 
-    private static GitHubAnnotation Of(Finding finding, bool isStored)
+    private static GitHubAnnotation Of(Finding finding, Report report)
     {
         ExpectationOutcome expectation = finding.Expectation;
         string instead = finding.Instead.Length == 0 ? "" : $" {finding.Instead}.";
-        string see =
-            isStored && Finding.Replay(finding.Run, expectation) is { } command ? $"\n{command}" : "";
+        string see = Finding.Replay(report, finding.Run, expectation) is { } command ? $"\n{command}" : "";
         ScriptExplanation? explanation = expectation.Explanation;
         (int line, int column) =
             explanation?.Failure.Site ?? (expectation.File.Length == 0 ? 0 : expectation.Line, 0);

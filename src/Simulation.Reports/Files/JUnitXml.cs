@@ -48,11 +48,7 @@ public static class JUnitXml
                 $"{prefix}{Design.Name(run)}, seed {run.Seed}",
                 [
                     .. checks.Select(one =>
-                        CaseOf(
-                            UniqueTestName(one, names),
-                            one,
-                            report.IsStored ? Finding.Replay(run, one) : null
-                        )
+                        CaseOf(UniqueTestName(one, names), one, Finding.Replay(report, run, one))
                     ),
                 ]
             )

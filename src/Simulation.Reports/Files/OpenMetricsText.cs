@@ -19,9 +19,17 @@ public static partial class OpenMetricsText
     public static string Write(IReadOnlyList<RunResult> runs)
     {
         StringBuilder text = new();
+        Dictionary<string, string> names = DistinctNames.Encode(
+            runs.SelectMany(run => run.Metrics).Select(BareName),
+            name => string.Concat(name.Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : '_')),
+            StringComparer.Ordinal
+        );
         foreach (
             var family in runs.SelectMany(run => run.Metrics.Select(metric => (Run: run, Metric: metric)))
-                .GroupBy(pair => MetricName(pair.Metric), StringComparer.Ordinal)
+                .GroupBy(
+                    pair => $"simlab_{names[BareName(pair.Metric)]}{SuffixOf(pair.Metric.Unit)}",
+                    StringComparer.Ordinal
+                )
                 .OrderBy(group => group.Key, StringComparer.Ordinal)
         )
         {
@@ -108,24 +116,23 @@ public static partial class OpenMetricsText
             .Append($"# TYPE {name} gauge\n");
 
     /// <summary>
-    /// Returns the OpenMetrics name, without the labels embedded in a name such as
+    /// Returns a metric's name, without the labels embedded in a name such as
     /// <c>db.latency{shard=0}.p50</c>.
     /// </summary>
-    private static string MetricName(MetricOutcome metric)
+    private static string BareName(MetricOutcome metric)
     {
         (int start, int end) = LabelBraceRange(metric);
-        string bare = start < 0 ? metric.Name : metric.Name[..start] + metric.Name[(end + 1)..];
-        string name =
-            "simlab_"
-            + string.Concat(bare.Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : '_'));
-        return metric.Unit switch
-        {
-            "ns" => name + "_seconds",
-            "bytes" => name + "_bytes",
-            "ratio" => name + "_ratio",
-            _ => name,
-        };
+        return start < 0 ? metric.Name : metric.Name[..start] + metric.Name[(end + 1)..];
     }
+
+    private static string SuffixOf(string unit) =>
+        unit switch
+        {
+            "ns" => "_seconds",
+            "bytes" => "_bytes",
+            "ratio" => "_ratio",
+            _ => "",
+        };
 
     private static string MetricLabels(MetricOutcome metric)
     {

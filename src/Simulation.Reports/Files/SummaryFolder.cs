@@ -18,7 +18,7 @@ public static class SummaryFolder
         IReadOnlyList<Chart> charts = [.. TopologyCharts.Draw(report), .. ChartCatalog.Draw(report)];
 
         // An XML comment cannot contain two dashes, so only the summary has the command's options.
-        string begins = command.Split(" --")[0];
+        string begins = command.Split("--")[0].TrimEnd(' ', '\'');
         string summary = SummaryMarkdown.Write(
             report,
             [.. charts.Select(chart => (chart.File, chart.Title))]

@@ -6,6 +6,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
+using Simulation.Scenarios.Problems;
 
 namespace Simulation.Reports.Traces;
 
@@ -190,6 +191,7 @@ public sealed class EventsJsonl : ITraceSink, IDisposable
 
     private void AddText(ReadOnlySpan<char> text)
     {
+        text = Redaction.HasSecrets ? Redaction.Mask(text.ToString()) : text;
         if (text.ContainsAnyExcept(UnescapedChars))
         {
             if (_escapeBuffer.Length < text.Length * EscapeLengthMax)

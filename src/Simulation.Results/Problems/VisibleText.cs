@@ -25,10 +25,11 @@ public static class VisibleText
 
     /// <summary>
     /// Returns the text with symbols in place of unpaired surrogates and of control characters other than tab
-    /// and line feed. CRLF becomes <c>\n</c>.
+    /// and line feed. CRLF becomes <c>\n</c>. The secrets of loaded scenarios are masked.
     /// </summary>
     public static string Of(string text)
     {
+        text = Redaction.Mask(text);
         if (text.AsSpan().IndexOfAny(CharactersToCheck) < 0)
         {
             return text;
@@ -53,6 +54,13 @@ public static class VisibleText
 
         return visible.ToString();
     }
+
+    /// <summary>Returns a line of an input file with a star for each character of a password, key or token.</summary>
+    public static string MaskSourceLine(string line) => Redaction.MaskSourceLine(line);
+
+    /// <summary>Returns the visible text with a symbol for each line feed too.</summary>
+    internal static string OneLine(string text) =>
+        Of(text).Replace('\n', (char)(ControlPicturesStart + '\n'));
 
     private static bool IsControl(char character) =>
         char.IsControl(character) && character is not ('\n' or '\t');

@@ -7,29 +7,34 @@ namespace Simulation.Scenarios.Loading;
 /// <summary>The values that <c>when:</c> and <c>unless:</c> can test in a matrix cell.</summary>
 /// <param name="Values">The parameters and matrix keys with their values in this cell.</param>
 /// <param name="MatrixValues">All values that the file gives each matrix key.</param>
-internal sealed record CellSettings(IReadOnlyList<CellValue> Values, IReadOnlyList<CellValue> MatrixValues)
+internal sealed record CellSettings(IReadOnlyList<CellValue> Values, ILookup<string, string> MatrixValues)
 {
-    public static CellSettings Of(YamlNode? matrix, IReadOnlyList<Parameter> resolved, MatrixCell cell) =>
+    public static CellSettings Of(
+        ILookup<string, string> matrixValues,
+        IReadOnlyList<Parameter> resolved,
+        MatrixCell cell
+    ) =>
         new(
             [
                 .. resolved.Select(parameter => new CellValue(parameter.Name, parameter.Value.Text)),
                 .. cell.Values.Select(pair => new CellValue(pair.Key, pair.Value.Text)),
             ],
-            [.. ReadMatrixValues(matrix as YamlMap)]
+            matrixValues
         );
 
     /// <summary>The distinct names of all parameters and matrix keys.</summary>
     public IReadOnlyList<string> Names =>
-        [.. Values.Concat(MatrixValues).Select(value => value.Key).Distinct(StringComparer.Ordinal)];
-
-    /// <summary>Returns the values of a matrix key, or an empty list if the name is not one.</summary>
-    public IReadOnlyList<string> ValuesOf(string name) =>
         [
-            .. MatrixValues
-                .Where(value => value.Key == name)
-                .Select(value => value.Value)
-                .Distinct(StringComparer.Ordinal),
+            .. Values
+                .Select(value => value.Key)
+                .Union(MatrixValues.Select(values => values.Key), StringComparer.Ordinal),
         ];
+
+    /// <summary>Returns the distinct values of each matrix key, which all cells share.</summary>
+    public static ILookup<string, string> ValuesByKey(YamlNode? matrix) =>
+        ReadMatrixValues(matrix as YamlMap)
+            .Distinct()
+            .ToLookup(one => one.Key, one => one.Value, StringComparer.Ordinal);
 
     private static IEnumerable<CellValue> ReadMatrixValues(YamlMap? matrix)
     {

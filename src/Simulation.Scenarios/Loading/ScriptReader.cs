@@ -118,6 +118,11 @@ internal sealed class ScriptReader(
     {
         string text = Normalize(code.Text);
         var positions = new ScalarPositions(code with { Text = text }, Normalize(fileText ?? ""));
+        if (positions.Shift is null)
+        {
+            WarnAboutFoldedComment(text, positions);
+        }
+
         ScriptText source =
             origin
             ?? (
@@ -130,6 +135,31 @@ internal sealed class ScriptReader(
             source,
             site => positions.SpanOf(site.Line - source.FirstLine + 1, site.Column - source.Indent)
         );
+    }
+
+    /// <summary>Warns about the first line comment to which YAML has joined the lines that follow it.</summary>
+    private void WarnAboutFoldedComment(string code, ScalarPositions positions)
+    {
+        foreach ((int index, string line) in code.Split('\n').Index())
+        {
+            // The slashes of a URL do not start a comment.
+            int start = line.Replace("://", "   ", StringComparison.Ordinal)
+                .IndexOf("//", StringComparison.Ordinal);
+            if (
+                start >= 0
+                && positions.SpanOf(index + 1, start + 1) is var comment
+                && positions.SpanOf(index + 1, line.TrimEnd().Length).Line > comment.Line
+            )
+            {
+                _problems.Warning(
+                    ProblemCode.Ambiguous,
+                    comment,
+                    "YAML joins the next line to this comment, so its code does not run",
+                    "write the code below 'script: |'"
+                );
+                return;
+            }
+        }
     }
 
     private LoadedScript? ReadStored(YamlMap map)

@@ -1,4 +1,4 @@
-using Simulation.Cli.Invocation;
+using Simulation.Reports;
 
 namespace Simulation.Tests.Cli;
 

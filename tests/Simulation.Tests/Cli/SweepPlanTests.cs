@@ -36,7 +36,10 @@ public sealed class SweepPlanTests
 
         var plan = SweepPlan.Of(source, scenario, new SeedRange(1, 1), TrialLimits.Default, isGuided: false);
 
-        Assert.Equal("latencies.yaml --seed 1 --set 'lat=uniform(3ms, 4ms)'", plan.ReproArguments(1));
+        Assert.Equal(
+            "simlab run latencies.yaml --seed 1 --set 'lat=uniform(3ms, 4ms)'",
+            plan.CommandFor("run", 1)
+        );
         PlannedRun repeated = Assert.Single(
             laboratory.Load(source with { Sets = ["lat=uniform(3ms, 4ms)"] }).Runs
         );

@@ -134,7 +134,10 @@ public sealed class SweepTalliesTests
     {
         SweepPlan drawn = Plan.WithDraws([new(Cell: 1, Seed: 17, Mutations: [3, 1])]);
 
-        Assert.Equal("sample.yaml --seed 17 --swarm --mutate 3+1 --set level=b", drawn.ReproArguments(0));
+        Assert.Equal(
+            "simlab run sample.yaml --seed 17 --swarm --mutate 3+1 --set level=b",
+            drawn.CommandFor("run", 0)
+        );
         Assert.Equal("17+3+1", drawn.DrawOf(0));
         Assert.NotEqual(Plan.Id, drawn.Id);
     }

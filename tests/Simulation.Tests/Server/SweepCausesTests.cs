@@ -4,6 +4,7 @@ using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Serving;
 using Simulation.Cli.Sweeps;
+using Simulation.Reports;
 using Simulation.Server.Lab;
 
 namespace Simulation.Tests.Server;

@@ -37,7 +37,7 @@ internal static class ReproduceSection
             .Element("summary", $"Resolved scenario of run {report.Runs[0].Id}")
             .Element("pre", report.Runs[0].ResolvedScenario)
             .Raw("</details>\n");
-        if (repeatable is null)
+        if (repeatable is null || !report.IsStored)
         {
             return;
         }
@@ -47,7 +47,7 @@ internal static class ReproduceSection
                 "The first command replays the run. The second, executed in the run's folder, runs "
                     + "the resolved scenario in two processes and compares their output."
             )
-            .Element("code", $"simlab replay {repeatable.Id}", "command")
+            .Element("code", PrintedCommand.Replay(repeatable, report.Root), "command")
             .Raw(" ")
             .Element("code", "simlab run scenario.resolved.yaml --verify-determinism", "command");
     }

@@ -76,7 +76,7 @@ internal static class SpaceTimeSection
         drawing.WritePrintPages();
         html.Raw("</figure>\n");
         html.Element("p", seed + Prose.WithShortTimes(DescribeShownMessages(diagram)), "quiet")
-            .Element("code", ReplayCommand(diagram), "command");
+            .Element("code", ReplayCommand(report, diagram), "command");
         WriteMessages(html, diagram, number);
         html.Raw("</details>\n");
     }
@@ -136,12 +136,15 @@ internal static class SpaceTimeSection
                 + $" {Figures.Count(diagram.MessagesLeftOut)} are omitted{nodes}. To see them, run:";
     }
 
-    private static string ReplayCommand(SpaceTimeDiagram diagram)
+    private static string ReplayCommand(Report report, SpaceTimeDiagram diagram)
     {
-        string focus = diagram.Scene.Operations.Select(operation => operation.Key).FirstOrDefault() is { } key
-            ? $" --focus {key}"
-            : "";
-        return $"simlab replay {diagram.Run.Id} --at {diagram.End}{focus}";
+        string? key = diagram.Scene.Operations.Select(operation => operation.Key).FirstOrDefault();
+        return PrintedCommand.Replay(
+            diagram.Run,
+            report.Root,
+            diagram.End,
+            PrintedCommand.Option("--focus", key)
+        );
     }
 
     private static void WriteMessages(HtmlText html, SpaceTimeDiagram diagram, int number)

@@ -28,6 +28,7 @@ internal static class WarningBlocks
             "Warnings",
             [
                 BulletList.Of(IdleFaults(report), Tone.Doubtful),
+                BulletList.Of(FaultPlan.Differences(report), Tone.Doubtful),
                 BulletList.Of(report.Designs.SelectMany(design => WeakPasses(report, design)), Tone.Doubtful),
                 BulletList.Of(notes, Tone.Doubtful) with
                 {

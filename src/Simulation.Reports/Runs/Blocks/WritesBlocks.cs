@@ -96,7 +96,9 @@ internal static class WritesBlocks
     private static Block[] BlocksOf(Report report, WritesNote note)
     {
         Formats formats = note.IsRepeated ? Formats.Files : Formats.All;
-        string? replay = report.IsStored ? $"simlab replay {note.Run.Id} --at {note.Explanation.At}" : null;
+        string? replay = report.IsStored
+            ? PrintedCommand.Replay(note.Run, report.Root, note.Explanation.At)
+            : null;
         return
         [
             new Paragraph(PrefixOf(report, note.Design, note.Run) + note.Explanation.Because)

@@ -1,0 +1,160 @@
+using System.Buffers;
+using System.Collections.Immutable;
+using Simulation.Scenarios.Secrecy;
+
+namespace Simulation.Scenarios.Problems;
+
+/// <summary>
+/// Masks the secrets of this process's inputs in its output. Readers register the secrets, and the encoder of each
+/// output format calls <see cref="Mask"/>, so a secret is also hidden where an application or a message repeats it.
+/// Simulations never read this state.
+/// </summary>
+internal static class Redaction
+{
+    private const string Stars = "***";
+
+    /// <summary>The length of the prefix by which secrets are found, even if a report has shortened them.</summary>
+    private const int PrefixLength = 8;
+
+    private static ImmutableSortedDictionary<string, Entry> _entries = ImmutableSortedDictionary.Create<
+        string,
+        Entry
+    >(StringComparer.Ordinal);
+    private static SecretIndex? _index;
+
+    /// <summary>Whether any secret is registered.</summary>
+    public static bool HasSecrets => !_entries.IsEmpty;
+
+    private static SecretIndex CurrentIndex =>
+        _index is { } index && index.Entries == _entries ? index : _index = new SecretIndex(_entries);
+
+    /// <summary>
+    /// Registers a secret. One that could be an ordinary word or number, such as <c>postgres</c>, is masked only
+    /// after its label, because masking it everywhere would both damage the output and reveal it.
+    /// </summary>
+    /// <param name="label">The name that precedes the secret in the input.</param>
+    /// <param name="isAlsoName">Whether the same text names a part of the scenario.</param>
+    /// <param name="number">A number that tells the masks of a matrix key's values apart, or 0 for none.</param>
+    public static void Register(string label, string value, bool isAlsoName = false, int number = 0)
+    {
+        foreach (string form in FormsOf(value.Trim()).Where(one => one.Length > 0))
+        {
+            Entry entry = new(form, IsDistinctive(form) && !isAlsoName ? null : label, number);
+            ImmutableInterlocked.Update(ref _entries, all => all.SetItem(entry.ToString(), entry));
+        }
+    }
+
+    /// <summary>Registers the secrets in a command line, such as the password of a URL.</summary>
+    public static void RegisterArguments(IEnumerable<string> words)
+    {
+        foreach (FoundSecret secret in words.SelectMany(word => Secrets.FindIn(word, TextOrigin.Scenario)))
+        {
+            Register(secret.Label, secret.Value);
+        }
+    }
+
+    /// <summary>Returns the text with stars in place of the registered secrets.</summary>
+    public static string Mask(string text) =>
+        HasSecrets && Find(text) is { Count: > 0 } found ? Secrets.Replace(text, found, MaskOf) : text;
+
+    /// <summary>Masks a line of a file that may not have been parsed, and keeps its columns.</summary>
+    public static string MaskSourceLine(string line) =>
+        Secrets.Replace(
+            line,
+            Secrets
+                .FindIn(line, TextOrigin.SourceLine)
+                .Where(one => !one.Value.StartsWith("${", StringComparison.Ordinal))
+                .Concat(HasSecrets ? Find(line) : []),
+            secret => new string('*', secret.Length)
+        );
+
+    /// <summary>Returns whether the text contains a registered secret.</summary>
+    public static bool IsSensitive(string text) => HasSecrets && Find(text).Count > 0;
+
+    /// <summary>Returns the note for a file that cannot be masked.</summary>
+    public static string NoteOn(string file) =>
+        $"{file} contains secrets, because repeating a run needs them. Do not share it.";
+
+    private static bool IsDistinctive(string value) =>
+        value.Length >= 14
+        || (value.Length >= 6 && value.Any(char.IsLetter) && !value.Skip(1).All(char.IsAsciiLetterLower));
+
+    /// <summary>Returns a secret as it appears in quoted YAML or JSON, in a URL, or line by line.</summary>
+    private static IEnumerable<string> FormsOf(string value) =>
+        [
+            value,
+            value
+                .Replace("\\", "\\\\", StringComparison.Ordinal)
+                .Replace("\"", "\\\"", StringComparison.Ordinal)
+                .Replace("\n", "\\n", StringComparison.Ordinal),
+            value.Replace("'", "''", StringComparison.Ordinal),
+            value.Trim('{', '}'),
+            Uri.EscapeDataString(value),
+            Uri.UnescapeDataString(value),
+            .. value.Split('\n', StringSplitOptions.TrimEntries),
+        ];
+
+    private static string MaskOf(string secret) =>
+        CurrentIndex.ByPrefix[PrefixOf(secret)].FirstOrDefault(one => one.Number > 0 && one.Text == secret)
+            is { } entry
+            ? $"{Stars}{entry.Number}"
+            : Stars;
+
+    private static string PrefixOf(string secret) => secret[..Math.Min(secret.Length, PrefixLength)];
+
+    private static List<FoundSecret> Find(string text)
+    {
+        SecretIndex index = CurrentIndex;
+        List<FoundSecret> found = [];
+        for (int start = 0; text.AsSpan(start).IndexOfAny(index.Prefixes) is >= 0 and var offset; start++)
+        {
+            start += offset;
+            for (int length = Math.Min(PrefixLength, text.Length - start); length > 0; length--)
+            {
+                foreach (Entry entry in index.ByPrefix[text.Substring(start, length)])
+                {
+                    if (entry.LengthAt(text, start) is > 0 and var matched)
+                    {
+                        found.Add(new FoundSecret("", start, text.Substring(start, matched)));
+                    }
+                }
+            }
+        }
+
+        return found;
+    }
+
+    private sealed class SecretIndex(ImmutableSortedDictionary<string, Entry> entries)
+    {
+        public ImmutableSortedDictionary<string, Entry> Entries { get; } = entries;
+
+        public ILookup<string, Entry> ByPrefix { get; } =
+            entries.Values.ToLookup(one => PrefixOf(one.Text), StringComparer.Ordinal);
+
+        public SearchValues<string> Prefixes =>
+            field ??= SearchValues.Create([.. ByPrefix.Select(one => one.Key)], StringComparison.Ordinal);
+    }
+
+    /// <summary>A secret, and the label that must precede it, or null to mask it everywhere.</summary>
+    private sealed record Entry(string Text, string? Label, int Number)
+    {
+        /// <summary>Returns the length of the secret at an index of a text, or 0 if it is not there.</summary>
+        public int LengthAt(string text, int start)
+        {
+            int length = text.AsSpan(start).CommonPrefixLength(Text);
+            ReadOnlySpan<char> before = text.AsSpan(0, start);
+            ReadOnlySpan<char> after = text.AsSpan(start + length);
+            if (Label is null)
+            {
+                return length == Text.Length || after is ['.', '.', '.', ..] or ['\u2026', ..] ? length : 0;
+            }
+
+            ReadOnlySpan<char> label = before.TrimEnd(" \n:=,-[{\"'\\");
+            bool isLabelled =
+                label.Length < before.Length && label.EndsWith(Label.Length == 0 ? "//" : Label);
+            return length == Text.Length && isLabelled && (after.IsEmpty || !char.IsLetterOrDigit(after[0]))
+                ? length
+                : 0;
+        }
+    }
+}
