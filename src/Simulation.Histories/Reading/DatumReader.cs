@@ -28,6 +28,7 @@ internal sealed class DatumReader(
 )
 {
     private const int MaxDepth = 64;
+    private const int QuotedLengthMax = 200;
     private const int ChunkLength = 1 << 16;
 
     /// <summary>
@@ -44,6 +45,11 @@ internal sealed class DatumReader(
     private int _line = firstLine;
     private int _lineStart = start - firstColumn + 1;
     private int _depth;
+    private int _discardDepth;
+
+    /// <summary>The start of the top-level value that is being read.</summary>
+    private (int Position, int Line, int Column) _valueStart;
+    private long _valueCount;
 
     /// <summary>The first syntax error, at which parsing stops.</summary>
     public HistoryProblem? Problem { get; private set; }
@@ -60,7 +66,7 @@ internal sealed class DatumReader(
 
     private bool SkipBlanks()
     {
-        while (HasMore)
+        while (HasMore && Problem is null)
         {
             char c = _text[_position];
             if (c == '\n')
@@ -84,7 +90,7 @@ internal sealed class DatumReader(
             {
                 // EDN's #_ discards the next value.
                 _position += 2;
-                Read();
+                Discard();
             }
             else
             {
@@ -93,6 +99,17 @@ internal sealed class DatumReader(
         }
 
         return false;
+    }
+
+    private void Discard()
+    {
+        if (++_discardDepth > MaxDepth)
+        {
+            Fail($"more than {MaxDepth} values in a row are discarded with '#_'");
+        }
+
+        Read();
+        _discardDepth--;
     }
 
     /// <summary>
@@ -126,7 +143,10 @@ internal sealed class DatumReader(
     /// </summary>
     public Datum? Read()
     {
-        if (_depth == 0 && _end - _position < RefillThreshold)
+        if (
+            _depth == 0
+            && (_end - _position < RefillThreshold || _position > Math.Max(_end / 2, 2 * ChunkLength))
+        )
         {
             TryFillBuffer();
         }
@@ -139,6 +159,15 @@ internal sealed class DatumReader(
         if (_depth >= MaxDepth)
         {
             return Fail($"brackets are nested more than {MaxDepth} levels deep");
+        }
+
+        if (_depth == 0)
+        {
+            (_valueStart, _valueCount) = ((_position, _line, Column), 0);
+        }
+        else if (++_valueCount > ReadLimits.ValuesMax)
+        {
+            return Fail(ReadLimits.TooManyValues);
         }
 
         _depth++;
@@ -181,7 +210,14 @@ internal sealed class DatumReader(
             return false;
         }
 
-        int length = Math.Max(ChunkLength, _depth == 0 ? 0 : _end);
+        int allowed = _depth == 0 ? 0 : ReadLimits.LengthMax - (_end - _valueStart.Position);
+        if (allowed < 0)
+        {
+            Problem ??= new HistoryProblem(_valueStart.Line, _valueStart.Column, ReadLimits.TooLong("value"));
+            return false;
+        }
+
+        int length = Math.Max(ChunkLength, Math.Min(_end, allowed + 1));
         _chunk = _chunk.Length == length ? _chunk : new char[length];
         int count = following.ReadBlock(_chunk);
         if (count == 0)
@@ -419,7 +455,9 @@ internal sealed class DatumReader(
             return datum;
         }
 
-        string found = word.IsEmpty ? Current.ToString() : word.ToString();
+        string found = word.IsEmpty
+            ? Current.ToString()
+            : word[..Math.Min(word.Length, QuotedLengthMax)].ToString();
         _position = from;
         return Fail($"'{found}' is not a valid value");
     }

@@ -65,7 +65,7 @@ public static class HistoryReader
     {
         List<HistoryProblem> problems = [];
         Utf8CheckingReader validated = new(text);
-        LineSource lines = new(validated);
+        LineSource lines = new(validated, problems);
         HistoryFormat format = FormatOf(lines);
         if (WrongFileDetector.Recognize(lines.BufferedText) is { } other)
         {
@@ -95,9 +95,9 @@ public static class HistoryReader
                 break;
         }
 
-        if (validated.Problem is { } encodingError)
+        if ((validated.Problem ?? lines.Problem) is { } unreadable)
         {
-            return new HistoryFile(format, histories, [encodingError]);
+            return new HistoryFile(format, histories, [unreadable]);
         }
 
         if (!events.TryFinish())
@@ -273,6 +273,11 @@ public static class HistoryReader
             {
                 isInside = reader.TryEnterList();
                 continue;
+            }
+
+            if (problems.Count >= ReadLimits.ProblemsMax)
+            {
+                return;
             }
 
             if (reader.Read() is not { } map)

@@ -11,14 +11,17 @@ internal sealed class LineSource
     private const int BufferLength = 1 << 16;
 
     private readonly TextReader _reader;
+    private readonly List<HistoryProblem> _problems;
     private readonly char[] _buffer = new char[BufferLength];
     private int _position;
     private int _end;
 
     /// <summary>Creates a reader and buffers the text up to its first non-blank line.</summary>
-    public LineSource(TextReader text)
+    /// <param name="text">The text to read.</param>
+    /// <param name="problems">The errors of the file. Reading stops if there are too many.</param>
+    public LineSource(TextReader text, List<HistoryProblem> problems)
     {
-        _reader = text;
+        (_reader, _problems) = (text, problems);
         while (FirstLine.Length == 0 && TryFillBuffer())
         {
             FirstLine = FindFirstLine(_buffer.AsSpan(0, _end));
@@ -40,10 +43,13 @@ internal sealed class LineSource
     /// <summary>The one-based number of the last line read.</summary>
     public int LineNumber { get; private set; }
 
+    /// <summary>The error for a line that is too long, at which reading has stopped, or null.</summary>
+    public HistoryProblem? Problem { get; private set; }
+
     /// <summary>Returns the next line without its terminator, or null at the end of the text.</summary>
     public string? ReadLine()
     {
-        if (_position == _end && !TryFillBuffer())
+        if (_problems.Count >= ReadLimits.ProblemsMax || (_position == _end && !TryFillBuffer()))
         {
             return null;
         }
@@ -59,6 +65,12 @@ internal sealed class LineSource
             {
                 partial = (partial ?? new StringBuilder()).Append(part);
                 _position = _end;
+                if (partial.Length > ReadLimits.LengthMax)
+                {
+                    Problem = new HistoryProblem(LineNumber, 1, ReadLimits.TooLong("line"));
+                    return null;
+                }
+
                 if (TryFillBuffer())
                 {
                     continue;
@@ -107,7 +119,7 @@ internal sealed class LineSource
     private bool TryFillBuffer()
     {
         _position = 0;
-        _end = _reader.ReadBlock(_buffer);
+        _end = Problem is null ? _reader.ReadBlock(_buffer) : 0;
         return _end > 0;
     }
 }

@@ -187,7 +187,9 @@ public abstract record NodeTarget : IValidatedOptions
         string.Equals(role, FaultTrigger.Role, StringComparison.Ordinal) ? node == world.Roles.TriggerNode
         : Shards.Count == 0
             ? (node.IsClient && string.Equals(role, "client", StringComparison.Ordinal))
-                || world.Roles.NodesIn(role).Contains(node)
+                || node.Processes.Any(process =>
+                    string.Equals(world.Roles.Of(process), role, StringComparison.Ordinal)
+                )
         : node.Processes.Any(process =>
             IsInSelectedShard(process)
             && string.Equals(world.Roles.Of(process), role, StringComparison.Ordinal)

@@ -11,6 +11,7 @@ internal sealed class GroupTracker : IReadTracker, ITopicObserver
 {
     private readonly ConsumerMeters _meters;
     private readonly ProcessRef?[] _partitionOwners;
+    private readonly OrderedDictionary<ProcessRef, int> _ownedCounts = [];
     private readonly PartitionOffsets[] _offsets;
     private readonly long[] _deliveredEndOffsets;
     private int _generation;
@@ -71,19 +72,14 @@ internal sealed class GroupTracker : IReadTracker, ITopicObserver
     }
 
     /// <summary>Records that a member now owns a partition.</summary>
-    public void RecordOwner(int partition, ProcessRef member)
-    {
-        _partitionOwners[partition] = member;
-        UpdateUnassignedCount();
-    }
+    public void RecordOwner(int partition, ProcessRef member) => SetOwner(partition, member);
 
     /// <summary>Clears a partition's owner, unless another member has already taken it over.</summary>
     public void Release(int partition, ProcessRef member)
     {
         if (ReferenceEquals(_partitionOwners[partition], member))
         {
-            _partitionOwners[partition] = null;
-            UpdateUnassignedCount();
+            SetOwner(partition, null);
         }
     }
 
@@ -128,7 +124,11 @@ internal sealed class GroupTracker : IReadTracker, ITopicObserver
 
     void ITopicObserver.OnPartitionsAdded(int total)
     {
-        _partitionCount = total;
+        while (_partitionCount < total)
+        {
+            CountOwned(_partitionCount++, 1);
+        }
+
         UpdateUnassignedCount();
     }
 
@@ -145,9 +145,25 @@ internal sealed class GroupTracker : IReadTracker, ITopicObserver
         }
     }
 
+    private void SetOwner(int partition, ProcessRef? owner)
+    {
+        CountOwned(partition, -1);
+        _partitionOwners[partition] = owner;
+        CountOwned(partition, 1);
+        UpdateUnassignedCount();
+    }
+
+    private void CountOwned(int partition, int change)
+    {
+        if (_partitionOwners[partition] is { } owner && partition < _partitionCount)
+        {
+            _ownedCounts[owner] = _ownedCounts.GetValueOrDefault(owner) + change;
+        }
+    }
+
     private void UpdateUnassignedCount() =>
         _meters.UnassignedPartitions.Set(
-            _partitionOwners.Take(_partitionCount).Count(owner => owner?.IsUp != true)
+            _partitionCount - _ownedCounts.Sum(owned => owned.Key.IsUp ? owned.Value : 0)
         );
 
     private void UpdateLag(ref PartitionOffsets offsets)

@@ -56,7 +56,7 @@ internal sealed class ServerAssignedGroup(int partitions)
     public SyncedGroup OnHeartbeat(ConsumerGroupHeartbeat beat, SimTime now, out bool hasChanged)
     {
         bool isNew = !_members.TryGetValue(beat.Member, out Member? member);
-        if (!beat.Owned.All(partition => member?.Has(partition) == true))
+        if (beat.Owned.Count > 0 && member?.HasAll(beat.Owned) != true)
         {
             // The session expired, or a previous coordinator never logged the assignment. Other members may
             // own these partitions now.
@@ -93,12 +93,8 @@ internal sealed class ServerAssignedGroup(int partitions)
                 .Values.Where(other => other != member)
                 .SelectMany(other => other.OwnedPartitions.Union(other.GrantedPartitions)),
         ];
-        int[] granted =
-        [
-            .. member.TargetPartitions.Where(partition =>
-                member.OwnedPartitions.Contains(partition) || !elsewhere.Contains(partition)
-            ),
-        ];
+        elsewhere.ExceptWith(member.OwnedPartitions);
+        int[] granted = [.. member.TargetPartitions.Where(partition => !elsewhere.Contains(partition))];
         hasChanged = isNew || !granted.SequenceEqual(member.GrantedPartitions);
         member.GrantedPartitions = granted;
         return new SyncedGroup(GroupError.None, Epoch, member.GrantedPartitions);
@@ -106,7 +102,7 @@ internal sealed class ServerAssignedGroup(int partitions)
 
     /// <summary>Checks that a member owns every partition for which it commits an offset.</summary>
     public GroupError ValidateCommit(long member, IEnumerable<FetchPosition> offsets) =>
-        _members.TryGetValue(member, out Member? known) && offsets.All(one => known.Has(one.Partition))
+        _members.TryGetValue(member, out Member? known) && known.HasAll(offsets.Select(one => one.Partition))
             ? GroupError.None
             : GroupError.UnknownMember;
 
@@ -192,7 +188,7 @@ internal sealed class ServerAssignedGroup(int partitions)
         /// <summary>The partitions that the member last reported as owned.</summary>
         public IReadOnlyList<int> OwnedPartitions { get; set; } = [];
 
-        public bool Has(int partition) =>
-            GrantedPartitions.Contains(partition) || OwnedPartitions.Contains(partition);
+        public bool HasAll(IEnumerable<int> partitions) =>
+            !partitions.Except(GrantedPartitions.Concat(OwnedPartitions)).Any();
     }
 }
