@@ -12,6 +12,16 @@ internal sealed class AssumedLocations(ScenarioCell cell)
     private const string Replicas = ".replicas";
     private const string Primary = ".primary-backup.primary";
 
+    /// <summary>The keys of a store that name some of its nodes.</summary>
+    private static readonly string[] MemberKeys =
+    [
+        ".arbiterOnly",
+        ".hidden",
+        ".votes",
+        ".priority",
+        ".primary-backup.witnesses",
+    ];
+
     /// <summary>The topology without the regions that only represent an unknown location.</summary>
     public TopologyOptions KnownTopology =>
         cell.Options.Topology with
@@ -37,7 +47,7 @@ internal sealed class AssumedLocations(ScenarioCell cell)
         {
             if (path.EndsWith(RunsOn, StringComparison.Ordinal))
             {
-                scenario = scenario.With(path, $"[{inside}]");
+                scenario = MovedInto(scenario, path[..^RunsOn.Length], place);
                 continue;
             }
 
@@ -52,10 +62,67 @@ internal sealed class AssumedLocations(ScenarioCell cell)
                 ? places.Items.OfType<YamlScalar>().SelectMany(one => NodesIn(one.Text))
                 : TopologyBuilder.NodesOf(cell.Options.Topology).Select(node => node.Name);
             bool isWorse = set == AlternativeEffect.Worse;
-            if (hosts.FirstOrDefault(node => failed.Contains(node) == isWorse) is { } host)
+            string store = path[..^Primary.Length];
+            string[] special =
+            [
+                .. MemberKeys.SelectMany(key =>
+                    NamesIn(scenario.Find(store + key))
+                        .Where(node => scenario.TextAt($"{store}.priority.{node}") is null or "0")
+                ),
+            ];
+            if (
+                hosts
+                    .Except(special, StringComparer.Ordinal)
+                    .FirstOrDefault(node => failed.Contains(node) == isWorse) is
+                { } host
+            )
             {
-                scenario = scenario.With(path, isWorse ? inside : ScenarioDocument.Quote(host));
+                scenario = scenario.With(
+                    path,
+                    isWorse && special.Length == 0 ? inside : ScenarioDocument.Quote(host)
+                );
             }
+        }
+
+        return scenario;
+    }
+
+    private static IEnumerable<string> NamesIn(YamlNode? node) =>
+        (node as YamlMap)?.Keys
+        ?? (node as YamlList)?.Items.OfType<YamlScalar>().Select(one => one.Text)
+        ?? [];
+
+    /// <summary>Moves a component into a place. An arbiter keeps its size, and members keep their roles.</summary>
+    private ScenarioDocument MovedInto(ScenarioDocument scenario, string component, string place)
+    {
+        string[] before = [.. NamesIn(scenario.Find(component + RunsOn))];
+        string[] after = [.. NodesIn(place).Select(ScenarioDocument.Quote)];
+        string[] keys = Array.FindAll(
+            MemberKeys,
+            key => scenario.Find(component + key) is YamlList or YamlMap
+        );
+        if (
+            after.Length < before.Length
+            || (keys.Length == 0 && !component.EndsWith(".arbiter", StringComparison.Ordinal))
+        )
+        {
+            return scenario.With(component + RunsOn, $"[{ScenarioDocument.Quote(place)}]");
+        }
+
+        foreach (string path in keys.Append(RunsOn).Select(key => component + key))
+        {
+            bool isMap = scenario.Find(path) is YamlMap;
+            string items = string.Join(
+                ", ",
+                NamesIn(scenario.Find(path))
+                    .Select(node =>
+                        (
+                            after.ElementAtOrDefault(Array.IndexOf(before, node))
+                            ?? ScenarioDocument.Quote(node)
+                        ) + (isMap ? $": {scenario.TextAt($"{path}.{node}")}" : "")
+                    )
+            );
+            scenario = scenario.With(path, isMap ? $"{{{items}}}" : $"[{items}]");
         }
 
         return scenario;

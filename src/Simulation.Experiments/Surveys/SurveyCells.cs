@@ -108,6 +108,7 @@ internal sealed class SurveyCells(SurveyPlan plan)
             : Certainty.Measured;
         return new SurveyCell(workload.Name, effects, certainty)
         {
+            HasUnknownLosses = marked.Contains(AssumptionMark.UnknownLosses),
             Assumptions = IdsOf([
                 .. marked[AssumptionMark.Suspect],
                 .. pools,

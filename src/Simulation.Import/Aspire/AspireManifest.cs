@@ -52,14 +52,17 @@ internal sealed partial class AspireManifest
 
     public IEnumerable<Resource> Projects => Resources.Where(one => one.Kind == Resource.Dotnet);
 
-    /// <summary>The <c>Parameters</c> in the AppHost's settings files. User secrets are never read.</summary>
-    private (YamlValue Key, YamlValue Value)[] Parameters =>
+    /// <summary>The values in the AppHost's settings files. User secrets are never read.</summary>
+    private (string Key, string? Value)[] Settings =>
         field ??= [
             .. from name in (string[])["appsettings.Development.json", "appsettings.json"]
             let file = new FileInfo(Path.Join(_options.AppHostFolder ?? _folder, name))
             where file is { Exists: true, Length: > 0 }
-            from entry in JsonFile.Read(file.FullName)["Parameters"].Entries
-            select entry,
+            from entry in JsonFile.Read(file.FullName).Entries
+            from setting in entry
+                .Value.Entries.Select(inner => ($"{entry.Key.Text}:{inner.Key.Text}", inner.Value.Text))
+                .Append((entry.Key.Text!, entry.Value.Text))
+            select setting,
         ];
 
     /// <summary>Returns whether a file has the name or the beginning of a manifest.</summary>
@@ -102,8 +105,14 @@ internal sealed partial class AspireManifest
         );
 
     /// <summary>Returns the value that the AppHost's settings give a parameter, or null.</summary>
+    /// <remarks>In .NET's configuration, keys ignore case, and a colon in a key separates sections.</remarks>
     public string? ConfiguredValueOf(Resource parameter) =>
-        Parameters.FirstOrDefault(one => Find(one.Key.Text!) == parameter).Value?.Text;
+        Array
+            .Find(
+                Settings,
+                one => one.Key.Equals($"Parameters:{parameter.Label}", StringComparison.OrdinalIgnoreCase)
+            )
+            .Value;
 
     /// <summary>Finds the assembly of each project, and returns the projects that have none.</summary>
     public IReadOnlyList<Resource> LocateBuilds()

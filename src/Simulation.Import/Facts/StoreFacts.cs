@@ -1,3 +1,4 @@
+using System.Globalization;
 using Simulation.Import.Input;
 using Simulation.Import.Manifests;
 using Simulation.Import.Model;
@@ -32,6 +33,7 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
         "replication",
         [("async", 0), ("sync", 1)]
     );
+    private readonly Sourced<int>? _shards = reader.Count(map, "shards", 1, OperatorReader.InstancesMax);
     private readonly Sourced<long>? _lag = reader.Duration(map, "lag");
     private readonly Sourced<long?>? _failover = reader.Timeout(map, "failover");
     private readonly TopicModel _topics = new(
@@ -40,7 +42,7 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
         null
     );
 
-    public static string[] Keys => ["kind", "product", .. OfStandbys, .. OfBrokers];
+    public static string[] Keys => ["kind", "product", "shards", .. OfStandbys, .. OfBrokers];
 
     /// <summary>Applies the facts to a service whose replicas are final, and reports those without effect.</summary>
     public void Apply(ServiceModel service, FactValues values, ImportLog log)
@@ -51,6 +53,7 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
             ?? service.Store?.Kind;
         service.HasUnmodelledState &= kind != StoreKind.Service;
         service.Store = kind is null or StoreKind.Service ? null : Merge(service, kind.Value, log);
+        service.Doubts.RemoveAll(doubt => service.Store is null || doubt.Facts.Any(map.Has));
         if (_product is { Value: { HasModel: true } product } && service.Replicas.IsAssumed)
         {
             service.Replicas = new(product.Replicas);
@@ -70,11 +73,27 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
         StoreModel store =
             service.Store
             ?? new(_product ?? FactValues.Stated(new StoreProduct(map["kind"].Text!, kind, ""), map["kind"]));
+        bool isOther = _product is not null && _product.Value != store.Product.Value;
+        DropOverriddenSettings(
+            store,
+            isOther,
+            service.Replicas.Source == Source.Stated ? service.Replicas.Value : int.MaxValue
+        );
         return store with
         {
+            Members =
+                isOther || _shards?.Value > 1 || store.Members.Count != service.Replicas.Value
+                    ? []
+                    : store.Members,
+            Shards = _shards ?? (isOther ? null : store.Shards),
+            Monitors = isOther ? null : store.Monitors,
+            Detection = isOther ? null : store.Detection,
             Kind = kind,
             MayHoldOwnData = store.MayHoldOwnData && _kind is null,
-            Product = _product ?? store.Product,
+            Product =
+                isOther || store.Product.Source != Source.Declared
+                    ? _product ?? store.Product
+                    : store.Product,
             SyncStandbys = store.SyncStandbys is { } declared
                 ? log.Choose(
                     $"{service.Name} synchronous standbys",
@@ -84,7 +103,7 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
                 )
                 : _syncStandbys,
             Lag = _lag,
-            Failover = _failover,
+            Failover = _failover ?? (isOther ? null : store.Failover),
             TopicDefaults = _topics.Over(store.TopicDefaults),
             Topics = store.Topics.ToDictionary(
                 topic => topic.Key,
@@ -92,6 +111,38 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
                 StringComparer.Ordinal
             ),
         };
+    }
+
+    /// <summary>Removes the declared settings that a fact replaces, or that need more replicas.</summary>
+    private void DropOverriddenSettings(StoreModel store, bool isOtherProduct, int replicas)
+    {
+        foreach ((string name, Sourced<string> setting) in store.Settings.ToList())
+        {
+            bool isOverridden = name switch
+            {
+                "down-after-milliseconds"
+                or "cluster-node-timeout"
+                or "ttl"
+                or "loop_wait"
+                or "retry_timeout" => _failover?.Value is not null,
+                "synchronous_mode"
+                or "synchronous_mode_strict"
+                or "synchronous_node_count" when _syncStandbys?.Value == 0 => true,
+                RedisRules.Quorum when store.Monitors is null => int.Parse(
+                    setting.Value,
+                    CultureInfo.InvariantCulture
+                ) > replicas,
+                "min-replicas-to-write" or "synchronous_node_count" => int.Parse(
+                    setting.Value,
+                    CultureInfo.InvariantCulture
+                ) >= replicas,
+                _ => false,
+            };
+            if (isOtherProduct || isOverridden)
+            {
+                store.Settings.Remove(name);
+            }
+        }
     }
 
     private string? ProblemOf(string key, ServiceModel service)
@@ -110,6 +161,13 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
             "product" when product.HasFixedReplicas && replicas != product.Replicas =>
                 $"{product.Name} has {product.Replicas} replicas, not {replicas}; correct 'replicas' or 'zones'",
             "kind" or "product" => null,
+            "shards" when product != StoreProduct.RedisCluster && product.Name != "mongodb" =>
+                "only redis-cluster and mongodb have shards; state its 'product'",
+            "shards" when product == StoreProduct.RedisCluster && _shards?.Value < 3 =>
+                "Redis Cluster has at least 3 masters; raise it",
+            "shards" => replicas % _shards?.Value > 0
+                ? $"its {replicas} servers do not form equal shards; state their total as 'replicas'"
+                : null,
             "partitions" => product == StoreProduct.Kafka ? null : "only Kafka has partitions; remove it",
             "replication-factor" when !isBroker => "it is not a message broker; use 'replicas'",
             "replication-factor" => _topics.Copies?.Value > replicas
@@ -118,7 +176,7 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
             _ when isBroker || product.Replication != Replication.Standbys =>
                 $"{product.Name} has its own rules; remove it",
             _ when replicas == 1 => "it has no standby; state its 'replicas' or 'zones'",
-            "replication" when product == StoreProduct.Sentinel && _syncStandbys?.Value > 0 =>
+            "replication" when product is { System: "redis", HasModel: true } && _syncStandbys?.Value > 0 =>
                 "Redis replicates asynchronously; remove it",
             "lag" when store.SyncStandbys?.Value > 0 => "its replication is synchronous; remove it",
             _ => null,

@@ -1,10 +1,11 @@
+using System.Text.RegularExpressions;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
 namespace Simulation.Import.Input;
 
 /// <summary>Parses YAML documents. An alias shares the value of its anchor, so aliases take no extra memory.</summary>
-internal sealed class YamlParser
+internal sealed partial class YamlParser
 {
     private const int DepthMax = 128;
     private const int MergedEntriesMax = 10_000;
@@ -17,7 +18,14 @@ internal sealed class YamlParser
     private YamlParser(string file, string text)
     {
         _file = file;
-        _parser = new(new StringReader(text));
+
+        // Helm often indents the empty first line of a block. kubectl accepts that, and YamlDotNet does not.
+        _parser = new(
+            new StringReader(
+                EmptyFirstLines()
+                    .Replace(text, lines => lines.Value.Replace(" ", "", StringComparison.Ordinal))
+            )
+        );
     }
 
     /// <summary>Reads a stream as text.</summary>
@@ -170,4 +178,7 @@ internal sealed class YamlParser
 
         return entries;
     }
+
+    [GeneratedRegex(@"[|>][-+]? *\r?\n(?: *\r?\n)+")]
+    private static partial Regex EmptyFirstLines();
 }

@@ -15,7 +15,7 @@ internal sealed partial class LocationPlanner(SystemModel model, ImportLog log)
 
     private readonly Location[] _named =
     [
-        .. model.Services.SelectMany(service => service.NamedLocations).Concat(model.Locations).Distinct(),
+        .. model.Placed.SelectMany(service => service.NamedLocations).Concat(model.Locations).Distinct(),
     ];
 
     /// <summary>Sets the locations of the model and of its services.</summary>
@@ -47,7 +47,7 @@ internal sealed partial class LocationPlanner(SystemModel model, ImportLog log)
         );
         if (all.Count > 0)
         {
-            model.Services.ForEach(service => service.Locations = Place(service));
+            model.Placed.ToList().ForEach(service => service.Locations = Place(service));
         }
     }
 
@@ -187,17 +187,27 @@ internal sealed partial class LocationPlanner(SystemModel model, ImportLog log)
         {
             List<Location> allowed = candidates.FindAll(rule.Allows);
             isFixed &=
-                allowed.Count == 1 || (allowed.Count > 1 && rule.Spread == ZoneSpread.Required && count > 1);
+                allowed.Count == 1
+                || (
+                    allowed.Count > 1
+                    && rule.Spread == ZoneSpread.Required
+                    && (service.Store is null ? count : Math.Min(count, rule.Replicas)) > 1
+                );
+
+            // The parts of a store continue in the next zone.
+            int skipped = service.Store is null ? 0 : placed.Count;
             placed.AddRange(
                 InTurn(
                     Interleave(allowed.Count > 0 ? allowed : candidates, one => one.Region),
-                    service.PlacementRules.Count == 1 ? count : rule.Replicas
-                )
+                    skipped + (service.PlacementRules.Count == 1 ? count : rule.Replicas)
+                )[skipped..]
             );
         }
 
         Location[] spread = InTurn(
-            Interleave(placed.Count > 0 ? placed : candidates, one => one.Region),
+            service is { Store: not null, PlacementRules.Count: > 1 }
+                ? placed
+                : Interleave(placed.Count > 0 ? placed : candidates, one => one.Region),
             count
         );
         return isFixed

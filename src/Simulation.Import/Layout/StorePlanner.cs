@@ -1,5 +1,6 @@
 using Simulation.Import.Input;
 using Simulation.Import.Model;
+using Simulation.Import.Traces;
 
 namespace Simulation.Import.Layout;
 
@@ -35,6 +36,7 @@ internal static class StorePlanner
             service.Store ??= StoreProduct.OfPeer(service) is { } product
                 ? new(Product: new(product, Source.Observed))
                 : null;
+            CountPods(service);
             if (service.Store is { Kind: StoreKind.Database } store && caches.Contains(service))
             {
                 service.Store = store with
@@ -46,40 +48,61 @@ internal static class StorePlanner
         }
     }
 
+    /// <summary>Takes the members of a database from the pods that callers address, if no manifest has them.</summary>
+    private static void CountPods(ServiceModel service)
+    {
+        PodAddress[] pods =
+        [
+            .. service.Hosts.Select(PodAddress.Parse).OfType<PodAddress>().DistinctBy(pod => pod.Ordinal),
+        ];
+        if (service.Store is not { Kind: not StoreKind.MessageBroker } store || pods.Length < 2)
+        {
+            return;
+        }
+
+        service.Aliases.UnionWith(service.Hosts.Select(host => Slug.Of($"{service.DatabaseSystem}-{host}")));
+        if (service.Replicas.IsAssumed)
+        {
+            service.Replicas = new(
+                pods.Max(pod => pod.Ordinal) + 1,
+                Source.Observed,
+                "the names of its pods"
+            );
+            if (store.Product.Value.Replication == Replication.Standbys)
+            {
+                service.Doubts.Add(new("its pods may be replicas or shards", "product", "replicas"));
+            }
+        }
+    }
+
     /// <summary>Clears <see cref="ServiceModel.Store"/> if the store models cannot express a peer.</summary>
     public static void Plan(SystemModel model, ImportLog log)
     {
-        foreach (ServiceModel service in model.Services.FindAll(one => one.Store is not null))
+        // A store goes before its other addresses, which then are no longer stores.
+        foreach (
+            ServiceModel service in model
+                .Services.FindAll(one => one.Store is not null)
+                .OrderBy(one => one.Store!.OtherAddresses.Count == 0)
+        )
         {
-            if (service.Store is not { } store)
+            if (service.Store is null)
             {
                 continue;
             }
 
-            if (
-                !model.IsSkeleton
-                && store.Kind == StoreKind.Database
-                && service.Replicas.Value > 1
-                && !service.Endpoints.Exists(one => one.MayWrite)
-            )
+            StoreModel store = service.Store = WithShards(service, service.Store);
+            for (int index = 0; index < service.Doubts.Count; index++)
             {
-                log.Warnings.Add(
-                    $"no trace shows a write to {service.Name}, so a survey finds no lost writes there"
-                );
+                service.Doubts[index] = service.Doubts[index] with { Service = service.Name };
             }
 
-            if (store.MayHoldOwnData)
-            {
-                log.Warnings.Add(
-                    $"{service.Name} is taken to be a cache, so its lost writes do not count, but some writes "
-                        + "follow no miss. State 'kind: database' or 'kind: cache'."
-                );
-            }
+            WarnOfUncountedLosses(service, store, model, log);
 
             service.HasUnmodelledState = false;
             if (WhyStateless(service, store, model) is { } reason)
             {
                 (service.Store, service.HasUnmodelledState) = (null, true);
+                service.HasUnknownLosses = store.Kind != StoreKind.Cache && !model.IsSkeleton;
                 log.NotModelled.Add($"the data of {service.Name}, because {reason}");
             }
             else if (HasLimits(service) && !NeedsData(service, store, model))
@@ -91,13 +114,15 @@ internal static class StorePlanner
                 if (service.Deployment is not null)
                 {
                     log.NotModelled.Add($"{service.Name}: the probes, scaling and rescheduling of its pods");
-                    (service.Deployment, service.Alias) = (null, $"{Slug.ClusterName}.{service.Name}");
+                    service.Deployment = null;
+                    service.Aliases.Add($"{Slug.ClusterName}.{service.Name}");
                 }
 
-                ServiceModel data = HasLimits(service) ? SplitOffData(service, model) : service;
-                store.OtherAddresses.ForEach(other => PutInFront(other.Peer, data, other.IsReadOnly, model));
+                AddFronts(service, store, model);
             }
         }
+
+        log.Warnings.UnionWith(model.Services.SelectMany(one => one.Doubts).Select(doubt => doubt.Message));
 
         // A producer chooses its own broker.
         model
@@ -107,6 +132,92 @@ internal static class StorePlanner
             .ForEach(service => service.Balance.Clear());
     }
 
+    private static void WarnOfUncountedLosses(
+        ServiceModel service,
+        StoreModel store,
+        SystemModel model,
+        ImportLog log
+    )
+    {
+        if (
+            !model.IsSkeleton
+            && store.Kind == StoreKind.Database
+            && service.Replicas.Value > 1
+            && !service.Endpoints.Exists(one => one.MayWrite)
+        )
+        {
+            log.Warnings.Add(
+                $"no trace shows a write to {service.Name}, so a survey finds no lost writes there"
+            );
+        }
+
+        if (store.MayHoldOwnData)
+        {
+            log.Warnings.Add(
+                $"{service.Name} is taken to be a cache, so its lost writes do not count, but some writes "
+                    + "follow no miss. State 'kind: database' or 'kind: cache'."
+            );
+        }
+    }
+
+    /// <summary>Gives a sharded store a number of shards that divides its replicas.</summary>
+    private static StoreModel WithShards(ServiceModel service, StoreModel store)
+    {
+        const int mastersMin = 3;
+        (int replicas, bool isRedis) = (
+            service.Replicas.Value,
+            store.Product.Value == StoreProduct.RedisCluster
+        );
+        if (replicas < (isRedis ? mastersMin : 2) || (!isRedis && store.Shards?.Value is null or 1))
+        {
+            return store with { Shards = null };
+        }
+
+        if (
+            store.Shards is { } shards
+            && shards.Value >= (isRedis ? mastersMin : 2)
+            && replicas % shards.Value == 0
+        )
+        {
+            return store;
+        }
+
+        if (isRedis && replicas == mastersMin)
+        {
+            return store with { Shards = service.Replicas };
+        }
+
+        service.Doubts.Add(new($"no input divides its {replicas} servers into equal shards", "shards"));
+        return store with
+        {
+            Shards = new(replicas % 2 == 0 && replicas >= 2 * mastersMin ? replicas / 2 : replicas),
+        };
+    }
+
+    /// <summary>Puts a store's limits, its proxy and its other addresses in front of it.</summary>
+    private static void AddFronts(ServiceModel service, StoreModel store, SystemModel model)
+    {
+        ServiceModel data = service;
+        if (HasLimits(service) && service.Proxy is { } proxy)
+        {
+            service.Proxy = null;
+            data = SplitOff(service, $"{service.Name}-proxy", model);
+            data.Proxy = proxy;
+        }
+
+        data =
+            HasLimits(data) || data.Proxy is not null ? SplitOff(data, $"{service.Name}-data", model) : data;
+        foreach ((ServiceModel peer, bool isReadOnly) in store.OtherAddresses)
+        {
+            PutInFront(peer, data, isReadOnly, model);
+            data.Aliases.UnionWith(
+                store.Product.Value == StoreProduct.CloudNativePg
+                    ? []
+                    : [peer.Name, $"{Slug.ClusterName}.{peer.Name}"]
+            );
+        }
+    }
+
     private static bool HasLimits(ServiceModel service) =>
         service.Workers.Value is not null || service.QueueLimit.Value is not null;
 
@@ -114,6 +225,7 @@ internal static class StorePlanner
     private static bool NeedsData(ServiceModel service, StoreModel store, SystemModel model) =>
         service.Replicas.Value > 1
         || store.OtherAddresses.Count > 0
+        || service.Proxy is not null
         || (
             store.Kind == StoreKind.Database
             && service.Endpoints.Exists(one => one.MayWrite)
@@ -138,8 +250,14 @@ internal static class StorePlanner
             .Select(region => region.Value)
             .DefaultIfEmpty(replicas)
             .Min();
+        int voters =
+            service.ReplicasPerShard - service.Store!.Members.Count(one => one.Role == StoreRole.NonVoting);
         return replicas == 1
-            || (replicas <= product.ReplicasMax && perRegion >= product.ReplicasPerRegionMin);
+            || (
+                voters <= product.ReplicasMax
+                && perRegion >= product.ReplicasPerRegionMin
+                && (product != StoreProduct.RedisCluster || service.Store.Shards is not null)
+            );
     }
 
     private static string? WhyNoTopics(ServiceModel broker, SystemModel model) =>
@@ -167,17 +285,18 @@ internal static class StorePlanner
         };
 
     /// <summary>Moves the replicas to a store behind the service, because only a service has workers.</summary>
-    private static ServiceModel SplitOffData(ServiceModel service, SystemModel model)
+    private static ServiceModel SplitOff(ServiceModel service, string name, SystemModel model)
     {
-        ServiceModel data = model.AddService($"{service.Name}-data");
+        ServiceModel data = model.AddService(name);
         (data.Store, data.Replicas, data.Locations) = (service.Store, service.Replicas, service.Locations);
-        data.Alias = service.Alias ?? service.Name;
-        data.Workers = new(null, service.Workers.Source);
+        data.Aliases.Add(service.Name);
+        data.Doubts.AddRange(service.Doubts);
+        data.Workers = new(null, Source.Declared);
         PutInFront(service, data, service.Store!.StandbyReads.Count > 0, model);
         return data;
     }
 
-    /// <summary>Turns a peer into a service that is in no zone and passes each operation on to a store.</summary>
+    /// <summary>Turns a peer into its proxy, or else a service in no zone, that passes operations on.</summary>
     private static void PutInFront(ServiceModel front, ServiceModel data, bool isReadOnly, SystemModel model)
     {
         Sourced<T> Implied<T>(T value) => new(value, Source.Declared, $"the front of {data.Name}");
@@ -187,11 +306,11 @@ internal static class StorePlanner
                 .Dependencies.Where(call => call.Target.Service == front)
                 .Select(call => call.Timeout.Value),
         ];
-        (front.Store, front.Replicas, front.Locations) = (
-            null,
-            Implied(1),
-            Implied<IReadOnlyList<Location>>([])
-        );
+        (front.Store, front.Deployment) = (null, front.Proxy?.Deployment);
+        front.Replicas = front.Proxy?.Replicas ?? Implied(1);
+        front.Locations = front.Proxy?.Locations ?? Implied<IReadOnlyList<Location>>([]);
+        data.Aliases.UnionWith(front.Aliases);
+        front.Doubts.Clear();
         foreach (EndpointModel endpoint in front.Endpoints)
         {
             EndpointModel operation = data.AddEndpoint(endpoint.Route);

@@ -129,6 +129,30 @@ internal static partial class DeploymentReader
 
     private static (int Min, int Max) BoundsOf(Manifest autoscaler)
     {
+        if (autoscaler.Kind == "ScaledObject")
+        {
+            // KEDA, "ScaledObject specification". A service that has traces is not scaled to zero.
+            YamlValue paused = autoscaler.Root["metadata"]["annotations"][
+                "autoscaling.keda.sh/paused-replicas"
+            ];
+            int Bound(string key, int usual) =>
+                Math.Clamp(
+                    int.TryParse(
+                        paused.Text ?? autoscaler.Spec[key].Text,
+                        CultureInfo.InvariantCulture,
+                        out int count
+                    )
+                        ? count
+                        : usual,
+                    1,
+                    ReplicasMax
+                );
+            return (
+                Bound("minReplicaCount", 0),
+                Math.Max(Bound("minReplicaCount", 0), Bound("maxReplicaCount", 100))
+            );
+        }
+
         int min = Math.Max(autoscaler.Spec["minReplicas"].AsInteger("minReplicas", 0, ReplicasMax) ?? 1, 1);
         YamlValue max = autoscaler.Spec["maxReplicas"];
         return (
@@ -143,7 +167,9 @@ internal static partial class DeploymentReader
 
     private static Sourced<Autoscaler>? ReadAutoscaler(Manifest autoscaler, ImportLog log)
     {
-        IReadOnlyList<YamlValue> metrics = autoscaler.Spec["metrics"].Items;
+        IReadOnlyList<YamlValue> metrics = autoscaler
+            .Spec[autoscaler.Kind == "ScaledObject" ? "triggers" : "metrics"]
+            .Items;
         YamlValue target =
             metrics
                 .Select(metric => metric["resource"])
@@ -151,10 +177,21 @@ internal static partial class DeploymentReader
                 .SelectMany(cpu =>
                     new[] { cpu["target"]["averageUtilization"], cpu["targetAverageUtilization"] }
                 )
+                .Concat(
+                    from trigger in metrics
+                    where
+                        trigger["type"].Text == "cpu"
+                        && (trigger["metricType"].Text ?? trigger["metadata"]["type"].Text) == "Utilization"
+                    select trigger["metadata"]["value"]
+                )
                 .FirstOrDefault(value => !value.IsEmpty)
             ?? autoscaler.Spec["targetCPUUtilizationPercentage"];
         int? percent = target.AsInteger("averageUtilization", 1, 200_000);
-        if (metrics.Count > (percent is null ? 0 : 1) || autoscaler.Spec.Has("behavior"))
+        if (
+            metrics.Count > (percent is null ? 0 : 1)
+            || autoscaler.Spec.Has("behavior")
+            || autoscaler.Spec.Has("advanced")
+        )
         {
             log.NotModelled.Add($"{autoscaler}: behavior, and metrics other than CPU utilization");
         }

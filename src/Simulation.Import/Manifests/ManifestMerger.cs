@@ -21,6 +21,8 @@ internal sealed class ManifestMerger(
         StringComparer.Ordinal
     );
 
+    private readonly Dictionary<Workload, Workload[]> _storesBehindProxies = [];
+
     private ILookup<string, Workload> WorkloadsByService =>
         field ??= _workloads
             .SelectMany(workload => workload.Services, (workload, service) => (workload, service))
@@ -32,14 +34,14 @@ internal sealed class ManifestMerger(
     {
         MatchTracedServices();
         MatchByLabels();
-        MatchStores();
+        RequireFewServices();
+        IReadOnlySet<ServiceModel> stores = MatchStores(statedNames);
         model.Locations.AddRange(PlacementReader.NodeLocations(manifests));
         AddUntracedWorkloads(statedNames);
         foreach (
-            IGrouping<ServiceModel, Workload> versions in _matches.GroupBy(
-                match => match.Value,
-                match => match.Key
-            )
+            IGrouping<ServiceModel, Workload> versions in _matches
+                .Where(match => !stores.Contains(match.Value))
+                .GroupBy(match => match.Value, match => match.Key)
         )
         {
             ServiceModel service = versions.Key;
@@ -125,54 +127,122 @@ internal sealed class ManifestMerger(
 
     private void Describe(ServiceModel service, Workload[] versions)
     {
-        service.Deployment = versions[0].Operated is null ? DeploymentReader.Read(versions, log) : null;
-        service.Store = service.IsTraced ? null : StoreMatcher.StoreOf(versions[0]);
+        service.Deployment = DeploymentReader.Read(versions, log);
         service.HasUnmodelledState = !service.IsTraced && versions[0].Manifest.Kind == "StatefulSet";
         service.PlacementRules.AddRange(
             versions.Select(one => PlacementReader.Read(one, DeploymentReader.ReplicasOf([one]).Value))
         );
     }
 
-    /// <summary>Matches the remaining stores by their addresses, by their names and then by their products.</summary>
-    private void MatchStores()
+    /// <summary>Matches the untraced peers, and returns those that are stores or their addresses.</summary>
+    private IReadOnlySet<ServiceModel> MatchStores(IReadOnlySet<string> statedNames)
     {
-        List<ServiceModel> peers = [.. model.Services.Except(_matches.Values).Where(one => !one.IsTraced)];
-        foreach (Workload workload in _workloads.Where(one => !_matches.ContainsKey(one)))
+        List<ServiceModel> peers = model.Services.FindAll(one => !one.IsTraced);
+        List<Workload> untraced = _workloads.FindAll(one =>
+            _matches.GetValueOrDefault(one)?.IsTraced != true
+        );
+        StoreFinder finder = new(manifests, untraced, peers);
+        StoreMatcher stores = new(finder, manifests, log);
+        stores.Match(
+            peers,
+            untraced
+                .Union(finder.Stores.SelectMany(parts => parts).Select(part => part.Workload))
+                .ToLookup(one => _matches.GetValueOrDefault(one) ?? FindByName(rename(one.ServiceName)))
+        );
+        stores.Unmatched.ForEach(parts => AddUntracedStore(parts, stores, statedNames));
+        stores.Describe();
+        foreach (
+            StorePart proxy in untraced
+                .Select(finder.PartOf)
+                .OfType<StorePart>()
+                .Where(one => one.Role == StoreRole.Proxy && model.IsSkeleton)
+        )
         {
-            (ServiceModel Peer, bool IsReadOnly)[] found = [.. StoreMatcher.PeersOf(workload, peers)];
-            ServiceModel? named = FindByName(rename(workload.ServiceName));
-            if ((found.FirstOrDefault().Peer ?? peers.Find(peer => peer == named)) is { } match)
-            {
-                _matches[workload] = match;
-                peers.Remove(match);
-                workload.Operated?.Store.OtherAddresses.AddRange(found.Skip(1));
-                workload.Operated?.Store.StandbyReads.UnionWith(
-                    found is [(_, true), ..] ? match.Endpoints : []
-                );
-            }
+            _storesBehindProxies[proxy.Workload] =
+            [
+                .. finder.Follow([proxy], proxy.System).Stores.Select(parts => parts[0].Workload),
+            ];
         }
 
         foreach (
-            (Workload workload, ServiceModel peer) in StoreMatcher.PairByProduct(
-                [.. _workloads.Except(_matches.Keys)],
-                peers
-            )
+            (Workload workload, ServiceModel _) in _matches
+                .Where(match => stores.Peers.Contains(match.Value))
+                .ToList()
         )
         {
-            _matches[workload] = peer;
-            log.Warnings.Add(
-                $"{peer.Name} is taken to be {workload.Manifest}, the only workload of that product"
-            );
+            _matches.Remove(workload);
         }
+
+        foreach ((Workload workload, ServiceModel service) in stores.Matches)
+        {
+            _matches[workload] = service;
+        }
+
+        foreach (ServiceModel peer in peers.Except(_matches.Values).Except(stores.Peers).ToList())
+        {
+            if (
+                finder.At(peer).Intersect(untraced).FirstOrDefault(one => !_matches.ContainsKey(one)) is
+                { } workload
+            )
+            {
+                _matches[workload] = peer;
+            }
+        }
+
+        return stores.Peers;
+    }
+
+    /// <summary>Adds a store to a skeleton or for a stated call, under the names of all its workloads.</summary>
+    private void AddUntracedStore(
+        List<StorePart> parts,
+        StoreMatcher stores,
+        IReadOnlySet<string> statedNames
+    )
+    {
+        string[] names =
+        [
+            .. parts
+                .Where(one => one.Role != StoreRole.Setup)
+                .OrderBy(one => one.Role)
+                .Select(one => rename(one.Workload.ServiceName))
+                .Distinct(StringComparer.Ordinal),
+        ];
+        if (
+            (!model.IsSkeleton && !names.Any(statedNames.Contains))
+            || model.Services.Count > EndpointNamer.ServicesMax
+        )
+        {
+            return;
+        }
+
+        // A database is often named after its application.
+        bool isTaken =
+            _workloads.Exists(one => one.ServiceName == names[0])
+            && !parts.Exists(part => _workloads.Contains(part.Workload));
+        ServiceModel service = model.AddService(isTaken ? $"{names[0]}-{parts[0].System}" : names[0]);
+        service.AddEndpoint(service.Name);
+        service.ShortNames.UnionWith(names[1..]);
+        service.Aliases.UnionWith(
+            names[1..].Select(Slug.Of).SelectMany(name => new[] { name, $"{Slug.ClusterName}.{name}" })
+        );
+        stores.Add(parts, service);
     }
 
     private void MatchTracedServices()
     {
         foreach (Workload workload in _workloads.Where(one => one.Operated is null))
         {
-            string[] names = [workload.Name, workload.ServiceName, .. workload.Services];
+            string[] names =
+            [
+                workload.Name,
+                workload.TemplateName,
+                workload.ServiceName,
+                .. workload.Services,
+            ];
             ServiceModel? match =
-                model.Services.Find(service => service.TracedWorkloads.Contains(workload.Name))
+                model.Services.Find(service =>
+                    service.TracedWorkloads.Overlaps([workload.Name, workload.TemplateName])
+                )
                 ?? TelemetryNames
                     .Configured(workload)
                     .Concat(names)
@@ -228,7 +298,6 @@ internal sealed class ManifestMerger(
 
     private void AddUntracedWorkloads(IReadOnlySet<string> statedNames)
     {
-        RequireFewServices();
         List<string> leftOut = [];
         foreach (
             IGrouping<string, Workload> versions in _workloads
@@ -274,6 +343,7 @@ internal sealed class ManifestMerger(
                 Edge edge in addresses
                     .Find(workload)
                     .SelectMany(Behind)
+                    .Concat(_storesBehindProxies.GetValueOrDefault(workload, []))
                     .Select(callee => new Edge(NameOf(workload), NameOf(callee)))
             )
             {

@@ -12,6 +12,11 @@ internal sealed record Manifest(string Kind, string Name, string? Namespace, Yam
 {
     public YamlValue Spec => Root["spec"];
 
+    /// <summary>Whether the kind is not one of Kubernetes itself.</summary>
+    public bool IsCustom =>
+        Root["apiVersion"].Text?.Split('/') is [var group, _]
+        && group.Contains('.', StringComparison.Ordinal);
+
     /// <summary>Returns whether both objects can be in the same namespace.</summary>
     public bool IsBeside(Manifest other) =>
         Namespace is null || other.Namespace is null || Namespace == other.Namespace;
@@ -19,7 +24,7 @@ internal sealed record Manifest(string Kind, string Name, string? Namespace, Yam
     public override string ToString() => $"{Kind} {Name}";
 }
 
-/// <summary>The objects of all manifest files. Secrets are counted and not kept.</summary>
+/// <summary>The objects of all manifest files. The values of Secrets are not kept.</summary>
 /// <param name="onlyNamespace">The namespace to keep, or null for all. Objects without one are always kept.</param>
 internal sealed class ManifestSet(string? onlyNamespace, ImportLog log)
 {
@@ -28,7 +33,9 @@ internal sealed class ManifestSet(string? onlyNamespace, ImportLog log)
 
     private readonly SortedDictionary<string, Manifest> _objects = new(StringComparer.Ordinal);
     private readonly HashSet<string> _readKinds = new(StringComparer.Ordinal);
+    private readonly HashSet<Manifest> _read = new(ReferenceEqualityComparer.Instance);
     private readonly List<Manifest> _secrets = [];
+    private readonly Dictionary<string, string[]> _secretKeys = new(StringComparer.Ordinal);
     private int _workloadCount;
 
     /// <summary>The number of objects in the selected namespace.</summary>
@@ -36,6 +43,16 @@ internal sealed class ManifestSet(string? onlyNamespace, ImportLog log)
 
     /// <summary>The namespaces of all objects, including those that were left out.</summary>
     public SortedSet<string> Namespaces { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The objects that nothing has read so far.</summary>
+    public IEnumerable<Manifest> Unread =>
+        _objects.Values.Where(one => !_readKinds.Contains(one.Kind) && !_read.Contains(one));
+
+    /// <summary>Returns the names of a Secret's entries, or null if no manifest has it.</summary>
+    public string[]? KeysOfSecret(string name) => _secretKeys.GetValueOrDefault(name);
+
+    /// <summary>Stops counting one object as ignored.</summary>
+    public void MarkRead(Manifest manifest) => _read.Add(manifest);
 
     /// <summary>Returns the objects of some kinds, which then no longer count as ignored.</summary>
     public IEnumerable<Manifest> OfKind(params string[] kinds)
@@ -49,8 +66,7 @@ internal sealed class ManifestSet(string? onlyNamespace, ImportLog log)
     {
         string[] kinds =
         [
-            .. from one in _objects.Values.Concat(_secrets)
-            where !_readKinds.Contains(one.Kind)
+            .. from one in Unread.Concat(_secrets)
             group one.Name by one.Kind into names
             let isLong = names.Count() > NamesMax || names.Contains("")
             select $"{names.Key} ({(isLong ? $"{names.Count()}" : string.Join(", ", names))})",
@@ -173,6 +189,13 @@ internal sealed class ManifestSet(string? onlyNamespace, ImportLog log)
         string key = $"{manifest.Kind} {manifest.Name} {manifest.Namespace}";
         if (manifest.Kind == "Secret")
         {
+            _secretKeys[manifest.Name] =
+            [
+                .. root["data"]
+                    .Entries.Concat(root["stringData"].Entries)
+                    .Select(entry => entry.Key.Text ?? "")
+                    .Concat(KeysOfSecret(manifest.Name) ?? []),
+            ];
             _secrets.Add(manifest with { Name = "", Root = new(root.File, root.Line, root.Column) });
         }
         else if (!_objects.TryAdd(key, manifest))

@@ -1,70 +1,255 @@
+using Simulation.Import.Input;
 using Simulation.Import.Model;
 
 namespace Simulation.Import.Manifests;
 
-/// <summary>Recognizes the workloads that run a store, and finds the peers that represent them in traces.</summary>
-internal static class StoreMatcher
+/// <summary>Matches the stores in the manifests to the peers that represent them in traces.</summary>
+internal sealed class StoreMatcher(StoreFinder finder, ManifestSet manifests, ImportLog log)
 {
-    /// <summary>Returns the store that an operator or the image of the first container shows, or null.</summary>
-    public static StoreModel? StoreOf(Workload workload)
+    private readonly OrderedDictionary<List<StorePart>, List<Address>> _addresses = [];
+    private readonly HashSet<ServiceModel> _peers = [];
+
+    /// <summary>The service of each workload that is a part of a matched store, or its proxy.</summary>
+    public Dictionary<Workload, ServiceModel> Matches { get; } = [];
+
+    /// <summary>The peers that have been matched.</summary>
+    public IReadOnlySet<ServiceModel> Peers => _peers;
+
+    /// <summary>The stores that no peer represents.</summary>
+    public List<List<StorePart>> Unmatched =>
+        [.. finder.Stores.Where(store => !_addresses.ContainsKey(store))];
+
+    /// <summary>Matches peers by their addresses, by their names and then by their products.</summary>
+    /// <param name="named">The workloads whose names or labels match each peer.</param>
+    public void Match(IReadOnlyList<ServiceModel> peers, ILookup<ServiceModel?, Workload> named)
     {
-        if (
-            workload.Containers is not [var main, ..]
-            || StoreProduct.Find(ImageName(main["image"].Text)) is not { } product
-        )
+        foreach (ServiceModel peer in peers)
         {
-            return workload.Operated?.Store;
+            Match(peer, finder.At(peer));
         }
 
-        bool hasSentinel =
-            product.System == StoreProduct.Sentinel.System
-            && workload.Containers.Any(one =>
-                $"{one["name"].Text} {one["image"].Text}".Contains("sentinel", StringComparison.Ordinal)
-            );
-        return new(
-            Product: new(
-                hasSentinel ? StoreProduct.Sentinel : product,
-                Source.Declared,
-                main["image"].Location
-            )
+        foreach (ServiceModel peer in peers.Except(_peers).ToList())
+        {
+            Match(peer, named[peer].Where(one => !Matches.ContainsKey(one)));
+        }
+
+        ILookup<string?, List<StorePart>> left = Unmatched.ToLookup(
+            store => store[0].System,
+            StringComparer.Ordinal
         );
+        foreach (
+            var same in peers
+                .Except(_peers)
+                .ToLookup(peer => StoreProduct.OfPeer(peer)?.System, StringComparer.Ordinal)
+        )
+        {
+            if (same.ToArray() is [{ Hosts.Count: 0 } only] && left[same.Key].ToArray() is [var store])
+            {
+                Add(store, new Address(only, IsReadOnly: false, []));
+                log.Warnings.Add(
+                    $"{only.Name} is taken to be {store[0].Workload.Manifest}, the only workload of that product"
+                );
+            }
+            else if (same.Key is not null)
+            {
+                foreach (ServiceModel peer in same)
+                {
+                    DoubtIfDeployed(peer, left[same.Key].FirstOrDefault()?[0].Workload.Manifest);
+                }
+            }
+        }
     }
 
-    /// <summary>Returns the untraced peers that call a workload by a Service, those of its primary first.</summary>
-    public static IEnumerable<(ServiceModel Peer, bool IsReadOnly)> PeersOf(
-        Workload workload,
-        IEnumerable<ServiceModel> services
-    ) =>
-        services
-            .Where(peer => !peer.IsTraced && workload.Services.Exists(name => IsAt(peer, name)))
-            .Select(peer => (Peer: peer, IsReadOnly: workload.StandbyServices.Any(name => IsAt(peer, name))))
-            .OrderBy(one => one.IsReadOnly);
+    /// <summary>Makes a service that no trace shows represent a store.</summary>
+    public void Add(List<StorePart> store, ServiceModel service) =>
+        Add(store, new Address(service, IsReadOnly: false, []));
 
-    /// <summary>Pairs the only workload of a product with its only peer, if no span names the peer's host.</summary>
-    public static IEnumerable<(Workload Workload, ServiceModel Peer)> PairByProduct(
-        IEnumerable<Workload> workloads,
-        IEnumerable<ServiceModel> services
-    ) =>
-        from same in workloads.GroupBy(
-            workload => StoreOf(workload)?.Product.Value.System,
-            StringComparer.Ordinal
-        )
-        join peers in services.GroupBy(peer => StoreProduct.OfPeer(peer)?.System, StringComparer.Ordinal)
-            on same.Key equals peers.Key
-        where same.Count() == 1 && peers.Count() == 1 && peers.First().Hosts.Count == 0
-        select (same.First(), peers.First());
-
-    /// <summary>Returns whether a host is "service", "service.namespace" or "pod-0.service".</summary>
-    private static bool IsAt(ServiceModel peer, string service) =>
-        peer.Hosts.Any(host =>
-            host.Split('.') switch
+    /// <summary>Gives each matched peer the members, settings and proxy of its store.</summary>
+    public void Describe()
+    {
+        ILookup<string?, StorePart> strays = finder
+            .Strays.Where(one => !Matches.ContainsKey(one.Workload))
+            .ToLookup(one => one.System, StringComparer.Ordinal);
+        foreach ((List<StorePart> parts, List<Address> all) in _addresses)
+        {
+            Address[] addresses = [.. all.OrderBy(one => (one.IsReadOnly, one.Proxies.Length))];
+            DeployedStore store = new(parts.Concat(addresses.SelectMany(one => one.Proxies)));
+            ServiceModel service = addresses[0].Peer;
+            service.Store = store.Model with { Monitors = MonitorsOf(store, service) };
+            service.Store.OtherAddresses.AddRange(
+                addresses.Skip(1).Select(one => (one.Peer, one.IsReadOnly))
+            );
+            service.Store.StandbyReads.UnionWith(addresses[0].IsReadOnly ? service.Endpoints : []);
+            service.Replicas = store.Replicas;
+            service.Doubts.AddRange(store.Doubts);
+            service.Doubts.AddRange(
+                strays[store.Product.System]
+                    .Take(1)
+                    .Select(one => new Doubt(
+                        $"no manifest shows whether {one.Workload.Manifest} belongs to it",
+                        "replicas"
+                    ))
+            );
+            service.Deployment = store.IsOperated
+                ? null
+                : DeploymentReader.Read([store.Members[0].Workload], log);
+            service.PlacementRules.AddRange(RulesOf(store.Members));
+            foreach (StorePart part in store.Parts)
             {
-                [[.., >= '0' and <= '9'], var name, ..] when name == service => true,
-                var labels => labels.Length <= 2 && labels[0] == service,
+                manifests.MarkRead(part.Workload.Manifest);
+                if (
+                    part.Role == StoreRole.Metadata
+                    || (part.Role == StoreRole.Monitor && service.Store.Monitors is null)
+                )
+                {
+                    log.NotModelled.Add(
+                        $"{service.Name}: failures of the {part.Role.ToString().ToLowerInvariant()} pods "
+                            + $"of {part.Workload.Manifest}"
+                    );
+                }
             }
+        }
+    }
+
+    private static IEnumerable<PlacementRule> RulesOf(IEnumerable<StorePart> parts) =>
+        parts.Select(part => PlacementReader.Read(part.Workload, part.Count.Value));
+
+    private static ServiceModel PodsOf(StorePart[] parts, ServiceModel service)
+    {
+        ServiceModel pods = new(service.Name, parts[0].Workload.Name)
+        {
+            Replicas = DeployedStore.CountOf(parts),
+        };
+        pods.PlacementRules.AddRange(RulesOf(parts));
+        return pods;
+    }
+
+    private static bool IsReadOnly(string host, StorePart[] entries) =>
+        host.Split('.')[0] is var name
+        && entries.All(part =>
+            part.Workload.StandbyServices.Contains(name, StringComparer.Ordinal)
+            || (
+                part.Product?.Value is { Replication: Replication.Standbys, Kind: StoreKind.Database }
+                && (
+                    part.Role == StoreRole.Replica
+                    || (
+                        name != part.Workload.Name
+                        && StorePart.RoleOf(name.Split('-')[^1]) == StoreRole.Replica
+                    )
+                )
+            )
         );
 
-    /// <summary>Returns an image's name without its registry, its tag and a version as in "spilo-16".</summary>
-    private static string? ImageName(string? image) =>
-        image?.Split('/')[^1].Split(':', '@')[0].TrimEnd([.. "-0123456789"]);
+    /// <summary>Returns the Sentinels, or the etcd of Patroni, unless they run beside each member.</summary>
+    private ServiceModel? MonitorsOf(DeployedStore store, ServiceModel service)
+    {
+        StorePart[] monitors =
+            store.Product == StoreProduct.Sentinel ? [.. store.Parts.Where(one => one.HasSentinel)]
+            : store.Product.Name == "patroni"
+                ?
+                [
+                    .. finder
+                        .Follow(finder.NamedBy(store.Members[0]).Where(one => one.System == "etcd"), "etcd")
+                        .Stores.SelectMany(parts => parts)
+                        .Where(one => one.IsMember),
+                ]
+            : [];
+        if (monitors.Length == 0 || monitors.SequenceEqual(store.Members))
+        {
+            return null;
+        }
+
+        Array.ForEach(monitors, part => Matches.TryAdd(part.Workload, service));
+        ServiceModel pods = PodsOf(monitors, service);
+        pods.Store = new(monitors[0].Product!);
+        return pods;
+    }
+
+    /// <summary>Records a doubt about an unmatched peer in the cluster, if some object may run it.</summary>
+    /// <param name="ofProduct">An unmatched store of the peer's product, or null.</param>
+    private void DoubtIfDeployed(ServiceModel peer, Manifest? ofProduct)
+    {
+        string?[] names =
+        [
+            .. peer.Hosts.Select(host => AddressFinder.ServiceNameOf(host, manifests.Namespaces)),
+        ];
+        Manifest? candidate =
+            ofProduct
+            ?? manifests.Unread.FirstOrDefault(one =>
+                CustomResources.MayRunStore(one)
+                && names.Any(name => $"-{name}-".Contains($"-{one.Name}-", StringComparison.Ordinal))
+            );
+        if (candidate is not null && (names.Length == 0 || names.Any(name => name is not null)))
+        {
+            peer.Doubts.Add(
+                new($"import cannot tell whether or how {candidate} runs it", "replicas", "product")
+            );
+        }
+    }
+
+    private void Match(ServiceModel peer, IEnumerable<Workload> workloads)
+    {
+        StoreProduct? product = StoreProduct.OfPeer(peer);
+        StorePart[] entries =
+        [
+            .. workloads
+                .Select(finder.PartOf)
+                .OfType<StorePart>()
+                .Where(one => one.IsMember || product is not null),
+        ];
+        if (entries.Length == 0)
+        {
+            return;
+        }
+
+        _peers.Add(peer);
+        (List<StorePart>[] stores, StorePart[] proxies) = finder.Follow(entries, product?.System);
+        if (stores.Length != 1)
+        {
+            peer.Doubts.Add(
+                new(
+                    $"{entries[0].Workload.Manifest} leads to "
+                        + (stores.Length == 0 ? "servers that no manifest names" : "several stores"),
+                    "replicas",
+                    "product"
+                )
+            );
+        }
+
+        // Of a chain of proxies, the model has the one that is most likely to fail as a whole.
+        if (proxies.MinBy(one => one.Count.Value) is { } proxy && product?.Kind != StoreKind.MessageBroker)
+        {
+            peer.Proxy = PodsOf([proxy], peer);
+            peer.Proxy.Deployment = proxy.IsOperated ? new() : DeploymentReader.Read([proxy.Workload], log);
+        }
+
+        log.NotModelled.UnionWith(
+            proxies.Select(one =>
+                $"{peer.Name}: the health checks and pools of the proxy {one.Workload.Name}"
+            )
+        );
+        Array.ForEach(proxies, part => Matches[part.Workload] = peer);
+        if (stores is [var store, ..])
+        {
+            Add(
+                store,
+                new Address(
+                    peer,
+                    peer.Hosts.Count > 0 && peer.Hosts.All(host => IsReadOnly(host, entries)),
+                    proxies
+                )
+            );
+        }
+    }
+
+    private void Add(List<StorePart> store, Address address)
+    {
+        _addresses.TryAdd(store, []);
+        _addresses[store].Add(address);
+        _peers.Add(address.Peer);
+        store.ForEach(part => Matches.TryAdd(part.Workload, address.Peer));
+    }
+
+    /// <summary>One way in which callers reach a store.</summary>
+    private sealed record Address(ServiceModel Peer, bool IsReadOnly, StorePart[] Proxies);
 }

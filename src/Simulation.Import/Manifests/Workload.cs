@@ -5,7 +5,8 @@ using Simulation.Kernel.Options;
 namespace Simulation.Import.Manifests;
 
 /// <summary>A Deployment or similar object, with the objects that refer to it.</summary>
-internal sealed class Workload(Manifest manifest)
+/// <param name="referenced">The Deployment that has the pod template of a Rollout, or null.</param>
+internal sealed class Workload(Manifest manifest, Manifest? referenced = null)
 {
     private const int SuggestionsMax = 50;
 
@@ -14,7 +15,14 @@ internal sealed class Workload(Manifest manifest)
     public string Name => manifest.Name;
 
     /// <summary>The pod's spec, or the part of an operator's resource that has its scheduling keys.</summary>
-    public YamlValue Pod { get; init; } = manifest.Spec["template"]["spec"];
+    public YamlValue Pod
+    {
+        get => field ?? Template["spec"];
+        init;
+    }
+
+    /// <summary>The name of the Deployment whose pods a Rollout runs, or else the workload's own name.</summary>
+    public string TemplateName => (referenced ?? manifest).Name;
 
     /// <summary>The store that an operator runs, with its number of pods, or null for an ordinary workload.</summary>
     public (StoreModel Store, Sourced<int> Replicas)? Operated { get; init; }
@@ -35,7 +43,10 @@ internal sealed class Workload(Manifest manifest)
     public Manifest? Budget { get; set; }
 
     /// <summary>The labels and annotations of the pods.</summary>
-    public YamlValue PodMetadata => manifest.Spec["template"]["metadata"];
+    public YamlValue PodMetadata => Template["metadata"];
+
+    private YamlValue Template =>
+        manifest.Kind == "Pod" ? manifest.Root : (referenced ?? manifest).Spec["template"];
 
     /// <summary>Finds the workloads and links them to their Services, autoscalers and disruption budgets.</summary>
     /// <exception cref="ImportException">Workloads in different namespaces have the same name.</exception>
@@ -59,14 +70,10 @@ internal sealed class Workload(Manifest manifest)
                 .Select(one => new Workload(one)),
         ];
         RequireNames(workloads, manifests);
+        FollowWorkloadReferences(workloads, log);
         List<Workload> operated = OperatorReader.FindAll(manifests, log);
         RequireNames(operated, manifests);
-        ILookup<(string?, string?), Workload> byLabel = workloads
-            .SelectMany(
-                workload => workload.PodMetadata["labels"].Entries,
-                (workload, label) => (Label: (label.Key.Text, label.Value.Text), Workload: workload)
-            )
-            .ToLookup(one => one.Label, one => one.Workload);
+        ILookup<(string?, string?), Workload> byLabel = ByLabel(workloads);
         HashSet<string> ofOperators = [.. operated.SelectMany(workload => workload.Services)];
         LinkServices(byLabel, manifests.OfKind("Service").Where(one => !ofOperators.Contains(one.Name)), log);
         NameServices(workloads, operated);
@@ -82,6 +89,52 @@ internal sealed class Workload(Manifest manifest)
         }
 
         return [.. workloads, .. operated];
+    }
+
+    /// <summary>Indexes workloads by each label of their pods.</summary>
+    public static ILookup<(string?, string?), Workload> ByLabel(IEnumerable<Workload> workloads) =>
+        workloads
+            .SelectMany(
+                workload => workload.PodMetadata["labels"].Entries,
+                (workload, label) => (Label: (label.Key.Text, label.Value.Text), Workload: workload)
+            )
+            .ToLookup(one => one.Label, one => one.Workload);
+
+    /// <summary>Gives each Rollout the template that it refers to (Argo Rollouts, "Migrating").</summary>
+    private static void FollowWorkloadReferences(List<Workload> workloads, ImportLog log)
+    {
+        ILookup<(string?, string?), Workload> byName = workloads.ToLookup(one =>
+            ((string?)one.Manifest.Kind, (string?)one.Name)
+        );
+        HashSet<Workload> scaledDown = [];
+        for (int index = 0; index < workloads.Count; index++)
+        {
+            Manifest rollout = workloads[index].Manifest;
+            YamlValue reference = rollout.Spec["workloadRef"];
+            if (
+                byName[(reference["kind"].Text ?? "Deployment", reference["name"].Text)]
+                    .FirstOrDefault(one => one.Manifest.IsBeside(rollout)) is
+                { } source
+            )
+            {
+                workloads[index] = new(rollout, source.Manifest);
+                if (
+                    reference["scaleDown"].Text is "onsuccess" or "progressively"
+                    || source.Manifest.Spec["replicas"].Text == "0"
+                )
+                {
+                    scaledDown.Add(source);
+                }
+            }
+            else if (!reference.IsEmpty)
+            {
+                log.Warnings.Add(
+                    $"{reference.Location}: {rollout} refers to a workload that is in no manifest"
+                );
+            }
+        }
+
+        workloads.RemoveAll(scaledDown.Contains);
     }
 
     private static void RequireNames(List<Workload> workloads, ManifestSet manifests)
@@ -110,7 +163,7 @@ internal sealed class Workload(Manifest manifest)
     }
 
     /// <summary>Returns the workloads that a selector matches, and tests only those with its rarest label.</summary>
-    private static List<Workload> Select(
+    public static List<Workload> Select(
         ILookup<(string?, string?), Workload> byLabel,
         Manifest owner,
         YamlValue selector
@@ -134,7 +187,13 @@ internal sealed class Workload(Manifest manifest)
         {
             List<Workload> selected = Select(byLabel, service, service.Spec["selector"]);
             selected.ForEach(workload => workload.Services.Add(service.Name));
-            if (selected.Count == 0 && !service.Spec["selector"].IsEmpty)
+            if (
+                selected.Count == 0
+                && !service.Spec["selector"].IsEmpty
+                && !service
+                    .Spec["selector"]
+                    .Entries.Any(label => HostDirectory.IsRuntimeLabel(label.Key.Text))
+            )
             {
                 log.Warnings.Add($"{service.Root.Location}: {service} selects no workload");
             }
@@ -148,8 +207,8 @@ internal sealed class Workload(Manifest manifest)
             // The Service with the shortest name that the workload's name extends is the one for all versions.
             workload.ServiceName =
                 workload.Services.FindLast(service =>
-                    $"{workload.Name}-".StartsWith($"{service}-", StringComparison.Ordinal)
-                ) ?? workload.Name;
+                    $"{workload.TemplateName}-".StartsWith($"{service}-", StringComparison.Ordinal)
+                ) ?? workload.TemplateName;
         }
 
         // A database is often named after its application.
@@ -163,15 +222,22 @@ internal sealed class Workload(Manifest manifest)
             workload => workload.Name,
             StringComparer.Ordinal
         );
+        HashSet<string?> created = [.. manifests.OfKind("HorizontalPodAutoscaler").Select(one => one.Name)];
         static string? TargetOf(Manifest autoscaler) => autoscaler.Spec["scaleTargetRef"]["name"].Text;
         foreach (
             Manifest autoscaler in manifests
-                .OfKind("HorizontalPodAutoscaler")
+                .OfKind("HorizontalPodAutoscaler", "ScaledObject")
+                // KEDA creates an autoscaler for each ScaledObject, which has the same bounds.
+                .Where(one =>
+                    one.Kind != "ScaledObject" || !created.Contains(one.Root["status"]["hpaName"].Text)
+                )
                 .OrderBy(one => one.Name == TargetOf(one) ? 0 : 1)
         )
         {
             Workload? Find(string? name) =>
-                byName[name ?? ""].FirstOrDefault(workload => workload.Manifest.IsBeside(autoscaler));
+                byName[name ?? ""]
+                    .OrderBy(one => one.Manifest.Kind != autoscaler.Spec["scaleTargetRef"]["kind"].Text)
+                    .FirstOrDefault(workload => workload.Manifest.IsBeside(autoscaler));
             Workload? target = Find(TargetOf(autoscaler));
             if (target is { Autoscaler: null })
             {

@@ -41,8 +41,19 @@ internal sealed class ServiceModel(string name, string label)
     /// <summary>Whether the service holds data, but is modelled as if any replica served any request.</summary>
     public bool HasUnmodelledState { get; set; }
 
-    /// <summary>The name of the deployment or service whose replicas this store represents, or null.</summary>
-    public string? Alias { get; set; }
+    /// <summary>Whether the service represents a store whose data the model does not have.</summary>
+    public bool HasUnknownLosses { get; set; }
+
+    /// <summary>The names of the deployments, pods or services whose replicas this store represents.</summary>
+    public SortedSet<string> Aliases { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>What the inputs do not decide about the store.</summary>
+    public List<Doubt> Doubts { get; } = [];
+
+    /// <summary>The pods through which callers reach the store, or null if they connect directly.</summary>
+    public ServiceModel? Proxy { get; set; }
+
+    public int ReplicasPerShard => Replicas.Value / (Store?.Shards?.Value ?? 1);
 
     /// <summary>The <c>db.system.name</c> of the calls to the service, in lowercase, or null.</summary>
     public string? DatabaseSystem { get; set; }

@@ -14,6 +14,27 @@ internal sealed record StoreModel(Sourced<StoreProduct> Product)
     /// <summary>Whether commits continue when too few synchronous standbys are left.</summary>
     public bool PrefersAvailability { get; init; }
 
+    /// <summary>The time after which a commit stops waiting for its standbys, or null.</summary>
+    public long? SyncTimeout { get; init; }
+
+    /// <summary>The role of each replica. It is empty if the roles do not matter to the model.</summary>
+    public IReadOnlyList<StoreMember> Members { get; init; } = [];
+
+    /// <summary>The number of shards, which have equally many replicas, or null if there is one.</summary>
+    public Sourced<int>? Shards { get; init; }
+
+    /// <summary>The settings of the product's model, as YAML by name.</summary>
+    public SortedDictionary<string, Sourced<string>> Settings { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The separate pods that decide a failover, or null.</summary>
+    public ServiceModel? Monitors { get; init; }
+
+    /// <summary>Whether the primary keeps its lease in the Kubernetes API.</summary>
+    public bool UsesControlPlane { get; init; }
+
+    /// <summary>The time until a failover manager that has no model finds the primary down.</summary>
+    public Sourced<long>? Detection { get; init; }
+
     /// <summary>The time by which asynchronous standbys are behind.</summary>
     public Sourced<long>? Lag { get; init; }
 

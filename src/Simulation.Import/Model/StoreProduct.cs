@@ -23,6 +23,9 @@ internal enum Replication
 
     /// <summary>Raft or quorums, without a configured primary.</summary>
     Majority,
+
+    /// <summary>The members commit together, and a majority of them expels an unresponsive one.</summary>
+    Group,
 }
 
 /// <summary>A database, cache or broker that import recognizes.</summary>
@@ -50,11 +53,26 @@ internal sealed record StoreProduct(string Name, StoreKind Kind, string System)
         2
     );
 
+    public static readonly StoreProduct RedisCluster = Modelled(
+        "redis-cluster",
+        "redis",
+        Replication.Standbys,
+        6
+    ) with
+    {
+        Aliases = ["valkey-cluster"],
+    };
+    public static readonly StoreProduct Galera = new("galera", StoreKind.Database, "mysql")
+    {
+        Replication = Replication.Group,
+    };
+    public static readonly StoreProduct GroupReplication = Galera with { Name = "mysql-group-replication" };
+
     public static IReadOnlyList<StoreProduct> All { get; } =
     [
         new("postgresql", StoreKind.Database, "postgresql")
         {
-            Aliases = ["postgres", "postgis", "pgvector", "timescaledb", "postgresql-repmgr"],
+            Aliases = ["postgres", "postgis", "pgvector", "timescaledb"],
         },
         new("mysql", StoreKind.Database, "mysql") { Aliases = ["mariadb", "mysql-server", "percona-server"] },
         new("redis", StoreKind.Database, "redis")
@@ -64,6 +82,11 @@ internal sealed record StoreProduct(string Name, StoreKind Kind, string System)
         Memcached,
         CloudNativePg,
         Sentinel,
+        RedisCluster,
+        Galera,
+        GroupReplication,
+        new("repmgr", StoreKind.Database, "postgresql"),
+        new("stolon", StoreKind.Database, "postgresql"),
         Modelled("patroni", "postgresql", Replication.Standbys, 2) with
         {
             Aliases = ["spilo"],

@@ -28,6 +28,10 @@ internal sealed class SystemModel
     /// <summary>Whether the model was built without traces.</summary>
     public bool IsSkeleton { get; init; }
 
+    /// <summary>The services, and the proxies and monitors of stores, which all need locations.</summary>
+    public IEnumerable<ServiceModel> Placed =>
+        Services.SelectMany(one => new[] { one, one.Proxy, one.Store?.Monitors }).OfType<ServiceModel>();
+
     public IEnumerable<Dependency> Dependencies => Services.SelectMany(service => service.Dependencies);
 
     /// <summary>Adds a service, with a scenario name that no other service has.</summary>

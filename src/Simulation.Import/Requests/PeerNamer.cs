@@ -36,7 +36,26 @@ internal sealed class PeerNamer
             .Distinct<Resource>(ReferenceEqualityComparer.Instance)
             .ToLookup(resource => resource.Service, StringComparer.Ordinal);
         FindMissingSpans(all.FindAll(call => call is { Visibility: Visibility.Untraced, IsMessage: false }));
-        _unanswered = all.Where(call => call.Visibility == Visibility.Untraced).ToLookup(Peer.Of);
+        ILookup<Peer, Request> untraced = all.Where(call => call.Visibility == Visibility.Untraced)
+            .ToLookup(Peer.Of);
+        HashSet<PodAddress?> sets = KeysWithSeveral(
+            [.. untraced.Select(calls => calls.Key)],
+            peer => peer.StatefulSet,
+            peer => peer.Name
+        );
+        _unanswered = (
+            from calls in untraced
+            let set = calls.Key.StatefulSet
+            let peer = set is not null && sets.Contains(set)
+                ? calls.Key with
+                {
+                    Name = set.Set,
+                    Namespace = set.Namespace,
+                }
+                : calls.Key
+            from call in calls
+            select (peer, call)
+        ).ToLookup(one => one.peer, one => one.call);
         Peer[] peers = [.. _unanswered.Select(calls => calls.Key)];
         HashSet<string?> hosts = [.. peers.Select(peer => peer.Operation.Host).OfType<string>()];
         _servicesByHost = EndpointNamer.MostCommon(
@@ -233,7 +252,17 @@ internal sealed class PeerNamer
         public string? Product => Operation.IsPeerAProduct ? Operation.Peer : null;
 
         /// <summary>The peer service's name, or else the host, or null.</summary>
-        public string? Name => Operation.IsPeerAProduct ? Operation.Host : Operation.Peer;
+        public string? Name { get; init; } = Operation.IsPeerAProduct ? Operation.Host : Operation.Peer;
+
+        /// <summary>The first pod of the StatefulSet whose pod a database call addresses, or null.</summary>
+        public PodAddress? StatefulSet =>
+            Operation is { IsPeerAProduct: true, Database: not null }
+            && PodAddress.Parse(Operation.Host) is { } pod
+                ? pod with
+                {
+                    Ordinal = 0,
+                }
+                : null;
 
         /// <summary>
         /// Returns a call's peer. Kubernetes resolves a host without a dot in the caller's namespace.

@@ -185,7 +185,7 @@ internal sealed class RequestBuilder(ImportLog log)
     private Request BuildWithoutClient(Span span, Span parent)
     {
         Request callee = Build(span, null);
-        if (!callee.IsMessage && span.Link is null && span.Duration <= parent.Duration)
+        if (!callee.IsMessage && span.Links.Count == 0 && span.Duration <= parent.Duration)
         {
             callee.CallStart = Math.Clamp(span.Start, parent.Start, parent.End - span.Duration);
             log.Count(

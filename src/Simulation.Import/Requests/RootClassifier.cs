@@ -57,7 +57,7 @@ internal sealed partial class RootClassifier(ImportLog log)
         );
         foreach (Request root in roots)
         {
-            bool isOrphan = root.Span.ParentId != 0 || root.Span.Link is not null;
+            bool isOrphan = root.Span.ParentId != 0 || root.Span.Links.Count > 0;
             bool isInsideServer = !root.Span.IsIncoming && servers.Contains(root.Key.Service);
             if (clients.Contains(root.Key.Service))
             {

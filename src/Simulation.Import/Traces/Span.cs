@@ -66,8 +66,8 @@ internal sealed class Span
 
     public required Operation Operation { get; init; }
 
-    /// <summary>The first link, or null.</summary>
-    public SpanLink? Link { get; init; }
+    /// <summary>The links. A batch has one for each of its messages.</summary>
+    public IReadOnlyList<SpanLink> Links { get; init; } = [];
 
     /// <summary>A hash of the URL or statement, which distinguishes a retry from a call with other arguments.</summary>
     public uint ArgumentHash { get; init; }

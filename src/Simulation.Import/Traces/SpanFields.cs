@@ -111,7 +111,7 @@ internal sealed class SpanFields
             TraceId = _values.TraceId,
             Id = _values.SpanId,
             ParentId = _values.ParentId == _values.SpanId ? 0 : _values.ParentId,
-            Link = _values.Link,
+            Links = _values.Links?.ToArray() ?? [],
             Start = _values.Start,
             End = Math.Clamp(end, _values.Start, NanosecondsMax),
             Kind = kind,
@@ -283,7 +283,7 @@ internal sealed class SpanFields
             }
             else if (spanId != 0 && spanId != _values.ParentId)
             {
-                _values.Link ??= new(traceId, spanId);
+                (_values.Links ??= []).Add(new(traceId, spanId));
             }
         }
     }
@@ -300,7 +300,7 @@ internal sealed class SpanFields
         public string? Name;
         public string? ProcessId;
         public string? TraceState;
-        public SpanLink? Link;
+        public List<SpanLink>? Links;
         public ImportException? TimeError;
     }
 }

@@ -40,6 +40,7 @@ internal sealed class SpanForest
         }
 
         log.Count(Irregularity.CyclicSpans, SpanCount - CutDeepSpans());
+        AddBatchedMessages();
         Duration = SpanCount == 0 ? 0 : Spans.Max(span => span.End) - Spans.Min(span => span.Start);
     }
 
@@ -99,6 +100,54 @@ internal sealed class SpanForest
         _log.Count(Irregularity.DuplicateSpans, _spans.Length - SpanCount);
     }
 
+    private IEnumerable<Span> TargetsOf(Span span) =>
+        span.Links.Select(link => Find(link.TraceId, link.SpanId, span)).OfType<Span>();
+
+    /// <summary>Adds a delivery for each message of a batch other than the one that is the batch's parent.</summary>
+    /// <remarks>These take no time and make no calls, so the consumer's total work stays as it was traced.</remarks>
+    private void AddBatchedMessages()
+    {
+        Span[] consumers =
+        [
+            .. Spans.Where(span =>
+                !span.IsOutgoing
+                && span.Parent is { IsOutgoing: true } parent
+                && (span.Kind == SpanKind.Consumer || parent.Kind == SpanKind.Producer)
+            ),
+        ];
+        HashSet<(Span?, string, string)> delivered =
+        [
+            .. consumers.Select(span => (span.Parent, span.Service, span.Operation.Name)),
+        ];
+        foreach (Span batch in consumers)
+        {
+            foreach (
+                Span producer in TargetsOf(batch)
+                    .Where(one => one.IsOutgoing && delivered.Add((one, batch.Service, batch.Operation.Name)))
+            )
+            {
+                producer.FirstChild = new()
+                {
+                    TraceId = batch.TraceId,
+                    Id = batch.Id,
+                    ParentId = producer.Id,
+                    Start = batch.End,
+                    End = batch.End,
+                    Kind = batch.Kind,
+                    Outcome = batch.Outcome,
+                    Operation = batch.Operation,
+                    Links = batch.Links,
+                    Resource = batch.Resource,
+                    Parent = producer,
+                    NextSibling = producer.FirstChild,
+                };
+                _log.NotModelled.Add(
+                    $"the batches of {batch.Service}; one message of each has its time and calls"
+                );
+            }
+        }
+    }
+
     private Span? FindParent(int index)
     {
         Span span = _spans[index];
@@ -114,16 +163,19 @@ internal sealed class SpanForest
 
         Span? parent = span.ParentId == 0 ? null : Find(span.TraceId, span.ParentId, span);
         if (
-            span.Link is { } link
+            span.Links.Count > 0
             && (
                 parent is null
                 || (span.Kind == SpanKind.Consumer && parent.Service == span.Service && !parent.IsOutgoing)
             )
         )
         {
-            Span? linked = Find(link.TraceId, link.SpanId, span);
-            _log.Count(Irregularity.DanglingLinks, linked is null ? 1 : 0);
-            if (linked is not null && linked != span && IsCausedBy(span, linked))
+            Span[] targets = [.. TargetsOf(span)];
+            _log.Count(Irregularity.DanglingLinks, span.Links.Count - targets.Length);
+            if (
+                targets.Where(one => one != span && IsCausedBy(span, one)).MaxBy(one => one.IsOutgoing) is
+                { } linked
+            )
             {
                 _log.Count(Irregularity.JoinedLinks);
                 return linked;

@@ -112,7 +112,8 @@ internal sealed record Assumption(string Id, string Reason, string? Effect = nul
     );
     public static readonly Assumption Stores = new(
         "S1",
-        "A store has one shard and its product's defaults. A cache's hit ratio survives a restart."
+        "A store has one shard and its product's defaults, unless manifests set them. "
+            + "A cache's hit ratio survives a restart."
     );
     public static readonly Assumption Lag = new("S2", "Standbys are asynchronous, and 100 ms behind.");
     public static readonly Assumption NoFailover = new(
@@ -156,6 +157,20 @@ internal sealed record Assumption(string Id, string Reason, string? Effect = nul
         "S12",
         "A store represents the pods or instances that run it.",
         Marks: "alias"
+    );
+    public static readonly Assumption Undecided = new(
+        "S13",
+        "The inputs do not decide how a store is deployed.",
+        Marks: "suspect"
+    );
+    public static readonly Assumption Promotion = new(
+        "S14",
+        "A failover takes from the configured detection time to twice that plus 10 s."
+    );
+    public static readonly Assumption NoData = new(
+        "S15",
+        "A store that is modelled as a service has unknown losses.",
+        Marks: "unknown-losses"
     );
 
     /// <summary>Returns the comment for a value to which this assumption applies if no input gives it.</summary>

@@ -27,6 +27,10 @@ internal sealed class ScenarioDraft(string name)
             ? $"components.{service.Name}"
             : $"components.{Slug.ClusterName}.deployments.{service.Name}";
 
+    /// <summary>Returns the path of the component or deployment that serves an endpoint.</summary>
+    public static string PathOf(EndpointModel endpoint) =>
+        endpoint.Service.Store is null ? PathOf(endpoint.Service) : $"components.{AddressOf(endpoint)}";
+
     /// <summary>Returns the component that serves an endpoint. Each topic of a broker is a component.</summary>
     public static string AddressOf(EndpointModel endpoint) =>
         endpoint.Service is { Store.Kind: StoreKind.MessageBroker, Endpoints.Count: > 1 }

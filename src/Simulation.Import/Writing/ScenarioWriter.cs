@@ -214,12 +214,22 @@ internal sealed class ScenarioWriter
 
     private IEnumerable<AssumedValue> StoreAliases() =>
         from service in _model.Services
-        where service is { Alias: not null, Endpoints.Count: > 0 }
-        select new AssumedValue(Assumption.StoreAlias, service.Alias)
+        where service is { Endpoints.Count: > 0 }
+        from alias in service.Aliases
+        select new AssumedValue(Assumption.StoreAlias, alias)
         {
-            Path = $"components.{ScenarioDraft.AddressOf(service.Endpoints[0])}",
-            Value = service.Alias,
+            Path = ScenarioDraft.PathOf(service.Endpoints[0]),
+            Value = alias,
         };
+
+    /// <summary>Returns the marks that keep a gate from passing on a guess about a store.</summary>
+    private IEnumerable<AssumedValue> StoreDoubts() =>
+        from service in _model.Services
+        from assumption in service
+            .Doubts.Select(doubt => Assumption.Undecided with { Reason = doubt.Message })
+            .Concat(service.HasUnknownLosses ? [Assumption.NoData] : [])
+        from path in service.Endpoints.Select(ScenarioDraft.PathOf).Distinct(StringComparer.Ordinal)
+        select new AssumedValue(assumption, service.Name) { Path = path, Value = "unknown" };
 
     private void WriteAssumptions(IReadOnlyList<EntryCheck> checks)
     {
@@ -254,7 +264,7 @@ internal sealed class ScenarioWriter
                 Value = $"{service.Replicas.Value}",
             }
         );
-        _draft.Assumed.AddRange(UnknownFallbacks().Concat(StoreAliases()));
+        _draft.Assumed.AddRange(UnknownFallbacks().Concat(StoreAliases()).Concat(StoreDoubts()));
         _draft.Assumed.AddRange(checks.Where(check => check.Finding is not null).Select(MarkOf));
         List<AssumedValue> sorted =
         [

@@ -13,18 +13,12 @@ internal sealed class StoreWriter(
     StoreModel store
 )
 {
-    // CloudNativePG fails over once the primary's pod is not ready: at once if the pod is deleted, after three probes
-    // at intervals of 10 s if it hangs, and after Kubernetes' node-monitor-grace-period if its node is lost.
-    private const int FastestDetectionSeconds = 2;
-    private const int ProbeSeconds = 30;
-    private const int NodeGraceSeconds = 50;
-
     private readonly YamlText _text = draft.Text;
     private readonly StoreProduct _product = store.Product.Value;
-    private readonly int _replicas = service.Replicas.Value;
+    private readonly int _replicas = service.ReplicasPerShard;
     private readonly string _path = $"components.{service.Name}";
 
-    private bool UsesProduct => _product.HasModel && _replicas > 1;
+    private bool UsesProduct => _product.HasModel && service.Replicas.Value > 1;
 
     /// <summary>Returns the keys of a step that select the operation of a call.</summary>
     public static IEnumerable<(string Text, string? Comment)> OperationOf(CallStep call, ScenarioDraft draft)
@@ -52,7 +46,7 @@ internal sealed class StoreWriter(
         [
             (!isLookup, writes ? "write: true" : "forward: false", target.Route),
             (
-                !writes && store.StandbyReads.Contains(target) && target.Service.Replicas.Value > 1,
+                !writes && store.StandbyReads.Contains(target) && target.Service.ReplicasPerShard > 1,
                 "reads: {from: replica}",
                 null
             ),
@@ -71,9 +65,19 @@ internal sealed class StoreWriter(
     {
         _text
             .Line(2, $"{service.Name}:", $"{_product.Name}, {store.Product.Origin}")
-            .Line(4, "kind: kv-store")
+            .Line(4, store.Shards is null ? "kind: kv-store" : "kind: database")
             .Line(4, UsesProduct ? $"product: {_product.Name}" : "protocol: primary-backup");
         topology.WriteRunsOn(service, 4, _path);
+        if (store.Shards is { } shards)
+        {
+            _text.Line(4, $"shards: {shards.Value}", Assumption.Undecided.OriginOf(shards));
+        }
+
+        if (UsesProduct)
+        {
+            WriteSettings();
+        }
+
         if (!UsesProduct || _product.Replication != Replication.Majority)
         {
             _text.Line(
@@ -81,7 +85,7 @@ internal sealed class StoreWriter(
                 $"replication: {{factor: {_replicas}}}",
                 Assumption.Replicas.OriginOf(service.Replicas)
             );
-            WritePrimaryBackup();
+            new FailoverWriter(draft, topology, service, store, UsesProduct).Write();
         }
 
         _text.Line(4, "disk: {fsync: 1us}", "the traced times include the disk");
@@ -99,116 +103,34 @@ internal sealed class StoreWriter(
         }
     }
 
-    private void WritePrimaryBackup()
+    /// <summary>Writes the settings and roles that the manifests declare, under the product's own names.</summary>
+    private void WriteSettings()
     {
-        _text.Line(4, "primary-backup:");
-        if (!UsesProduct)
+        foreach ((string name, Sourced<string> setting) in store.Settings)
         {
-            _text.Line(6, "resumes-after: 0s");
+            _text.Line(4, $"{name}: {setting.Value}", setting.Origin);
         }
 
-        if (_product.System == StoreProduct.Sentinel.System && store.Kind == StoreKind.Database)
+        (StoreMember Member, string Node)[] members = [.. store.Members.Zip(topology.PlacesOf(service))];
+        IEnumerable<string> With(StoreRole role) =>
+            members.Where(one => one.Member.Role == role).Select(one => one.Node);
+        void WriteAll(string key, string brackets, IEnumerable<string> items)
         {
-            Assume(Assumption.Durability, "persistence", "log", worse: "none");
-        }
-
-        if (_replicas == 1)
-        {
-            return;
-        }
-
-        string primary = topology.PlacesOf(service)[0];
-        if (service.Locations is { Source: not Source.Stated } && topology.HasPlaces)
-        {
-            Assume(Assumption.Primary, "primary", primary);
-        }
-        else
-        {
-            _text.Line(6, $"primary: {primary}");
-        }
-
-        if (_product.Replication == Replication.Standbys)
-        {
-            WriteReplication();
-            WriteFailover();
-        }
-    }
-
-    private void WriteReplication()
-    {
-        if (store.SyncStandbys is { Value: > 0 } standbys)
-        {
-            _text
-                .Line(6, "mode: semi-sync", standbys.Origin)
-                .Line(6, $"sync-backups: {Math.Min(standbys.Value, _replicas - 1)}");
-            if (store.PrefersAvailability || UsesProduct)
+            if (string.Join(", ", items) is { Length: > 0 } list)
             {
-                _text.Line(6, $"go-alone-after: {ProbeSeconds}s");
+                _text.Line(4, $"{key}: {brackets[0]}{list}{brackets[1]}", service.Replicas.Origin);
             }
         }
-        else if (store.Lag is { } lag)
-        {
-            _text.Line(6, $"shipping-delay: {Numbers.Timeout(lag.Value)}", lag.Origin);
-        }
-        else
-        {
-            // Only a failover loses writes, so the long lag must also be tried with the fastest one.
-            Assume(Assumption.Lag, "shipping-delay", "100ms", better: "2s", worse: "2s");
-        }
-    }
 
-    private void WriteFailover()
-    {
-        if (!UsesProduct)
-        {
-            _text
-                .Line(6, $"arbiter: {{by: monitors, runs-on: {topology.ArbiterNodes}}}")
-                .Line(6, "election-spread: 1%");
-        }
-
-        if (store.IsolationSeconds is { } seconds)
-        {
-            _text.Line(6, $"step-down-after: {seconds}s", store.Product.Origin);
-        }
-
-        if (store.Failover is { } stated)
-        {
-            _text.Line(
-                6,
-                stated.Value is null
-                    ? "promotion: {by-hand: true}"
-                    : $"election-timeout: {Numbers.Timeout(stated.Value)}",
-                stated.Origin
-            );
-        }
-        else if (_product == StoreProduct.CloudNativePg)
-        {
-            string After(int detection) => $"{detection + store.FailoverDelaySeconds}s";
-            Assume(
-                Assumption.Detection,
-                "election-timeout",
-                After(ProbeSeconds),
-                After(FastestDetectionSeconds),
-                After(NodeGraceSeconds)
-            );
-        }
-        else if (!UsesProduct)
-        {
-            _text.Line(6, "promotion:");
-            Assume(Assumption.NoFailover, "promotion.by-hand", "true", better: "false");
-        }
-    }
-
-    private void Assume(
-        Assumption assumption,
-        string key,
-        string value,
-        string? better = null,
-        string? worse = null
-    ) =>
-        draft.WriteAssumed(
-            new(assumption, service.Name) { Path = $"{_path}.primary-backup.{key}", Value = value },
-            better,
-            worse
+        WriteAll("arbiterOnly", "[]", With(StoreRole.Arbiter));
+        WriteAll("hidden", "[]", With(StoreRole.Hidden));
+        WriteAll("votes", "{}", With(StoreRole.NonVoting).Select(node => $"{node}: 0"));
+        WriteAll(
+            "priority",
+            "{}",
+            members
+                .Where(one => one.Member is { Priority: not 1, Role: not StoreRole.Arbiter })
+                .Select(one => $"{one.Node}: {one.Member.Priority}")
         );
+    }
 }

@@ -58,7 +58,7 @@ internal sealed class TopologyWriter
             ? 1
             : Math.Clamp(model.Services.Sum(service => service.Replicas.Value), NodesMin, SpreadNodesMax);
         _nodeCount = model
-            .Services.Where(NeedsOwnNodes)
+            .Placed.Where(NeedsOwnNodes)
             .Select(service =>
                 service.Store is null
                     ? service.Locations.Value.CountBy(one => one).Max(zone => zone.Value)
@@ -69,7 +69,7 @@ internal sealed class TopologyWriter
             .Max();
         int unplaced = nodesForPods(service => service.Locations.Value.Count == 0 ? 1 : 0);
         _outsideNodeCount = new[] { NodesMin, unplaced, Math.Min(_nodeCount, SpreadNodesMax) }
-            .Concat(model.Services.Where(one => one.Store is not null).Select(one => one.Replicas.Value))
+            .Concat(model.Placed.Where(one => one.Store is not null).Select(one => one.Replicas.Value))
             .Max();
     }
 

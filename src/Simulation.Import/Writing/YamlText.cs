@@ -35,12 +35,11 @@ internal sealed class YamlText
 
     private static string Printable(string text) =>
         string.Concat(
-            text.Select(letter =>
-                char.IsControl(letter)
-                || char.IsSurrogate(letter)
-                || letter is '\u2028' or '\u2029' or '\uFEFF' or >= '\uFFFE'
-                    ? ' '
-                    : letter
-            )
+            text.EnumerateRunes()
+                .Select(letter =>
+                    Rune.IsControl(letter) || letter.Value is 0x2028 or 0x2029 or 0xFEFF or 0xFFFE or 0xFFFF
+                        ? " "
+                        : letter.ToString()
+                )
         );
 }

@@ -42,7 +42,7 @@ public sealed record AssumptionOptions : IValidatedOptions
             + "place, the 'replicas' in 'path' are also tried without those in it, "
             + "and a region in 'path' never fails. With part-of, the components with the same 'value' also "
             + "fail together under that name. With alias, --fault also selects the component's faults by the name in "
-            + "'value'."
+            + "'value'. With unknown-losses, no rule on lost writes or lost work passes."
     )]
     public AssumptionMark Marks { get; init; }
 
@@ -82,7 +82,10 @@ public sealed record AssumptionOptions : IValidatedOptions
             yield return ("marks", "'part-of' requires the path of a component, such as components.orders");
         }
 
-        if (Marks == AssumptionMark.Alias && Path?.Split('.') is not ["components", _])
+        if (
+            Marks == AssumptionMark.Alias
+            && Path?.Split('.') is not (["components", _] or ["components", _, "deployments", _])
+        )
         {
             yield return ("marks", "'alias' requires the path of a component, such as components.orders");
         }
@@ -141,4 +144,7 @@ public enum AssumptionMark
 
     /// <summary>The component represents something with another name, which also selects its faults.</summary>
     Alias,
+
+    /// <summary>The component holds data that the model does not have, so its losses are unknown.</summary>
+    UnknownLosses,
 }

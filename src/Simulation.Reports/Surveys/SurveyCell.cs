@@ -99,6 +99,9 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
     /// <summary>The ids of the assumptions on which the cell depends.</summary>
     public IReadOnlyList<string> Assumptions { get; init; } = [];
 
+    /// <summary>Whether the workload reaches a store whose data the model does not have.</summary>
+    public bool HasUnknownLosses { get; init; }
+
     /// <summary>Whether the alternatives change the error rate noticeably.</summary>
     public bool IsErrorRange => Effects.Any(other => ErrorsDiffer(Effects[0], other));
 

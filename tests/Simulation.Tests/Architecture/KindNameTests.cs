@@ -74,6 +74,8 @@ public sealed partial class KindNameTests
         "Simulation.Import/Manifests/ManifestMerger.cs: service",
         "Simulation.Import/Manifests/OperatorReader.cs: cluster",
         "Simulation.Import/Manifests/PlacementReader.cs: operator",
+        "Simulation.Import/Manifests/RedisRules.cs: quorum",
+        "Simulation.Import/Manifests/SqlRules.cs: quorum",
         "Simulation.Import/Traces/Operation.cs: sqlite",
         "Simulation.Import/Writing/ScenarioWriter.cs: service",
         "Simulation.Kernel/Faults/SlowService.cs: service",

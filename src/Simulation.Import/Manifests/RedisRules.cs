@@ -1,0 +1,146 @@
+using Simulation.Import.Model;
+
+namespace Simulation.Import.Manifests;
+
+/// <summary>Reads a replicated Redis or Valkey: alone, with Sentinel, or as a cluster.</summary>
+internal static class RedisRules
+{
+    public const string Quorum = "quorum";
+
+    private const string DownAfter = "down-after-milliseconds";
+
+    public static void Apply(DeployedStore store)
+    {
+        StoreSettings settings = store.Settings;
+        store.CopyNumber("min-replicas-to-write|min-slaves-to-write", 0, store.Replicas.Value - 1);
+        store.CopyNumber("min-replicas-max-lag|min-slaves-max-lag", 0, DeployedStore.SecondsMax);
+        if (store.IsOperated && store.Count("shards") is { Value: > 1 } shards)
+        {
+            ReadCluster(store);
+            store.Replicas = shards with
+            {
+                Value = Math.Min(shards.Value * store.Replicas.Value, OperatorReader.InstancesMax),
+            };
+            store.Model = store.Model with { Shards = shards };
+            store.Doubt("operators differ in whether a shard's replicas include its master", "replicas");
+        }
+        else if (
+            store.Product == StoreProduct.RedisCluster
+            || settings.IsOn("cluster-enabled")
+            || settings.Has("cluster-replicas")
+        )
+        {
+            ReadCluster(store);
+        }
+        else if (store.Parts.Any(one => one.HasSentinel))
+        {
+            ReadSentinel(store);
+        }
+        else
+        {
+            store.Product = StoreProduct.Find("redis")!;
+            store.RequireReplication("replicaof|slaveof");
+            if (settings.IsOn("active-replica"))
+            {
+                store.Doubt("every server accepts writes, which import does not model", "failover");
+            }
+            else if (store.IsOperated || settings.Has(DownAfter))
+            {
+                store.FailOverByUnknown(
+                    store.IsOperated ? "its operator" : "a Sentinel outside the manifests"
+                );
+            }
+
+            return;
+        }
+
+        // Without a volume, the log does not survive the pod, so the range of assumption S5 stays.
+        StoreSettings optional = new(settings.Texts);
+        (Sourced<string>? log, Sourced<string>? sync) = (
+            optional.Choice("appendonly|aof-enabled"),
+            optional.Choice("appendfsync", "always", "everysec", "no")
+        );
+        if (
+            log?.Value == "true"
+            && optional.Undecided.Count == 0
+            && store.Members.All(one => !one.Workload.Manifest.Spec["volumeClaimTemplates"].IsEmpty)
+        )
+        {
+            store.Set("appendonly", log);
+            store.Set("appendfsync", sync is { Value: "true" or "false" } ? null : sync);
+        }
+    }
+
+    private static void ReadSentinel(DeployedStore store)
+    {
+        store.Product = StoreProduct.Sentinel;
+        StorePart[] sentinels = [.. store.Parts.Where(one => one.HasSentinel)];
+        long? quorum = store.CopyNumber("quorum|monitor+3", 1);
+        long? downAfter = store.CopyNumber($"{DownAfter}|{DownAfter}+1|down-after", 10);
+        if (downAfter is null && !store.Settings.After("sentinel").Any(line => line is ["monitor", ..]))
+        {
+            if (sentinels[0].Image.Contains("bitnami", StringComparison.Ordinal))
+            {
+                // The defaults of Bitnami's image, from its redis-sentinel-env.sh.
+                store.Set(DownAfter, store.Implied(60_000));
+                store.Model.Settings.TryAdd(Quorum, store.Implied($"{quorum ??= 2}"));
+            }
+            else
+            {
+                store.Settings.Undecided.Add("the configuration of its Sentinels is in no manifest");
+            }
+        }
+
+        if (
+            quorum > DeployedStore.CountOf(sentinels).Value
+            && store.Model.Settings.Remove(Quorum, out Sourced<string>? unreachable)
+        )
+        {
+            store.Model = store.Model with
+            {
+                Failover = new(
+                    null,
+                    Source.Declared,
+                    $"{unreachable.Evidence}, a quorum above the number of Sentinels"
+                ),
+            };
+        }
+
+        if (
+            new StoreSettings(store.Settings.Texts.Where(text => !text.IsScript))
+                .After("replica-priority|slave-priority")
+                .Any(value => value is ["0", ..])
+        )
+        {
+            store.Settings.Undecided.Add("some of its replicas are never promoted");
+        }
+    }
+
+    private static void ReadCluster(DeployedStore store)
+    {
+        store.Product = StoreProduct.RedisCluster;
+        if (
+            store.CopyNumber("cluster-node-timeout", 10) is null
+            && !store.Settings.Has("cluster-enabled")
+            && !store.Members[0].Image.Contains("bitnami", StringComparison.Ordinal)
+        )
+        {
+            store.Settings.Undecided.Add("its cluster-node-timeout is in no manifest");
+        }
+
+        store.CopyNumber("cluster-replica-validity-factor|cluster-slave-validity-factor", 0, 1000);
+        store.Set("cluster-require-full-coverage", store.Settings.Choice("cluster-require-full-coverage"));
+        StorePart[] masters = [.. store.Members.Where(one => one.Role == StoreRole.Primary)];
+        store.Model = store.Model with
+        {
+            Shards =
+                store.Count("cluster-replicas", min: 0) is { } each
+                    ? each with
+                    {
+                        Value = store.Replicas.Value / (each.Value + 1),
+                    }
+                : masters.Length > 0 ? DeployedStore.CountOf(masters)
+                : null,
+        };
+    }
+}
