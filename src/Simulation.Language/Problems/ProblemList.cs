@@ -27,14 +27,8 @@ public sealed class ProblemList
     /// <summary>The real setting names that were replaced with options.</summary>
     internal WrittenNames WrittenNames { get; } = new();
 
-    /// <summary>The number of YAML nodes counted in the files of the scenario.</summary>
+    /// <summary>The number of YAML nodes read from all files of the scenario.</summary>
     internal int YamlNodeCount { get; set; }
-
-    /// <summary>An upper bound on the YAML nodes of all files of the scenario.</summary>
-    internal long YamlNodeBound { get; set; }
-
-    /// <summary>The files whose nodes are not counted yet, because the bound is within the limit.</summary>
-    internal Queue<(string File, string Text)> UncountedFiles { get; } = new();
 
     /// <summary>The design that is being checked, or null. A problem that only some designs have names them.</summary>
     internal string? Design

@@ -5,7 +5,7 @@ using YamlDotNet.Core.Events;
 
 namespace Simulation.Scenarios.Yaml;
 
-/// <summary>Checks a file against <see cref="ScenarioLimits.YamlNodes"/> before its node tree is built.</summary>
+/// <summary>Checks a file against the limits on YAML nodes and designs before its node tree is built.</summary>
 /// <remarks>
 /// The values of an <c>empirical</c> list are not counted. A stored scenario contains its measured tables, which
 /// only the file size limits.
@@ -19,44 +19,42 @@ internal static class NodeLimit
     /// <param name="problems">The list that holds the total and receives the error.</param>
     public static bool ReportExcess(string file, string text, int depthMax, ProblemList problems)
     {
-        // Counting parses a file a second time. One indicator starts at most a map, a key and a value.
-        problems.YamlNodeBound += 1 + (3L * ":,-.?[{".Sum(indicator => text.AsSpan().Count(indicator)));
-        problems.UncountedFiles.Enqueue((file, text));
-        while (
-            problems.YamlNodeBound > ScenarioLimits.YamlNodes.Most
-            && problems.UncountedFiles.TryDequeue(out (string File, string Text) next)
-        )
+        bool Report(ParsingEvent node, ScenarioLimits limit, string noun)
         {
-            if (CountAndReport(next.File, next.Text, depthMax, problems))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
-
-    private static bool CountAndReport(string file, string text, int depthMax, ProblemList problems)
-    {
-        ScenarioLimits limit = ScenarioLimits.YamlNodes;
-        try
-        {
-            if (
-                NodeEvents(text, depthMax).FirstOrDefault(_ => ++problems.YamlNodeCount > limit.Most)
-                is not { } node
-            )
-            {
-                return false;
-            }
-
             problems.IsPastLimit = true;
             problems.Error(
                 ProblemCode.OutOfRange,
                 new SourceSpan(file, (int)node.Start.Line, (int)node.Start.Column, 1),
-                $"the scenario has more than {limit.Most} YAML nodes (keys, values, lists and maps)",
+                $"the scenario has more than {limit.Most} {noun}",
                 limit.Instead
             );
             return true;
+        }
+
+        try
+        {
+            string? block = null;
+            int designNodes = 0;
+            foreach ((ParsingEvent node, int depth) in NodeEvents(text, depthMax))
+            {
+                if (++problems.YamlNodeCount > ScenarioLimits.YamlNodes.Most)
+                {
+                    return Report(
+                        node,
+                        ScenarioLimits.YamlNodes,
+                        "YAML nodes (keys, values, lists and maps)"
+                    );
+                }
+
+                // Each design is a key and a value directly in its block.
+                block = depth == 1 && node is Scalar key ? key.Value : block;
+                if (depth == 2 && block == "designs" && ++designNodes > 2 * ScenarioLimits.Runs.Most)
+                {
+                    return Report(node, ScenarioLimits.Runs, "designs");
+                }
+            }
+
+            return false;
         }
         catch (Exception error)
             when (error is YamlException or (SystemException and not OutOfMemoryException))
@@ -66,7 +64,7 @@ internal static class NodeLimit
         }
     }
 
-    private static IEnumerable<ParsingEvent> NodeEvents(string text, int depthMax)
+    private static IEnumerable<(ParsingEvent Node, int Depth)> NodeEvents(string text, int depthMax)
     {
         var parser = new Parser(new StringReader(text));
         ParsingEvent? previous = null;
@@ -84,7 +82,7 @@ internal static class NodeLimit
             previous = current;
             if (current is NodeEvent or AnchorAlias && !isInTable)
             {
-                yield return current;
+                yield return (current, depth - current.NestingIncrease);
             }
         }
     }

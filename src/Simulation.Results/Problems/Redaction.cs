@@ -34,7 +34,7 @@ internal static class Redaction
     /// </summary>
     /// <param name="label">The name that precedes the secret in the input.</param>
     /// <param name="isAlsoName">Whether the same text names a part of the scenario.</param>
-    /// <param name="number">A number that tells the masks of a matrix key's values apart, or 0 for none.</param>
+    /// <param name="number">A number that distinguishes the masks of a matrix key's values, or 0 for none.</param>
     public static void Register(string label, string value, bool isAlsoName = false, int number = 0)
     {
         foreach (string form in FormsOf(value.Trim()).Where(one => one.Length > 0))
@@ -138,7 +138,7 @@ internal static class Redaction
     /// <summary>A secret, and the label that must precede it, or null to mask it everywhere.</summary>
     private sealed record Entry(string Text, string? Label, int Number)
     {
-        /// <summary>Returns the length of the secret at an index of a text, or 0 if it is not there.</summary>
+        /// <summary>Returns the length of the secret at an index, or 0 if it is not there.</summary>
         public int LengthAt(string text, int start)
         {
             int length = text.AsSpan(start).CommonPrefixLength(Text);

@@ -16,7 +16,7 @@ internal enum TextOrigin
     Program,
 }
 
-/// <summary>A secret within a text.</summary>
+/// <summary>A secret within a string.</summary>
 /// <param name="Label">The name or user that precedes it, or an empty string.</param>
 /// <param name="Start">Its index in the text.</param>
 /// <param name="Value">The secret as written, without quotes.</param>
@@ -27,6 +27,9 @@ internal static partial class Secrets
 {
     /// <summary>Import's replacement of a secret. It is valid Base64, and long enough for a 256-bit key.</summary>
     public const string Placeholder = "placeholderplaceholderplaceholderplaceholder";
+
+    /// <summary>The longest ordinary value that is searched for further pairs, which keeps the time linear.</summary>
+    private const int RescannedLengthMax = 256;
 
     private const RegexOptions Options =
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant;
@@ -129,6 +132,10 @@ internal static partial class Secrets
                 end = value.Index + value.Length;
                 yield return new FoundSecret(name, value.Index, value.Value);
             }
+            else if (value is { Length: > RescannedLengthMax })
+            {
+                end = value.Index + value.Length;
+            }
         }
     }
 
@@ -172,7 +179,7 @@ internal static partial class Secrets
 
     /// <summary>Matches the password of a URL, even with an unescaped slash or at sign, but not a port.</summary>
     [GeneratedRegex(
-        @"://(?<user>[^/\s:]{0,256}):(?!(\d+|\$?\{[\w.-]+\})[/?,;""' ])(?<password>[^@\n]{1,2048}(@[^@/?\s]*)*)@",
+        @"://(?<user>[^/\s:]{0,256}):(?!(\d+|\$?\{[\w.-]+\})[/?,;""' ])(?<password>(?>[^@\n]{1,2048})(@[^@/?\s]*)*)@",
         Options
     )]
     private static partial Regex UserInfo();

@@ -13,6 +13,7 @@ internal sealed class ScenarioSecrets
     private readonly List<(string Label, string Value)> _secrets = [];
     private readonly HashSet<string> _names = new(StringComparer.Ordinal);
     private readonly HashSet<string> _secretParameters = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SecretHint> _hintsByName = new(StringComparer.Ordinal);
     private bool _hasSecrets;
 
     /// <summary>Registers the secrets of a scenario, before or after its parameters are substituted.</summary>
@@ -101,7 +102,12 @@ internal sealed class ScenarioSecrets
             _names.Add(text);
         }
 
-        if (Secrets.IsSecret(name, text, origin))
+        if (!_hintsByName.TryGetValue(name, out SecretHint hint))
+        {
+            hint = _hintsByName[name] = SecretNames.HintOf(name);
+        }
+
+        if (hint != SecretHint.None && Secrets.IsSecret(name, text, origin))
         {
             Add(name, text);
 

@@ -47,11 +47,7 @@ internal sealed class Totals(ProblemList problems)
 
     /// <summary>Checks the lengths of blocks and step lists before they are bound. Returns whether they fit.</summary>
     public bool CheckBlocks(YamlMap root) =>
-        (
-            root.EntryOf("designs") is not { Value: YamlMap designs } entry
-            || Fits(ScenarioLimits.Runs, designs.Entries.Count, "designs", entry.Key.Span)
-        )
-        && Fits(ScenarioLimits.Components, root, "components")
+        Fits(ScenarioLimits.Components, root, "components")
         && Fits(ScenarioLimits.Workloads, root, "workload")
         && Fits(ScenarioLimits.Faults, root, "faults")
         && Fits(ScenarioLimits.Expectations, root, "expect", "stop", "check", "slo")

@@ -25,7 +25,7 @@ public sealed class DesignGrowthTests
     }
 
     [SlowTheory]
-    [InlineData("", Design, 100_001, "100001 designs exceed")]
+    [InlineData("", Design, 100_001, "the scenario has more than 100000 designs")]
     [InlineData(Faults, Fault, 10_000, "10001 faults exceed")]
     [InlineData("  a:\n    components:", "      cN: {kind: service}", 10_000, "10001 components")]
     public void Designs_past_a_limit_are_refused(string head, string item, int count, string message) =>
