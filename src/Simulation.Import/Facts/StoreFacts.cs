@@ -61,9 +61,26 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
 
         foreach (string key in Keys.Where(map.Has))
         {
-            if (ProblemOf(key, service) is { } problem)
+            if (ProblemOf(key, service) is not { } problem)
             {
-                values.Report(map[key], $"'{key}' does not fit {service.Name}, because {problem}");
+                continue;
+            }
+
+            // A fact that only a workload's manifests contradict does not stop the import.
+            string message = $"'{key}' does not fit {service.Name}, because {problem}";
+            if (
+                OfStandbys.Contains(key)
+                && service.Store is { } store
+                && store.Product.Value != StoreProduct.CloudNativePg
+                && (store.Product.Source == Source.Declared || service.Proxy is not null)
+            )
+            {
+                log.Warnings.Add($"{map[key].Location}: {message}");
+                service.Store = key == "replication" ? store with { SyncStandbys = null } : store;
+            }
+            else
+            {
+                values.Report(map[key], message);
             }
         }
     }
@@ -173,9 +190,13 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
             "replication-factor" => _topics.Copies?.Value > replicas
                 ? $"it has only {Numbers.Count(replicas, "broker")}; state its 'replicas'"
                 : null,
+            "failover"
+                when product.Replication == Replication.Group
+                    && replicas > 1
+                    && _failover?.Value is not null => null,
             _ when isBroker || product.Replication != Replication.Standbys =>
                 $"{product.Name} has its own rules; remove it",
-            _ when replicas == 1 => "it has no standby; state its 'replicas' or 'zones'",
+            _ when service.ReplicasPerShard == 1 => "it has no standby; state its 'replicas' or 'zones'",
             "replication" when product is { System: "redis", HasModel: true } && _syncStandbys?.Value > 0 =>
                 "Redis replicates asynchronously; remove it",
             "lag" when store.SyncStandbys?.Value > 0 => "its replication is synchronous; remove it",

@@ -8,7 +8,7 @@ namespace Simulation.Import.Manifests;
 /// <summary>Reads the store that a custom resource describes, for any operator.</summary>
 /// <remarks>
 /// Operators agree on a shape: the kind names the product, and each section with a number of pods names their role.
-/// What an operator does without being told is known only for those in <see cref="Operators"/>.
+/// An operator's defaults are known only for those in <see cref="Operators"/>.
 /// </remarks>
 internal static partial class CustomResources
 {

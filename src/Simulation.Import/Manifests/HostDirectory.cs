@@ -13,7 +13,7 @@ internal sealed partial class HostDirectory
     private readonly ILookup<string, Manifest> _services;
     private readonly ILookup<(string?, string?), Workload> _byLabel;
 
-    /// <summary>Indexes the workloads with pod templates, and those that stand for custom resources.</summary>
+    /// <summary>Indexes the workloads with pod templates, and those that represent custom resources.</summary>
     public HostDirectory(
         ManifestSet manifests,
         IReadOnlyList<Workload> workloads,

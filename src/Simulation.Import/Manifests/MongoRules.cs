@@ -133,7 +133,7 @@ internal static partial class MongoRules
         ];
     }
 
-    /// <summary>Returns whether a script adds an arbiter, and can tell the pods of one StatefulSet apart.</summary>
+    /// <summary>Returns whether a script adds an arbiter, and can distinguish the pods of a StatefulSet.</summary>
     private static bool MayAddArbiter(SettingsText text) =>
         (text.After("rs.addArb").Any() || text.After("arbiterOnly").Any(value => value is not ["false", ..]))
         && Ordinal().IsMatch(text.Text);

@@ -12,8 +12,11 @@ internal static class RedisRules
     public static void Apply(DeployedStore store)
     {
         StoreSettings settings = store.Settings;
-        store.CopyNumber("min-replicas-to-write|min-slaves-to-write", 0, store.Replicas.Value - 1);
-        store.CopyNumber("min-replicas-max-lag|min-slaves-max-lag", 0, DeployedStore.SecondsMax);
+        if (store.CopyNumber("min-replicas-to-write|min-slaves-to-write", 0, store.Replicas.Value - 1) > 0)
+        {
+            store.CopyNumber("min-replicas-max-lag|min-slaves-max-lag", 0, DeployedStore.SecondsMax);
+        }
+
         if (store.IsOperated && store.Count("shards") is { Value: > 1 } shards)
         {
             ReadCluster(store);

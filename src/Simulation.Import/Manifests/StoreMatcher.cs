@@ -182,7 +182,7 @@ internal sealed class StoreMatcher(StoreFinder finder, ManifestSet manifests, Im
         if (candidate is not null && (names.Length == 0 || names.Any(name => name is not null)))
         {
             peer.Doubts.Add(
-                new($"import cannot tell whether or how {candidate} runs it", "replicas", "product")
+                new($"import does not know whether or how {candidate} runs it", "replicas", "product")
             );
         }
     }

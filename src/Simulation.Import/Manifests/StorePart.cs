@@ -36,7 +36,7 @@ internal sealed partial class StorePart(
 
     public bool IsMember => Role <= StoreRole.Arbiter;
 
-    /// <summary>Returns the role that a word in a name stands for, or null.</summary>
+    /// <summary>Returns the role that a word in a name means, or null.</summary>
     public static StoreRole? RoleOf(string? word) =>
         word?.ToLowerInvariant().TrimEnd([.. "0123456789"]) switch
         {

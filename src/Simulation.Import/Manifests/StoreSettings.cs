@@ -32,7 +32,7 @@ internal sealed partial class StoreSettings(IEnumerable<SettingsText> texts)
     public IEnumerable<ArraySegment<string>> After(string names) =>
         names.Split('|').SelectMany(name => Texts.SelectMany(text => text.After(name)));
 
-    /// <summary>Returns a whole number, or null if it is not set or not in a range.</summary>
+    /// <summary>Returns an integer, or null if it is not set or not in a range.</summary>
     public Sourced<long>? Number(string names, long min = 0, long max = int.MaxValue)
     {
         if (

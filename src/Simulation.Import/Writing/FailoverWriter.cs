@@ -85,7 +85,9 @@ internal sealed class FailoverWriter(
     private void WriteGroup()
     {
         bool isGalera = _product == StoreProduct.Galera;
-        Sourced<long> detection = store.Detection ?? new(isGalera ? 5_000_000_000 : 10_000_000_000);
+        Sourced<long> detection = store.Failover is { Value: { } stated } fact
+            ? new(stated, fact.Source, fact.Evidence)
+            : store.Detection ?? new(isGalera ? 5_000_000_000 : 10_000_000_000);
         string timeout = Numbers.Timeout(detection.Value);
         _text
             .Line(6, isGalera ? "mode: sync" : "mode: majority")
@@ -109,7 +111,14 @@ internal sealed class FailoverWriter(
             _text.Line(6, $"witnesses: [{string.Join(", ", witnesses)}]", service.Replicas.Origin);
         }
 
-        WriteDetection(detection.Value);
+        if (detection.Source == Source.Stated)
+        {
+            _text.Line(6, $"election-timeout: {timeout}", detection.Origin);
+        }
+        else
+        {
+            WriteDetection(detection.Value);
+        }
     }
 
     private void WriteDetection(long nanoseconds) =>

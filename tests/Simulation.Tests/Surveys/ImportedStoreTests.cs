@@ -79,6 +79,28 @@ public sealed class ImportedStoreTests : IDisposable
         AssertGate(verdict, "indexer:down", "lost_work > 0");
     }
 
+    [SlowTheory]
+    [InlineData("redis", "cluster-enabled yes", "shards: 3, failover: 4s, replication: sync")]
+    [InlineData("redis", "cluster-enabled yes", "shards: 3, failover: none, workers: 4")]
+    [InlineData("redis", "cluster-enabled yes", "product: redis-sentinel, replicas: 3")]
+    [InlineData("mysql", "wsrep_on=ON", "failover: 4s, lag: 1s")]
+    [InlineData("postgresql", "loop_wait: 5\nsynchronous_mode: true", "failover: 40s, lag: 1s, replicas: 2")]
+    public void Facts_that_override_mounted_settings_give_a_store_that_runs(
+        string system,
+        string file,
+        string facts
+    )
+    {
+        Import(
+            system,
+            Pods("db", 2, "image: haproxy", "server a data:1", "Deployment")
+                + Pods("data", 6, $"image: {system}", file),
+            facts: facts
+        );
+
+        AssertGate(Fails, $"{system}:down", "errors > 50%");
+    }
+
     private static object[] Attributes(params string[] pairs) =>
         [
             .. pairs.Select(pair => new
@@ -125,7 +147,7 @@ public sealed class ImportedStoreTests : IDisposable
     }
 
     /// <summary>Imports 120 requests. With links, a consumer handles that many of each four messages at once.</summary>
-    private void Import(string system, string manifests, int links = 0)
+    private void Import(string system, string manifests, int links = 0, string facts = "kind: database")
     {
         string[] tags =
         [
@@ -152,7 +174,7 @@ public sealed class ImportedStoreTests : IDisposable
             _folder["shop.facts.yaml"],
             links > 0
                 ? ""
-                : "services: {web: {workers: unlimited}}\n"
+                : $"services: {{web: {{workers: unlimited}}, {system}: {{{facts}}}}}\n"
                     + $"calls: {{web -> {system}: {{optional: false, timeout: 1s}}}}"
         );
         (int exit, _, string error) = Simlab(
