@@ -101,7 +101,7 @@ public static class WorkloadNotes
     }
 
     private static bool IsFirstWorkload(Report report, string workload) =>
-        ClientView.Workloads(report)[0] == workload;
+        report.Runs.SelectMany(run => run.Workloads).First().Name == workload;
 
     private static List<(RunResult Run, WorkloadOutcome Outcome)> Outcomes(Report report, string workload) =>
         [

@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text;
 using Simulation.Histories;
@@ -30,9 +31,14 @@ internal static class HistoryFiles
 
     private const int BufferLength = 64 * 1024;
 
+    private static readonly ConditionalWeakTable<
+        IReadOnlyList<WorkloadOutcome>,
+        Dictionary<string, string>
+    > NamesByRun = [];
+
     /// <summary>Returns the file name of a workload's history.</summary>
     public static string NameOf(RunResult run, WorkloadOutcome workload) =>
-        NameOf([.. run.Workloads.Select(one => one.Name)], workload.Name);
+        NamesByRun.GetValue(run.Workloads, all => NamesOf([.. all.Select(one => one.Name)]))[workload.Name];
 
     /// <summary>
     /// Returns the file name of a workload's history. If names such as <c>a b</c> and <c>a-b</c> give the same file
@@ -40,14 +46,22 @@ internal static class HistoryFiles
     /// </summary>
     /// <param name="workloads">The names of the run's workloads, in file order.</param>
     /// <param name="workload">One of these names.</param>
-    public static string NameOf(List<string> workloads, string workload)
+    public static string NameOf(List<string> workloads, string workload) =>
+        workloads.Count == 1 ? OnlyName : NamesOf(workloads).GetValueOrDefault(workload) ?? NameOf(workload);
+
+    private static Dictionary<string, string> NamesOf(List<string> workloads)
     {
-        int position = workloads.IndexOf(workload) + 1;
-        string name = NameOf(workload);
-        return workloads.Count == 1 ? OnlyName
-            : position > 0 && workloads.Skip(position).Any(later => NameOf(later) == name)
-                ? Path.ChangeExtension(name, $"{position}.jsonl")
-            : name;
+        Dictionary<string, string> names = new(StringComparer.Ordinal);
+        HashSet<string> taken = new(StringComparer.Ordinal);
+        for (int position = workloads.Count; position > 0; position--)
+        {
+            string name = workloads.Count == 1 ? OnlyName : NameOf(workloads[position - 1]);
+            names[workloads[position - 1]] = taken.Add(name)
+                ? name
+                : Path.ChangeExtension(name, $"{position}.jsonl");
+        }
+
+        return names;
     }
 
     /// <summary>Returns the file name of a workload's history in a run with several workloads.</summary>

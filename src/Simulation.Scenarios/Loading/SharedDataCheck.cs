@@ -17,26 +17,31 @@ internal sealed class SharedDataCheck(BindContext context, IReadOnlyList<Planned
         (string? Meant, IReadOnlyList<string> Changed)
     > _storesByTarget = [];
 
+    /// <summary>The first earlier workload of each combination of the settings that can conflict.</summary>
+    private readonly OrderedDictionary<object, WorkloadOptions> _earlier = [];
+
     /// <summary>Checks a workload against the earlier ones and reports the first conflict.</summary>
-    public void Check(SourceSpan where, WorkloadOptions workload, IReadOnlyList<WorkloadOptions> others)
+    public void Check(SourceSpan where, WorkloadOptions workload)
     {
-        if (workload.Run is not null || DataOf(workload).Meant is null)
+        if (workload.Run is not null)
         {
             return;
         }
 
-        foreach (
-            WorkloadOptions other in others
-                .Where(one => one.Run is null)
-                .DistinctBy(one => (one.Target, one.Endpoint, one.Kind, KeySpaceOf(one)))
-        )
+        foreach (WorkloadOptions other in _earlier.Values.TakeWhile(_ => DataOf(workload).Meant is not null))
         {
             if (FindConflict(workload, other) is var (message, suggestion))
             {
                 context.Problems.Error(ProblemCode.DoesNotFit, where, message, suggestion);
-                return;
+                break;
             }
         }
+
+        bool keysMatter = context.Kinds.FindWorkload(workload.Kind)?.Language == ClientLanguage.Transactions;
+        _earlier.TryAdd(
+            (workload.Target, workload.Endpoint, workload.Kind, keysMatter ? KeySpaceOf(workload) : default),
+            workload
+        );
     }
 
     private (string Message, string Remedy)? FindConflict(WorkloadOptions one, WorkloadOptions other)

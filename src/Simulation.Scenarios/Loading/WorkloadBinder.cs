@@ -57,7 +57,7 @@ internal sealed class WorkloadBinder(
                 );
             }
 
-            shared.Check(item.Span, workload, workloads);
+            shared.Check(item.Span, workload);
             workloads.Add(workload);
         }
 

@@ -9,6 +9,8 @@ namespace Simulation.Scenarios.Running;
 /// <summary>Finds the components and nodes that the requests to a component can reach.</summary>
 internal sealed class DataPaths(World world, ScenarioCell cell)
 {
+    private readonly Dictionary<string, HashSet<int>> _nodesOutside = new(StringComparer.Ordinal);
+
     /// <summary>The component that deployed each process, or null for a client.</summary>
     private readonly Dictionary<ProcessRef, string?> _componentByProcess = new(
         ReferenceEqualityComparer.Instance
@@ -48,15 +50,19 @@ internal sealed class DataPaths(World world, ScenarioCell cell)
             .. ComponentGraph.ReachableFrom(cell.Components, target),
             .. written.Select(node => node.Name),
         ];
-        return world
-            .Topology.Nodes.Where(node =>
-                node.Processes.All(process =>
-                    _componentByProcess.TryGetValue(process, out string? owner)
-                    && (owner is null || !path.Contains(owner))
-                )
-            )
-            .Select(node => node.Index)
-            .ToHashSet();
+        string key = string.Join('\n', path.Order(StringComparer.Ordinal));
+        return _nodesOutside.GetValueOrDefault(key)
+            ?? (
+                _nodesOutside[key] = world
+                    .Topology.Nodes.Where(node =>
+                        node.Processes.All(process =>
+                            _componentByProcess.TryGetValue(process, out string? owner)
+                            && (owner is null || !path.Contains(owner))
+                        )
+                    )
+                    .Select(node => node.Index)
+                    .ToHashSet()
+            );
     }
 
     /// <summary>Returns the components that store writes, with their changes of leader so far.</summary>

@@ -59,11 +59,11 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
 
     private RunResult Evaluate(RunFacts facts)
     {
-        var notes = new JudgeNotes();
+        (JudgeNotes notes, SharedMeasurements shared) = (new(), new());
         IReadOnlyList<ModelOutcome> models = IsCut ? [] : ModelChecker.Check(cell, facts, notes);
         IReadOnlyList<WorkloadOutcome> workloads =
         [
-            .. facts.Records.Select(record => Measure(record, models, facts.Faults, notes)),
+            .. facts.Records.Select(record => Measure(record, models, facts.Faults, notes, shared)),
         ];
         var recoveries = new RecoveryMeasurer(facts, workloads);
         IReadOnlyList<SloOutcome> slos = SloMeasurer.Measure(
@@ -163,14 +163,15 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         WorkloadRecord record,
         IReadOnlyList<ModelOutcome> models,
         IReadOnlyList<FaultOutcome> faults,
-        JudgeNotes notes
+        JudgeNotes notes,
+        SharedMeasurements shared
     )
     {
         List<ModelOutcome> own = [.. models.Where(model => model.Workload == record.History.Name)];
         IReadOnlyList<ModelOutcome> allVerdicts = namesObserved
             ? ModelChecker.CheckRemainingModels(record, own, notes)
             : own;
-        WorkloadOutcome outcome = WorkloadMeasurer.Measure(record, own, allVerdicts, faults, notes);
+        WorkloadOutcome outcome = WorkloadMeasurer.Measure(record, own, allVerdicts, faults, notes, shared);
         return outcome with
         {
             Failures = outcome.Windows[0] is { Refused: 0, Lost: 0 }
