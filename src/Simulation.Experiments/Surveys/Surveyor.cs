@@ -82,7 +82,10 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
             return new(
                 plan,
                 null,
-                [.. plan.Cell.Components.Select(component => SingleFault.Down(component.Name))]
+                FaultAliases.Add(
+                    plan.Cell,
+                    [.. plan.Cell.Components.Select(component => SingleFault.Down(component.Name))]
+                )
             );
         }
 

@@ -101,6 +101,21 @@ public sealed class ImportedStoreTests : IDisposable
         AssertGate(Fails, $"{system}:down", "errors > 50%");
     }
 
+    [SlowFact]
+    public void A_skeleton_selects_a_store_by_the_name_of_any_of_its_workloads()
+    {
+        File.WriteAllText(
+            _folder["k8s.yaml"],
+            Pods("a", 1, "image: redis") + Pods("b", 2, "image: redis", "replicaof a 1")
+        );
+        Simlab("", "import", _folder["k8s.yaml"], "--name", "shop", "--out", _folder[""]);
+
+        Assert.Contains(
+            "k8s.a:down",
+            Simlab("", "survey", _folder["shop.yaml"], "--list", "--fault", "k8s.b:down").Output
+        );
+    }
+
     private static object[] Attributes(params string[] pairs) =>
         [
             .. pairs.Select(pair => new
