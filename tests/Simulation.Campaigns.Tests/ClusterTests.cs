@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using Npgsql;
 
 namespace Simulation.Campaigns.Tests;
 
@@ -25,11 +26,11 @@ public sealed class ClusterTests : IDisposable
     [SlowFact]
     public void Additional_database_outage_neither_loses_nor_duplicates_results()
     {
-        using var server = PostgresServer.Create();
+        using var server = PostgresServer.Create(Cluster.FreePort());
 
         RunWithFailures(
             server.Url,
-            server.Journal.Recorded,
+            JournalOf(server).Recorded,
             () =>
             {
                 server.Stop();
@@ -42,13 +43,13 @@ public sealed class ClusterTests : IDisposable
     [SlowFact]
     public void Standby_coordinator_takes_over_after_a_sweep_crash_and_a_database_outage()
     {
-        using var server = PostgresServer.Create();
+        using var server = PostgresServer.Create(Cluster.FreePort());
         (string at, string standBy) = (Cluster.FreeAddress(), Cluster.FreeAddress());
         SimlabProcess first = Sweep(BaselineSweep.Seeds, "--listen", at, "--store", server.Url);
         Cluster.WaitFor(() => Cluster.IsListening(at), "the sweep does not listen");
         _cluster.AddCoordinator(at, standBy, server.Url);
         _cluster.AddWorkers(1, at, standBy);
-        Cluster.WaitFor(() => server.Journal.Recorded().Count > 5, "no result is recorded");
+        Cluster.WaitFor(() => JournalOf(server).Recorded().Count > 5, "no result is recorded");
 
         first.Kill();
         server.Stop();
@@ -211,4 +212,7 @@ public sealed class ClusterTests : IDisposable
         Assert.DoesNotContain("the sweep is incomplete", sweep.Stderr);
         Assert.Equal(BaselineSweep.Table(), SweepTable.Of(OutputFolder));
     }
+
+    private static Journal JournalOf(PostgresServer server) =>
+        new(() => new NpgsqlConnection(server.ConnectionString + ";Pooling=false"));
 }

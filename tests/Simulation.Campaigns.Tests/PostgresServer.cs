@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Npgsql;
 
 namespace Simulation.Campaigns.Tests;
 
@@ -26,7 +25,7 @@ internal sealed class PostgresServer : IDisposable
     public string Log => File.ReadAllText(Path.Combine(_folder, "log"));
 
     /// <summary>Creates and starts a server. Fails the test if PostgreSQL is not installed.</summary>
-    public static PostgresServer Create()
+    public static PostgresServer Create(int port)
     {
         string? programs = Directory.Exists(Installed)
             ? Directory
@@ -36,11 +35,7 @@ internal sealed class PostgresServer : IDisposable
             : null;
         Requirement.Installed("postgres", programs);
 
-        PostgresServer server = new(
-            programs,
-            Directory.CreateTempSubdirectory("simlab-pg-").FullName,
-            Cluster.FreePort()
-        );
+        PostgresServer server = new(programs, Directory.CreateTempSubdirectory("simlab-pg-").FullName, port);
         if (Environment.IsPrivilegedProcess)
         {
             // The server refuses to run as root.
@@ -66,9 +61,8 @@ internal sealed class PostgresServer : IDisposable
             "start"
         );
 
-    /// <summary>The campaign journal in this database.</summary>
-    public Journal Journal =>
-        new(() => new NpgsqlConnection($"Host=127.0.0.1;Port={_port};Username=postgres;Pooling=false"));
+    /// <summary>The connection string for Npgsql.</summary>
+    public string ConnectionString => $"Host=127.0.0.1;Port={_port};Username=postgres";
 
     /// <summary>Stops the server and closes all connections.</summary>
     public void Stop() => RunTool("pg_ctl", "-D", _folder, "-w", "-m", "fast", "stop");

@@ -8,7 +8,7 @@ public sealed class PostgresSessionTests
     [SlowFact]
     public void The_idle_timeout_is_set_only_within_transactions()
     {
-        using var server = PostgresServer.Create();
+        using var server = PostgresServer.Create(Cluster.FreePort());
         using Cluster cluster = new();
         using (
             var source = NpgsqlDataSource.Create(

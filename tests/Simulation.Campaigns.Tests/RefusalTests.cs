@@ -155,7 +155,7 @@ public sealed class RefusalTests : IDisposable
     [SlowFact]
     public void Database_without_TLS_is_rejected_if_sslmode_requires_it()
     {
-        using var server = PostgresServer.Create();
+        using var server = PostgresServer.Create(Cluster.FreePort());
 
         SimlabProcess plain = Sweep("1..2", "--store", server.Url + "?sslmode=disable");
         SimlabProcess safe = Sweep("1..2", "--store", server.Url + "?sslmode=require");

@@ -1,4 +1,5 @@
 using Simulation.Cli.Lab;
+using Simulation.Histories;
 using Simulation.Scenarios.Running;
 using Simulation.Tests.Composition.Laws;
 using static Simulation.Tests.Applications.ServerScenarios;
@@ -37,6 +38,10 @@ public sealed class ServerModelAgreementTests
         "for: 30s, inject: crash, nodes: [n2, n3]",
         "for: 30s, inject: pause, nodes: [n2, n3]",
         "for: 30s, inject: crash, nodes: [n1, n2, n3]",
+        "for: 30s, inject: disk-stall, nodes: [n1]",
+        "for: 30s, inject: disk-latency, add: 100ms",
+        // The model's heartbeats start at the promotion, so whole seconds would heal exactly on one in every seed.
+        "for: 29750ms, inject: forced-split-brain",
     ];
 
     public static MatrixTheoryData<string, string> Cases => new(["postgres", "redis"], Faults);
@@ -78,6 +83,71 @@ public sealed class ServerModelAgreementTests
                         seed => TimesOf(real, seed)[index]
                     )
                 )
+        );
+    }
+
+    [SlowTheory]
+    [InlineData(null, "disk-stall, nodes: [n1]")]
+    [InlineData(null, "disk-stall, nodes: [n2]")]
+    [InlineData(null, "crash, nodes: [n1, n2, n3]")]
+    [InlineData(null, "forced-split-brain")]
+    [InlineData("always", "disk-stall, nodes: [n1]")]
+    [InlineData("everysec", "disk-stall, nodes: [n1]")]
+    [InlineData("always", "crash, nodes: [n1, n2, n3]")]
+    [InlineData("everysec", "crash, nodes: [n1, n2, n3]")]
+    [InlineData("no", "crash, nodes: [n1, n2, n3]")]
+    [InlineData("no", "crash, lose-unsynced: false, nodes: [n1, n2, n3]")]
+    [InlineData("always", "forced-split-brain")]
+    public void A_model_and_its_real_server_block_and_lose_writes_alike(string? appendfsync, string fault)
+    {
+        string settings = $"appendonly: yes, appendfsync: {appendfsync}";
+        (string model, string real) = appendfsync is null
+            ? ("product: patroni", KeysOf("postgres"))
+            : ($"product: redis-sentinel, {settings}", $"{KeysOf("redis")}, settings: {{{settings}}}");
+        string app =
+            $"app: {{kind: dotnet, app: {ApplicationScenarios.App}, runs-on: [web], args: [orders, '{{db}}'], "
+            + "write: {post: '/{value}'}}";
+
+        Assert.Equal(RunWrites(real, app, fault), RunWrites(model, app: null, fault));
+    }
+
+    /// <summary>Returns whether writes succeed during a fault, and the verdict on acknowledged writes.</summary>
+    private static (bool AcceptsWrites, Judgement KeepsWrites) RunWrites(
+        string keys,
+        string? app,
+        string fault
+    )
+    {
+        RunResult run = Load(
+            $$"""
+            scenario: v1
+            name: agreement
+            seed: 2
+            duration: 25s
+            topology: {regions: {dc: {nodes: [n1, n2, n3, web]} } }
+            components:
+              db: { {{keys}}, runs-on: [n1, n2, n3]}
+              {{app}}
+            workload: [{name: users, target: {{(
+                app is null ? "db" : "app"
+            )}}, rate: 10/s, starts: 1s, mix: {write: 100%} }]
+            faults: [{id: f, at: 4900ms, for: 2s, inject: {{fault}} }]
+            expect: [{that: rolled_back_writes == 0}]
+            """
+        )
+            .Runs[0]
+            .Run(new RunWishes { SkipsRepeat = true })!;
+        return (
+            run.Workloads[0]
+                .History.Operations.Any(one =>
+                    one
+                        is {
+                            Outcome: Outcome.Succeeded,
+                            Invoked.TotalSeconds: > 5,
+                            Completed.TotalSeconds: < 6.9
+                        }
+                ),
+            run.Expectations.Single(one => one.That == "rolled_back_writes == 0").Judgement
         );
     }
 
