@@ -24,14 +24,18 @@ internal sealed class WalReader(ServerFolder folder, string timeline, long start
     private const int Commit = 0x00;
     private const int CommitPrepared = 0x30;
 
+    private readonly byte[] _page = new byte[PageBytes];
     private (long Number, SafeFileHandle? File) _segment = (-1, null);
     private long _position = start;
-    private long _writtenPage;
+
+    /// <summary>The address of the page in the buffer, or -1 if it must be read again.</summary>
+    private long _pageAddress;
 
     /// <summary>Returns the end and transaction ID of each commit record written since the last call.</summary>
     public IReadOnlyList<(long Position, int Writes, uint Id)> ReadCommits()
     {
         List<(long, int, uint)>? commits = null;
+        _pageAddress = -1;
 
         // A header's third word has the operation, the resource manager and the checksum.
         while (ReadWord(Advance(_position, 16)) is not 0 and var word)
@@ -78,11 +82,16 @@ internal sealed class WalReader(ServerFolder folder, string timeline, long start
     private long ReadWord(long at)
     {
         long page = at - at % PageBytes;
-        _writtenPage = _writtenPage == page ? page : ReadFile(page + PageAddressOffset);
-        return _writtenPage == page ? ReadFile(SkipHeader(at)) : 0;
+        if (_pageAddress != page)
+        {
+            _pageAddress =
+                ReadPage(page) && BitConverter.ToInt64(_page, PageAddressOffset) == page ? page : -1;
+        }
+
+        return _pageAddress == page ? BitConverter.ToInt64(_page, (int)(SkipHeader(at) - page)) : 0;
     }
 
-    private long ReadFile(long at)
+    private bool ReadPage(long at)
     {
         const long SegmentsPerName = (1L << 32) / SegmentBytes;
         long number = at / SegmentBytes;
@@ -93,9 +102,6 @@ internal sealed class WalReader(ServerFolder folder, string timeline, long start
             _segment = (number, folder.Open($"{ServerFolder.Data}/pg_wal/{name}"));
         }
 
-        Span<byte> word = stackalloc byte[sizeof(long)];
-        return _segment.File is { } file && RandomAccess.Read(file, word, at % SegmentBytes) == word.Length
-            ? BitConverter.ToInt64(word)
-            : 0;
+        return _segment.File is { } file && RandomAccess.Read(file, _page, at % SegmentBytes) == PageBytes;
     }
 }

@@ -161,6 +161,23 @@ public sealed class ServerDiskTests
     }
 
     [SlowFact]
+    public void A_power_failure_undoes_a_transaction_that_spans_several_wal_segments()
+    {
+        RunResult run = Run(
+            Script(
+                KeysOf("postgres"),
+                $"faults: [{{id: lie, at: 3s, for: 3s, inject: lying-fsync}}, {PowerFailure}]\n"
+                    + "expect: [{that: rolled_back_writes == 0}]",
+                "a 1 create table t as select generate_series(1, 30000)",
+                "a 4 insert into t table t",
+                "b 7 select count(*) from t"
+            )
+        );
+
+        Assert.Equal(("b: 30000", "1"), (LogOf(run)[^1], run.Expectations[^1].Was));
+    }
+
+    [SlowFact]
     public void Linux_writes_a_log_back_after_thirty_seconds()
     {
         string text = Script(

@@ -40,6 +40,9 @@ internal sealed unsafe class ServerSyncs(SharedPage* page, ServerSite site) : ID
     /// <summary>Whether a thread waits in <c>fsync</c>.</summary>
     public bool HasWaiter => Array.Exists(Slots.ToArray(), IsWaiting);
 
+    /// <summary>Whether the last turn has written or synced a log file.</summary>
+    public bool HasUsedLog { get; private set; }
+
     private Span<ThreadSlot> Slots => ((Span<ThreadSlot>)page->Slots)[..page->SlotCount];
 
     /// <summary>Starts the sync that the event loop's replies must wait for. Returns false if there is none.</summary>
@@ -85,7 +88,8 @@ internal sealed unsafe class ServerSyncs(SharedPage* page, ServerSite site) : ID
     /// <summary>Reads the journal of a thread's turn, and starts the sync that the thread has requested.</summary>
     public void OnTurnEnded(ref ThreadSlot slot)
     {
-        if (page->JournalBytes > 0 && Disk is not null)
+        HasUsedLog = page->JournalBytes > 0;
+        if (HasUsedLog && Disk is not null)
         {
             ReadJournal(Disk);
         }
@@ -116,7 +120,13 @@ internal sealed unsafe class ServerSyncs(SharedPage* page, ServerSite site) : ID
     private void ReadJournal(IServerDisk disk)
     {
         Memory<byte> rest = new byte[page->JournalBytes];
-        RandomAccess.Read(_journal, rest.Span, 0);
+        ReadOnlySpan<byte> head = page->JournalHead;
+        head[..Math.Min(head.Length, rest.Length)].CopyTo(rest.Span);
+        if (rest.Length > head.Length)
+        {
+            RandomAccess.Read(_journal, rest.Span[head.Length..], head.Length);
+        }
+
         while (!rest.IsEmpty)
         {
             JournalEntry entry = MemoryMarshal.Read<JournalEntry>(rest.Span);
