@@ -6,7 +6,7 @@ description: >
   Each seed selects the fault types, their timing and their severity. A quorum queue confirms a message once a
   majority has it on disk, and a classic queue once its only node does. Consumers acknowledge after processing. All
   faults heal at 30 s. No confirmed message may be lost or left unprocessed. Disks may stall, fail or fill up, but
-  they keep synced data. A real classic queue confirms before it syncs, so seeds with a power failure are unknown.
+  they keep synced data. A classic queue confirms before it syncs, so seeds with a power failure can fail.
 tags: [swarm, messaging, queue, safety, rabbitmq]
 
 seed: 1

@@ -84,4 +84,7 @@ internal enum LedgerEvent
 
     /// <summary>The identity of the script's write that is sent next, in place of the parent.</summary>
     Identified,
+
+    /// <summary>A broker has received a message again that it had dropped.</summary>
+    Resent,
 }

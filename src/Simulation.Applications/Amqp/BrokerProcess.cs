@@ -6,7 +6,6 @@ using Simulation.Applications.Servers;
 using Simulation.Applications.Servers.Native;
 using Simulation.Applications.Sockets;
 using Simulation.Applications.Threading;
-using Simulation.Components;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
@@ -74,23 +73,7 @@ internal sealed class BrokerProcess(ApplicationHost host, RabbitMqOptions option
 
     void IThreadOwner.OnUnhandledException(Exception exception) => World.Loop.Fail(exception);
 
-    internal override void OnPowerFailure()
-    {
-        if (
-            _store.Values.Any(value =>
-                value
-                    is StoredMessage
-                    {
-                        Queue.IsQuorum: false,
-                        Held.Message: AmqpMessage { Confirm: { IsAcknowledged: true } confirm }
-                    }
-                && Now - confirm.Time < UnsyncedWrites.WritebackDelay
-            )
-        )
-        {
-            UnsyncedWrites.ReportClassicQueue(World, Address.GroupName);
-        }
-    }
+    internal override void OnShutDown() => _store.PageCache.Sync();
 
     internal override void OnKilled()
     {
@@ -107,7 +90,7 @@ internal sealed class BrokerProcess(ApplicationHost host, RabbitMqOptions option
             "deadline",
             () => Serve(() => _links.ForEach(link => link.Session.CheckTimers()))
         );
-        _store = new BrokerStore(Disk);
+        _store = new BrokerStore(Disk, Address);
         _flushTimer = CreateTimer("flush", () => Serve(_store.Flush));
         CreateDrainTimer(HandleDrain);
         foreach (int port in OtherPorts.Select(other => other.Port).Prepend(RabbitMqOptions.Port))

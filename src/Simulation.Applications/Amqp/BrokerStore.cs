@@ -1,4 +1,6 @@
 using Simulation.Applications.Amqp.Routing;
+using Simulation.Components.Queues;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 
 namespace Simulation.Applications.Amqp;
@@ -17,7 +19,7 @@ internal sealed class BrokerStore
     private readonly List<Action> _unflushed = [];
     private long _lastTicket;
 
-    public BrokerStore(Disk disk)
+    public BrokerStore(Disk disk, ProcessRef owner)
     {
         _disk = disk;
         _log = disk.OpenLog<(long Id, object? Value)>(
@@ -28,7 +30,18 @@ internal sealed class BrokerStore
         {
             Apply(id, value);
         }
+
+        PageCache = PageCache<StoredMessage>.Of(disk, owner);
+        foreach ((long id, StoredMessage? before) in PageCache.Undone)
+        {
+            Buffer(id, before);
+        }
+
+        AfterSync(PageCache.Undone.Clear);
     }
+
+    /// <summary>The recent changes to classic queues.</summary>
+    public PageCache<StoredMessage> PageCache { get; }
 
     /// <summary>The stored values in the order of their IDs.</summary>
     public IReadOnlyList<object> Values => [.. _live.Values];
@@ -42,11 +55,14 @@ internal sealed class BrokerStore
     /// <inheritdoc cref="IBrokerNode.Store"/>
     public void Write(long id, object? value)
     {
-        IsUrgent |= (value ?? _live.GetValueOrDefault(id)) is StoredMessage { Queue.IsQuorum: true };
-        if (Apply(id, value))
+        object? before = _live.GetValueOrDefault(id);
+        IsUrgent |= (value ?? before) is StoredMessage { Queue.IsQuorum: true };
+        if ((value ?? before) is StoredMessage { Queue.IsQuorum: false })
         {
-            _buffer.Add((id, value));
+            PageCache.Write(id, (StoredMessage?)before, (StoredMessage?)value);
         }
+
+        Buffer(id, value);
     }
 
     /// <summary>Appends the buffered writes to the log, and starts a sync.</summary>
@@ -80,6 +96,14 @@ internal sealed class BrokerStore
         while (_waiting.Count > 0 && _waiting.Peek().Ticket <= _disk.SyncedTicket)
         {
             _waiting.Dequeue().Action();
+        }
+    }
+
+    private void Buffer(long id, object? value)
+    {
+        if (Apply(id, value))
+        {
+            _buffer.Add((id, value));
         }
     }
 

@@ -42,7 +42,8 @@ internal sealed class DeployedBroker(string name, ProcessRef address, MessageLed
             Was = $"{loss.Count} lost",
             Because =
                 $"At {loss.At}, {name} started without {loss.Count} of its messages. A message survives only "
-                + "if it is persistent, is in a durable queue, and has reached a disk that is kept.",
+                + "if it is persistent, is in a durable queue, and has reached a disk that is kept. Only a quorum "
+                + "queue syncs a message before it confirms it.",
             At = loss.At,
         };
 }

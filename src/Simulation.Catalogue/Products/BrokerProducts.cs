@@ -381,8 +381,9 @@ internal static class BrokerProducts
                     "A broker starts without recovery time. A quorum queue's members cannot change."
                 ),
                 Approximation("Clients connect only to brokers that have a replica of the queue."),
-                ReportedByComponent(
-                    "A classic queue syncs a message before it confirms it, which RabbitMQ does not."
+                Approximation(
+                    "A classic queue's write takes as long as a sync. A power failure undoes its last 35 s, which is "
+                        + "the most that Linux leaves unwritten by default."
                 ),
             ],
         };

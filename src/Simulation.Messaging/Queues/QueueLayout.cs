@@ -14,6 +14,9 @@ internal sealed class QueueLayout(World world, string name, QueueRules rules)
     public const string Key = "q";
 
     /// <summary>The logical process that records dead-lettering in histories.</summary>
+    private const string PowerFailure = "a classic queue had not synced them when the power failed";
+
+    private readonly HashSet<int> _lostWrites = [];
     private int? _deadLetterProcess;
 
     public string Name => name;
@@ -45,6 +48,15 @@ internal sealed class QueueLayout(World world, string name, QueueRules rules)
     /// </summary>
     public void OnEntered(QueuedMessage message)
     {
+        if (_lostWrites.Remove(message.Write))
+        {
+            // The publisher had not received the confirm, and has sent the message again.
+            WriteLedger
+                .Of(world)
+                .RecorderFor(name, name, PowerFailure)
+                .Add(LedgerEvent.Resent, message.Write);
+        }
+
         if (message is not { Death: { } death, Identity: null })
         {
             return;
@@ -91,6 +103,13 @@ internal sealed class QueueLayout(World world, string name, QueueRules rules)
             };
             WriteLedger.Of(world).Dropped(name, message.Write, cause);
         }
+    }
+
+    /// <summary>Counts a message of a classic queue as lost.</summary>
+    public void OnLostInPowerFailure(HeldMessage held)
+    {
+        _lostWrites.Add(held.Message.Write);
+        WriteLedger.Of(world).Dropped(name, held.Message.Write, PowerFailure);
     }
 
     private static string PartName(string component) => "queue " + component;

@@ -209,6 +209,9 @@ internal sealed class WriteLineage
                 _dropCauses.TryAdd(route.Target, route.Route.Step);
                 path.Into(route.Target)[origin].Events |= HopEvents.Dropped;
                 break;
+            case LedgerEvent.Resent when path.Compensated is null:
+                path.Into(route.Target)[origin].Events &= ~HopEvents.Dropped;
+                break;
             case LedgerEvent.Expired when path.Compensated is null:
                 path.Into(route.Target)[origin].Events |= HopEvents.Expired;
                 path.Into(route.Target).ExpiryCause = route.Route.Step;

@@ -13,14 +13,14 @@ public sealed class ClassicQueueTests
     private static readonly MessageBrokerOptions Classic = new() { Mode = BrokerMode.ClassicQueue };
 
     [Fact]
-    public void Crash_keeps_confirmed_messages_and_redelivers_unacknowledged_ones()
+    public void Killed_process_keeps_confirmed_messages_and_redelivers_unacknowledged_ones()
     {
         using var world = new QueueWorld(Classic);
         world.Produce(7.Milliseconds, until: 30.Seconds, clients: 3);
         world.Consume(2, QueueWorld.Work(2.Milliseconds));
 
         world.RunTo(10.Seconds);
-        world.Nodes[0].Crash();
+        world.Nodes[0].Crash(losesUnsynced: false);
         world.RunTo(12.Seconds);
         world.Nodes[0].Restart();
         world.RunTo(100.Seconds);
@@ -50,7 +50,7 @@ public sealed class ClassicQueueTests
         world.Consume(1, QueueWorld.Work(10.Microseconds));
         world.RunTo(100.Seconds);
 
-        Assert.InRange(TotalQueueCheck.Measure(world.History).Lost.Count, 1, 2_000);
+        Assert.InRange(TotalQueueCheck.Measure(world.History).Lost.Count, 9_000, 12_000);
     }
 
     [Theory]

@@ -56,7 +56,7 @@ public sealed class QueueFaultTests
             Node node =
                 random.NextBelow(4) == 0 ? members[random.NextBelow(3)] : world.Nodes[random.NextBelow(3)];
             time += 4.Seconds;
-            Fail(world, node, random.NextBelow(4), time);
+            Fail(world, node, random.NextBelow(4), time, cutsPower: mode == BrokerMode.QuorumQueue);
             time += new SimDuration(random.NextBelow(6_000_000_000));
         }
 
@@ -69,12 +69,12 @@ public sealed class QueueFaultTests
         Assert.True(world.Sent.Count(sent => sent.Outcome == Outcome.Succeeded) > 4_000);
     }
 
-    private static void Fail(QueueWorld world, Node node, int kind, SimDuration until)
+    private static void Fail(QueueWorld world, Node node, int kind, SimDuration until, bool cutsPower)
     {
         switch (kind)
         {
             case 0:
-                node.Crash();
+                node.Crash(cutsPower);
                 world.RunTo(until);
                 node.Restart();
                 break;

@@ -96,16 +96,51 @@ public sealed class RabbitMqTests
     }
 
     [SlowTheory]
-    [InlineData("queue $q", Judgement.Unknown)]
-    [InlineData("queue $q quorum", Judgement.Held)]
-    public void Only_a_quorum_queue_passes_a_power_failure_after_a_confirm(string queue, Judgement expected)
+    [InlineData("queue $q", "nodes: [bus-1]", "2", "1*")]
+    [InlineData("queue $q", "service: bus", "0", "2* 3*")]
+    [InlineData("queue $q quorum", "nodes: [bus-1]", "0", "2 3")]
+    public void A_power_failure_undoes_the_recent_changes_of_a_classic_queue(
+        string queue,
+        string target,
+        string lost,
+        string left
+    )
     {
-        ExpectationOutcome outcome = RunCases(
-            Crash.MustReplace("false", "true"),
-            $"a: {queue}; send $q 1,2"
-        ).Expectations[^1];
+        string steps =
+            $"a: {queue}; send $q 1; sleep 40000; purge $q; send $q 2,3; sleep 15000; disconnect; drain $q";
 
-        Assert.Equal((expected, "0"), (outcome.Judgement, outcome.Was));
+        RunResult run = Run(
+            ScenarioOf(RabbitClients.Current, "", $"for: 1s, inject: crash, {target}", steps)
+                .MustReplace("at: 2s", "at: 45s")
+        );
+
+        Assert.Equal((lost, left), (run.Expectations[^1].Was, ResultsOf(run)[^1]));
+    }
+
+    [SlowFact]
+    public void A_binding_without_a_queue_and_a_key_uses_the_last_declared_queue_for_both() =>
+        Assert.Equal(
+            ["1"],
+            ResultsOf(
+                RunCases(
+                    "",
+                    "a: exchange $x direct; queue $q; bind $x ~ ~; publish $x $q 1; publish $x ~ 2; unbind $x ~ ~; "
+                        + "publish $x $q 3; drain $q"
+                )
+            )
+        );
+
+    [SlowTheory]
+    [InlineData("queue $q quorum", 100)]
+    [InlineData("queue $q quorum; qos 2050", 50)]
+    [InlineData("queue $q", 0)]
+    public void A_quorum_queue_limits_a_consumer_without_prefetch_to_2000_messages(string queue, int ready)
+    {
+        string bodies = string.Join(',', Enumerable.Repeat("x", 2_100));
+
+        RunResult run = RunCases("", $"a: {queue}; send $q {bodies}; consume $q c; sleep 1000; count $q");
+
+        Assert.Equal([$"{ready} ready, 1 consumers"], ResultsOf(run));
     }
 
     [SlowFact]

@@ -171,7 +171,10 @@ public sealed class DiskDurabilityTests
     private static RunResult Run(string store, string fault, string duration = "10s") =>
         Run(
             store,
-            fault,
+            // A classic queue does not sync, so it survives only the death of its process.
+            store.EndsWith("classic-queue", StringComparison.Ordinal)
+                ? fault.Replace("crash", "crash, lose-unsynced: false", StringComparison.Ordinal)
+                : fault,
             duration,
             store.Contains("message-broker", StringComparison.Ordinal) ? "kind: messages"
                 : store.Contains("event-store", StringComparison.Ordinal)

@@ -11,6 +11,9 @@ internal sealed class ChannelConsumers(AmqpChannel channel) : IConsumerChannel
     /// <summary>The pseudo-queue for direct replies.</summary>
     public const string ReplyQueue = "amq.rabbitmq.reply-to";
 
+    /// <summary>A quorum queue's limit if none is set: <c>UNLIMITED_PREFETCH_COUNT</c> in rabbit_fifo_client.</summary>
+    private const int QuorumPrefetch = 2_000;
+
     private readonly OrderedDictionary<string, Consumer> _consumers = new(StringComparer.Ordinal);
     private readonly SortedDictionary<long, Delivery> _unacked = [];
 
@@ -69,7 +72,11 @@ internal sealed class ChannelConsumers(AmqpChannel channel) : IConsumerChannel
 
             var consumer = new Consumer(channel.Node.NextId(), tag, queue, this)
             {
-                Prefetch = noAck || _consumerPrefetch == 0 ? int.MaxValue : _consumerPrefetch,
+                Prefetch =
+                    noAck ? int.MaxValue
+                    : _consumerPrefetch > 0 ? _consumerPrefetch
+                    : queue.Definition.IsQuorum ? QuorumPrefetch
+                    : int.MaxValue,
                 Priority = PriorityOf(reader.Table(), queue.Definition),
                 AutoAcknowledges = noAck,
                 IsExclusive = isExclusive,

@@ -101,7 +101,7 @@ internal sealed class TopologyMethods(AmqpChannel channel)
 
     public void DeleteQueue(AmqpReader reader)
     {
-        BrokerQueue? queue = FindQueue(reader);
+        BrokerQueue? queue = FindQueue(channel.ReadQueueName(reader));
         (bool ifUnused, bool ifEmpty, bool noWait, _, _) = reader.Bits();
         switch (queue)
         {
@@ -125,14 +125,20 @@ internal sealed class TopologyMethods(AmqpChannel channel)
     public void BindExchange(AmqpReader reader) =>
         Bind(Host.RequireExchange(NotDefault(reader.FirstName())), reader, Method.ExchangeBindOk);
 
-    public void BindQueue(AmqpReader reader) =>
-        Bind(channel.RequireQueue(channel.ReadQueueName(reader)).Definition, reader, Method.QueueBindOk);
+    public void BindQueue(AmqpReader reader)
+    {
+        (string name, string emptyKey) = ReadBoundQueue(reader);
+        Bind(channel.RequireQueue(name).Definition, reader, Method.QueueBindOk, emptyKey);
+    }
 
     public void UnbindExchange(AmqpReader reader) =>
         Unbind(Host.FindExchange(NotDefault(reader.FirstName())), reader, Method.ExchangeUnbindOk);
 
-    public void UnbindQueue(AmqpReader reader) =>
-        Unbind(FindQueue(reader)?.Definition, reader, Method.QueueUnbindOk);
+    public void UnbindQueue(AmqpReader reader)
+    {
+        (string name, string emptyKey) = ReadBoundQueue(reader);
+        Unbind(FindQueue(name)?.Definition, reader, Method.QueueUnbindOk, emptyKey);
+    }
 
     private static string NotDefault(string exchange) =>
         exchange.Length > 0
@@ -177,13 +183,17 @@ internal sealed class TopologyMethods(AmqpChannel channel)
         return named.Name;
     }
 
-    private BrokerQueue? FindQueue(AmqpReader reader)
-    {
-        string name = channel.ReadQueueName(reader);
-        return Host.FindQueue(name) is null ? null : channel.RequireQueue(name);
-    }
+    private BrokerQueue? FindQueue(string name) =>
+        Host.FindQueue(name) is null ? null : channel.RequireQueue(name);
 
-    private void Bind(Definition target, AmqpReader reader, Method reply)
+    /// <summary>
+    /// Returns the queue of a binding, and the meaning of an empty routing key. Without a name, both are the last
+    /// declared queue, as in <c>expand_routing_key_shortcut</c> of rabbit_channel.
+    /// </summary>
+    private (string Name, string EmptyKey) ReadBoundQueue(AmqpReader reader) =>
+        reader.FirstName() is { Length: > 0 } name ? (name, "") : (channel.LastQueue, channel.LastQueue);
+
+    private void Bind(Definition target, AmqpReader reader, Method reply, string emptyKey = "")
     {
         Exchange source = Host.RequireExchange(NotDefault(reader.ShortString()));
         (string key, bool noWait, FieldTable arguments) = (
@@ -199,7 +209,13 @@ internal sealed class TopologyMethods(AmqpChannel channel)
             throw AmqpException.Precondition("invalid x-match field value");
         }
 
-        var binding = new Binding(channel.Node.NextId(), source, target, key, arguments);
+        var binding = new Binding(
+            channel.Node.NextId(),
+            source,
+            target,
+            key is "" ? emptyKey : key,
+            arguments
+        );
         if (Host.TryAdd(binding) && target.IsStored)
         {
             channel.Node.Store(binding.Id, binding);
@@ -208,7 +224,7 @@ internal sealed class TopologyMethods(AmqpChannel channel)
         Reply(new AmqpWriter(reply), noWait);
     }
 
-    private void Unbind(Definition? target, AmqpReader reader, Method reply)
+    private void Unbind(Definition? target, AmqpReader reader, Method reply, string emptyKey = "")
     {
         (Exchange? source, string key) = (
             Host.FindExchange(NotDefault(reader.ShortString())),
@@ -219,7 +235,7 @@ internal sealed class TopologyMethods(AmqpChannel channel)
         bool noWait = reply == Method.ExchangeUnbindOk && reader.Bit();
         if (source is not null && target is not null)
         {
-            Host.Delete(new Binding(0, source, target, key, reader.Table()));
+            Host.Delete(new Binding(0, source, target, key is "" ? emptyKey : key, reader.Table()));
         }
 
         Reply(new AmqpWriter(reply), noWait);

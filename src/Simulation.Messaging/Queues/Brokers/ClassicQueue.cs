@@ -10,7 +10,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Queues.Brokers;
 
 /// <summary>
-/// The single broker of a classic queue. It syncs messages to disk before confirming them, and keeps delivery
+/// The single broker of a classic queue. It confirms messages when they are in the page cache, and keeps delivery
 /// state only in memory.
 /// </summary>
 /// <remarks>Source: RabbitMQ 4.3 documentation, "Classic Queues".</remarks>
@@ -39,7 +39,7 @@ internal sealed class ClassicQueue(QueueLayout layout, QueueTruth truth)
     private ProcessTimer _flushTimer = null!;
     private ExpiryTimer _expiryTimer = null!;
     private long _lastRequestNumber;
-    private SimTime? _lastEnqueued;
+    private PageCache<HeldMessage> _pageCache = null!;
 
     /// <inheritdoc/>
     public SimTime Time => Now;
@@ -93,11 +93,15 @@ internal sealed class ClassicQueue(QueueLayout layout, QueueTruth truth)
         _log.Append(new StoredChange(message.Id, message));
         truth.Report(_state);
         layout.OnEntered(message.Message);
-        _lastEnqueued = World.Loop.Now;
+        _pageCache.Write(message.Id, null, message);
     }
 
     /// <inheritdoc/>
-    void IQueueEffects.OnRemoved(HeldMessage message) => _log.Append(new StoredChange(message.Id, null));
+    void IQueueEffects.OnRemoved(HeldMessage message)
+    {
+        _log.Append(new StoredChange(message.Id, null));
+        _pageCache.Write(message.Id, message, null);
+    }
 
     /// <inheritdoc/>
     void IQueueEffects.Assign(SubscriberId subscriber, long tag, HeldMessage message) =>
@@ -119,16 +123,7 @@ internal sealed class ClassicQueue(QueueLayout layout, QueueTruth truth)
     }
 
     /// <inheritdoc/>
-    internal override void OnPowerFailure()
-    {
-        if (
-            World.Loop.Now - _lastEnqueued < UnsyncedWrites.WritebackDelay
-            && _state.ReadyCount + _state.UnackedCount > _pendingConfirms.Count
-        )
-        {
-            UnsyncedWrites.ReportClassicQueue(World, layout.Name);
-        }
-    }
+    internal override void OnShutDown() => _pageCache.Sync();
 
     /// <inheritdoc/>
     protected override void OnStart()
@@ -136,6 +131,7 @@ internal sealed class ClassicQueue(QueueLayout layout, QueueTruth truth)
         TakeRole("leader");
         _log = Disk.OpenLog<StoredChange>("messages", size: change => change.Message?.PayloadBytes ?? 0);
         _checkpoint = Disk.OpenCell("marks", new CompactionCheckpoint(0, Applied.Nothing));
+        _pageCache = PageCache<HeldMessage>.Of(Disk, Address, layout.OnLostInPowerFailure);
         _tickTimer = CreateTimer("tick");
         _flushTimer = CreateTimer("flush");
         _expiryTimer = new ExpiryTimer(this, CreateTimer("message-ttl"));
@@ -192,6 +188,7 @@ internal sealed class ClassicQueue(QueueLayout layout, QueueTruth truth)
     /// <inheritdoc/>
     protected override void OnSynced(long ticket)
     {
+        _pageCache.Undone.Clear();
         while (
             _pendingConfirms.TryPeek(out (long Ticket, Channel Channel, long Number) first)
             && first.Ticket <= ticket
@@ -224,6 +221,11 @@ internal sealed class ClassicQueue(QueueLayout layout, QueueTruth truth)
         SortedDictionary<long, HeldMessage> messages = [];
         CompactionCheckpoint marks = _checkpoint.Value;
         _log.CutDamaged();
+        foreach ((long id, HeldMessage? before) in _pageCache.Undone)
+        {
+            _log.Append(new StoredChange(id, before));
+        }
+
         for (long position = _log.First; position < _log.End; position++)
         {
             StoredChange change = _log[position];

@@ -31,8 +31,8 @@ internal sealed class QueueConsumer(
     /// <summary>How often an idle consumer polls the queue length.</summary>
     private static readonly SimDuration LengthPollInterval = 1.Seconds;
 
-    /// <summary>The maximum prefetch of a quorum queue consumer.</summary>
-    private const int QuorumPrefetchMax = 2000;
+    /// <summary>A quorum queue's limit if none is set: <c>UNLIMITED_PREFETCH_COUNT</c> in rabbit_fifo_client.</summary>
+    private const int QuorumPrefetch = 2000;
 
     private readonly Queue<ReceivedDelivery> _prefetchedDeliveries = new();
     private readonly Stack<int> _idleProcesses = new();
@@ -105,8 +105,9 @@ internal sealed class QueueConsumer(
     /// <inheritdoc/>
     protected override void OnConnected(Connection connection)
     {
-        int most = options.Prefetch ?? int.MaxValue;
-        _connection.Send(new Consume(layout.Rules.IsReplicated ? Math.Min(most, QuorumPrefetchMax) : most));
+        _connection.Send(
+            new Consume(options.Prefetch ?? (layout.Rules.IsReplicated ? QuorumPrefetch : int.MaxValue))
+        );
         _lengthPollTimer.Set(LengthPollInterval);
     }
 

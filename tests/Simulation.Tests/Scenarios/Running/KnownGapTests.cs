@@ -58,12 +58,6 @@ public sealed class KnownGapTests
             "{id: f, at: 5s, inject: crash, nodes: [n1]}",
             "availability > 1%"
         ),
-        ["classic"] = Scenario(
-            "kind: message-broker, mode: classic-queue",
-            "kind: messages, rate: 5/s",
-            Crash.MustReplace("primary", "leader"),
-            NoLoss
-        ),
         ["skew"] = Scenario(
             "product: cockroachdb, kind: database, shards: 2",
             "rate: 30/s, keys: {count: 5}, clients: {dc: 6}",
@@ -91,8 +85,6 @@ public sealed class KnownGapTests
     [InlineData("arbiter", ", arbiterOnly: [n3]", "")]
     [InlineData("buffer", "true", "false")]
     [InlineData("each quorum", "EACH_", "")]
-    [InlineData("classic", "classic-queue", "quorum-queue")]
-    [InlineData("classic", "crash", "crash, lose-unsynced: false")]
     [InlineData("restart", "pipeline", "pipeline, restart: 1s")]
     public void A_gap_makes_only_the_passes_that_it_bears_on_unknown(
         string name,
@@ -109,7 +101,6 @@ public sealed class KnownGapTests
 
     [Theory]
     [InlineData("journal", "{that", "{severity: warn, that", ExitCode.Held)]
-    [InlineData("classic", "{that", "{severity: warn, that", ExitCode.Held)]
     [InlineData("each quorum", "> 1%", "< 1%", ExitCode.Failed)]
     [InlineData("journal", NoLoss, "lost_writes > 0", ExitCode.Failed)]
     public void A_warning_or_failure_keeps_its_exit_code_and_names_the_gap(
@@ -152,7 +143,7 @@ public sealed class KnownGapTests
     }
 
     [Theory]
-    [InlineData("classic", Judgement.Unknown)]
+    [InlineData("journal", Judgement.Unknown)]
     [InlineData("each quorum", Judgement.Held)]
     public void A_users_own_check_is_unknown_only_if_a_loss_is_hidden(string name, Judgement expected)
     {
