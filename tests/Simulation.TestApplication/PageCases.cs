@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -15,6 +16,11 @@ internal static class PageCases
         WebApplicationBuilder builder = WebApplication.CreateBuilder();
         builder.Logging.ClearProviders();
         builder.Services.AddRazorComponents();
+        if (builder.Configuration.GetValue<bool>("Controllers"))
+        {
+            builder.Services.AddControllers();
+        }
+
         WebApplication app = builder.Build();
         RouteGroupBuilder site = app.MapGroup("/site").WithTags(onlyListsRoutes ? "listed" : "served");
         await Task.Yield();
@@ -34,7 +40,49 @@ internal static class PageCases
             return;
         }
 
+        MapAccount(app);
+        if (app.Configuration["Extra"] is { } extra)
+        {
+            app.MapGet(extra, () => "");
+            app.MapFallback(() => "not found");
+        }
+
+        if (app.Configuration["Polled"] is { } polled)
+        {
+            _ = PollAsync(new Uri(polled + "/site"));
+        }
+
+        if (app.Configuration.GetValue<bool>("Controllers"))
+        {
+            app.MapControllers();
+        }
+
         await app.RunAsync();
+    }
+
+    private static void MapAccount(WebApplication app)
+    {
+        app.MapPost("/login", (HttpResponse response) => response.Cookies.Append("session", "s1"));
+        app.MapGet("/balance", ([FromHeader] string authorization) => authorization == "t" ? 0.00m : 1);
+        app.MapPatch(
+            "/orders/{name}",
+            (string name, [FromHeader] Guid key, [FromBody] JsonElement order, HttpRequest request) =>
+            {
+                Console.WriteLine($"{key} {name} {order}");
+                return request.Cookies["session"] == "s1"
+                    ? Results.Ok(new { name, order })
+                    : Results.Unauthorized();
+            }
+        );
+    }
+
+    private static async Task PollAsync(Uri page)
+    {
+        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(700));
+        while (await timer.WaitForNextTickAsync())
+        {
+            _ = Client.GetStringAsync(page);
+        }
     }
 
     private static void MapStock(RouteGroupBuilder stock)
@@ -61,11 +109,13 @@ internal static class PageCases
 
 /// <summary>A controller whose routes import must find.</summary>
 [Microsoft.AspNetCore.Mvc.Route("api/[controller]")]
-internal sealed class BooksController : ControllerBase
+public sealed class BooksController : ControllerBase
 {
+    /// <summary>Needs no login.</summary>
     [HttpGet("{page?}")]
     public OkResult List() => Ok();
 
+    /// <summary>Needs a login.</summary>
     [Authorize]
     [HttpGet("/mine")]
     public OkResult Mine() => Ok();

@@ -93,7 +93,7 @@ internal sealed class DeployedApplications
         ?? Servers.Select(real => real.Resolve(name)).FirstOrDefault(value => value is not null)
         ?? (
             _applications.Find(other => other.Name == name) is { } server
-                ? $"http://{server.Instances[0].Node.Name}:{server.Options.ListenPort}"
+                ? $"http://{server.HostName}:{server.Options.ListenPort}"
             : name == SettingReferences.Node ? node.Name
             : name == SettingReferences.Folder ? Folders.Of(node)
             : null

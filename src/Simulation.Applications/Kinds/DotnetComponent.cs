@@ -1,5 +1,6 @@
 using Simulation.Applications.Processes;
 using Simulation.Components;
+using Simulation.Components.Placement;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
@@ -24,11 +25,19 @@ internal sealed class DotnetComponent
 
     private const string UrlsVariable = "ASPNETCORE_URLS";
 
+    private int _lastInstance = -1;
+
     public DotnetComponent(ComponentDeployment deployment, DotnetOptions options)
     {
         (Name, Options, World) = (deployment.Name, options, deployment.World);
         Run = DeployedApplications.Of(World);
-        Instances = [.. World.Topology.ServersIn(options.RunsOn).Select(node => new Instance(this, node))];
+        Instances =
+        [
+            .. World
+                .Topology.ServersIn(options.RunsOn)
+                .Take(options.Replicas ?? int.MaxValue)
+                .Select(node => new Instance(this, node)),
+        ];
         Invariants = [.. options.Invariants.Select(named => new InvariantMonitor(named.Key, named.Value))];
     }
 
@@ -46,6 +55,9 @@ internal sealed class DotnetComponent
     public IReadOnlyList<Instance> Instances { get; }
 
     public IReadOnlyList<InvariantMonitor> Invariants { get; }
+
+    /// <summary>The host name by which other applications reach it.</summary>
+    public string HostName => Options.Replicas > 1 ? Name : Instances[0].Node.Name;
 
     /// <summary>The rolling update, or null if there is none.</summary>
     public Rollout? Rollout { get; private set; }
@@ -95,6 +107,11 @@ internal sealed class DotnetComponent
         Run.Add(this);
         Run.Host.LineLogged += OnLineLogged;
         Run.Host.Exited += OnExited;
+        if (Options.Replicas > 1)
+        {
+            Run.Host.Network.Aliases[Name] = NextListeningNode;
+        }
+
         foreach (Instance instance in Options.Localhost == LocalhostScope.Node ? [] : Instances)
         {
             Run.Host.Network.ShareLocalhost(instance.Address);
@@ -135,6 +152,17 @@ internal sealed class DotnetComponent
             ServesHttp = true,
             NeedsClientPerReplica = true,
         };
+    }
+
+    private Node NextListeningNode()
+    {
+        _lastInstance = Enumerable
+            .Range(_lastInstance + 1, Instances.Count)
+            .Select(index => index % Instances.Count)
+            .FirstOrDefault(index =>
+                Options.ListenPort is not { } port || Run.Host.IsListening(Instances[index].Node, port)
+            );
+        return Instances[_lastInstance].Node;
     }
 
     private bool Owns(ProcessRef process) => process.GroupName == Name;
@@ -219,9 +247,20 @@ internal sealed class DotnetDefinition : ComponentDefinition<DotnetOptions>
         options.Events.Select(named => named.Key);
 
     public override (IReadOnlyList<string> Places, int? Count) Replicas(DotnetOptions options) =>
-        (options.RunsOn, null);
+        (options.RunsOn, options.Replicas);
 
-    public override int DefaultNodeCount(WrittenOptions written) => 1;
+    public override int DefaultNodeCount(WrittenOptions written) =>
+        Math.Clamp(written.Count("replicas") ?? 1, 1, 100);
+
+    public override TopologyProblem? CheckTopology(DotnetOptions options, IReadOnlyList<NodeSite> nodes) =>
+        nodes.Count(node => options.RunsOn.Count == 0 || options.RunsOn.Any(node.IsIn)) is var count
+        && count < options.Replicas
+            ? new(
+                ["replicas"],
+                $"{options.Replicas} replicas need as many nodes, not {count}",
+                "add nodes to 'runs-on'"
+            )
+            : null;
 
     public override IEnumerable<TextMistake> CheckQueries(DotnetOptions options, ScenarioOutline outline)
     {

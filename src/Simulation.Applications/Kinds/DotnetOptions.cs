@@ -22,6 +22,15 @@ internal sealed record DotnetOptions : IValidatedOptions, IConditionalOptions
     )]
     public IReadOnlyList<string> RunsOn { get; init; } = [];
 
+    [Option(
+        "The number of instances. With several, the component's name is a host name that sends each new connection to "
+            + "the next instance that listens, and {NAME} uses it.",
+        Min = "1",
+        Max = "100",
+        Default = "one on each node"
+    )]
+    public int? Replicas { get; init; }
+
     [Option("The command-line arguments. They may contain the same references as 'env'.")]
     public IReadOnlyList<string> Args { get; init; } = [];
 
@@ -62,7 +71,8 @@ internal sealed record DotnetOptions : IValidatedOptions, IConditionalOptions
 
     [Option(
         "The pages that workloads select with 'endpoint', by name, such as {home: {get: /}}. Only the success of a "
-            + "request is checked. Use it instead of 'read', 'write', 'cas' and 'take'.",
+            + "request is checked, unless a script calls it and checks the response. "
+            + "Use it instead of 'read', 'write', 'cas' and 'take'.",
         SuggestedFor = "pages"
     )]
     public IReadOnlyList<KeyValuePair<string, RealRequestOptions>> Endpoints { get; init; } = [];
@@ -249,6 +259,9 @@ internal sealed record InvariantOptions : IValidatedOptions
     [Option("The path of a GET request, which is sent to every instance when the load ends.")]
     public string? Get { get; init; }
 
+    [Option("The headers of that request, such as Authorization.")]
+    public IReadOnlyList<KeyValuePair<string, string>> Headers { get; init; } = [];
+
     [Option(
         "The path of the value in the JSON response, such as stock.count.",
         Default = "the whole response"
@@ -270,6 +283,11 @@ internal sealed record InvariantOptions : IValidatedOptions
     /// <inheritdoc/>
     public IEnumerable<(string Key, string Message)> Validate()
     {
+        foreach ((string Key, string Message) problem in RealRequestOptions.ProblemsIn("headers", Headers))
+        {
+            yield return problem;
+        }
+
         if ((Get is null) == (NeverLogs is null))
         {
             yield return ("get", "an invariant needs either 'get' with 'equals', or 'never-logs'");
@@ -278,9 +296,12 @@ internal sealed record InvariantOptions : IValidatedOptions
         {
             yield return ("never-logs", "must not be empty");
         }
-        else if (Get is null && ((Value ?? Expected) is not null || Every is not null))
+        else if (Get is null && ((Value ?? Expected) is not null || Every is not null || Headers.Count > 0))
         {
-            yield return ("never-logs", "'value', 'equals' and 'every' apply only to 'get': remove them");
+            yield return (
+                "never-logs",
+                "'headers', 'value', 'equals' and 'every' apply only to 'get': remove them"
+            );
         }
         else if (Get is not null && !Get.StartsWith('/'))
         {

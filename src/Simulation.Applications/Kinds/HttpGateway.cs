@@ -1,4 +1,3 @@
-using System.Net.Http.Headers;
 using System.Runtime.InteropServices;
 using System.Text;
 using Simulation.Applications.Processes;
@@ -83,7 +82,10 @@ internal sealed class HttpGateway : IDisposable
     private async Task Check(ApplicationProcess self, InvariantProbe probe)
     {
         InvariantMonitor invariant = _component.Invariants.First(one => one.Name == probe.Invariant);
-        Response response = await Send("GET", invariant.Options.Get!, body: null, DefaultTimeout);
+        Response response = await Send(
+            new("GET", invariant.Options.Get!, Body: null) { Headers = invariant.Options.Headers },
+            DefaultTimeout
+        );
         self.RunOnSimulationThread(() =>
         {
             if (response.Status is >= 200 and < 300)
@@ -104,13 +106,20 @@ internal sealed class HttpGateway : IDisposable
             return KvReply.To(request, KvStatus.Refused, "the application has no request for this operation");
         }
 
-        (string path, string? body) = template.Fill(request.Key, request.Argument, request.Expected);
-        Response response = await Send(
-            template.Line.Method,
-            path,
-            body,
-            request.TimeLeft?.ToTimeSpan() ?? DefaultTimeout
-        );
+        bool isScripted = request.Endpoint is { IsFromScript: true };
+        var filler = new RequestFiller(request.Key, request.Argument, request.Expected, $"{request.Identity}")
+        {
+            Argument = isScripted ? ScriptedHttp.ArgumentOf(request.Argument) : null,
+        };
+        FilledRequest filled = filler.Fill(template);
+        if (isScripted && filler.Missing is { } missing)
+        {
+            string error = $"the script's argument has no field for {missing}";
+            _component.RequestErrors.TryAdd(template, error);
+            return KvReply.To(request, KvStatus.Refused, error);
+        }
+
+        Response response = await Send(filled, request.TimeLeft?.ToTimeSpan() ?? DefaultTimeout);
         bool isPage = _component.Options.Endpoints.Count > 0;
         response = isPage ? CheckPage(template, response) : response;
         bool isRead = !isPage && KvFunctions.IsRead(request.Function);
@@ -120,7 +129,10 @@ internal sealed class HttpGateway : IDisposable
             {
                 Reason = response.Error,
             },
-            var status when isPage && template.IsSuccess(status) => KvReply.To(request, KvStatus.Done),
+            var status when isPage && template.IsSuccess(status) => KvReply.To(request, KvStatus.Done) with
+            {
+                Result = isScripted ? ScriptedHttp.ResultOf(response.Message!, response.Body) : default,
+            },
             var status when template.IsSuccess(status) => Success(request, template, response.Body),
             var status when template.Mismatch.Contains(status) => KvReply.To(request, KvStatus.Mismatch),
             var status when isRead && template.IsMissingKey(status) => Success(request, template, "null"),
@@ -169,25 +181,22 @@ internal sealed class HttpGateway : IDisposable
         };
     }
 
-    private async Task<Response> Send(string method, string path, string? body, TimeSpan timeout)
+    private async Task<Response> Send(FilledRequest filled, TimeSpan timeout)
     {
         _client ??= CreateClient();
         using CancellationTokenSource deadline = new(timeout);
-        using HttpRequestMessage request = new(
-            new HttpMethod(method),
-            $"http://localhost:{_component.Options.ListenPort}{path}"
+        using HttpRequestMessage request = filled.ToMessage(
+            $"http://localhost:{_component.Options.ListenPort}"
         );
-
-        // If the connection closes before the response, .NET resends a request that has no content.
-        request.Content = new ByteArrayContent(Encoding.UTF8.GetBytes(body ?? ""));
-        request.Content.Headers.ContentType =
-            method == "GET" ? null : new MediaTypeHeaderValue("application/json");
         try
         {
             using HttpResponseMessage response = await _client.SendAsync(request, deadline.Token);
             byte[] content = await response.Content.ReadAsByteArrayAsync(deadline.Token);
             int status = (int)response.StatusCode;
-            return new Response(status, Encoding.UTF8.GetString(content), $"status {status}");
+            return new Response(status, Encoding.UTF8.GetString(content), $"status {status}")
+            {
+                Message = response,
+            };
         }
         catch (HttpRequestException failure)
             when (failure.HttpRequestError == HttpRequestError.ConnectionError)
@@ -226,5 +235,8 @@ internal sealed class HttpGateway : IDisposable
 
         /// <summary>The status of a request that may have reached the application.</summary>
         public const int None = 0;
+
+        /// <summary>The received status and headers, or null.</summary>
+        public HttpResponseMessage? Message { get; init; }
     }
 }

@@ -63,7 +63,7 @@ internal sealed class InvariantMonitor(string name, InvariantOptions options)
     {
         _hasFinalResponse |= probe.IsFinal;
         string actual = Normalize(body, options.Value);
-        if (actual != Normalize(options.Expected!, path: null))
+        if (actual != Normalize(options.Expected!, path: null) && !HasExpectedJson(body))
         {
             string part = options.Value is null ? "" : $" for '{options.Value}'";
             Violation ??= (
@@ -91,6 +91,23 @@ internal sealed class InvariantMonitor(string name, InvariantOptions options)
         catch (Exception notJson) when (notJson is JsonException or InvalidOperationException)
         {
             return text.Trim();
+        }
+    }
+
+    /// <summary>Compares by value, so that 0.00 equals 0 and the order of properties does not matter.</summary>
+    private bool HasExpectedJson(string body)
+    {
+        try
+        {
+            return JsonNode.DeepEquals(
+                HttpRequests.Select(body, options.Value),
+                JsonNode.Parse(options.Expected!)
+            );
+        }
+        catch (Exception notJson)
+            when (notJson is JsonException or InvalidOperationException or ArgumentException)
+        {
+            return false;
         }
     }
 

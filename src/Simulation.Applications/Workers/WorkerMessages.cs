@@ -1,3 +1,4 @@
+using Simulation.Components.Scripts;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
 using Simulation.Scenarios.Running;
@@ -64,7 +65,11 @@ internal sealed record RunReply(RunResult Result, IReadOnlyList<ProcessState> St
 /// <param name="Message">The exception's message.</param>
 /// <param name="Details">The exception with its stack trace.</param>
 /// <param name="Kind">The cause.</param>
-internal sealed record ErrorReply(string Message, string Details, WorkerErrorKind Kind) : WorkerMessage;
+internal sealed record ErrorReply(string Message, string Details, WorkerErrorKind Kind) : WorkerMessage
+{
+    /// <summary>The position and cause if the exception is a mistake in the scenario's script.</summary>
+    public (ScriptText Script, ScriptSite Site, string Problem)? ScriptMistake { get; init; }
+}
 
 /// <summary>The cause of an <see cref="ErrorReply"/>.</summary>
 internal enum WorkerErrorKind

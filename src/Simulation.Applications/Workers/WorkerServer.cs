@@ -4,6 +4,7 @@ using System.Runtime.InteropServices;
 using Simulation.Applications.Kinds;
 using Simulation.Applications.Storage;
 using Simulation.Components;
+using Simulation.Components.Scripts;
 using Simulation.Kernel.Determinism;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Problems;
@@ -89,7 +90,12 @@ internal sealed class WorkerServer
                 failure.Message,
                 failure.ToString(),
                 isOutOfMemory ? WorkerErrorKind.OutOfMemory : WorkerErrorKind.Bug
-            );
+            )
+            {
+                ScriptMistake = failure.GetBaseException() is ScriptException cause
+                    ? (cause.Script, cause.Site, cause.Problem)
+                    : null,
+            };
         }
     }
 

@@ -281,9 +281,27 @@ public sealed record RealRequestOptions : IValidatedOptions
     [Option("The path of a DELETE request.")]
     public string? Delete { get; init; }
 
+    [Option("The path of a PATCH request.")]
+    public string? Patch { get; init; }
+
     [Option(
-        "The JSON request body, such as {count: \"{value}\"}. A field that is only a placeholder "
-            + "is sent as a number, or as null if there is no value."
+        "The request headers, such as {Idempotency-Key: \"{uuid}\"}. {uuid} is new for each operation, and the same "
+            + "in its retries. The path, cookies and body may contain it too."
+    )]
+    public IReadOnlyList<KeyValuePair<string, string>> Headers { get; init; } = [];
+
+    [Option("The cookies to send, by name. Those of responses are not kept, but a script can read them.")]
+    public IReadOnlyList<KeyValuePair<string, string>> Cookies { get; init; } = [];
+
+    [Option(
+        "The request body: a map or list, which is sent as JSON with its numbers and Booleans, or text. A string that "
+            + "is only a placeholder has the type of its value. For a form, also set the header Content-Type."
+    )]
+    public string? Body { get; init; }
+
+    [Option(
+        "A JSON body whose fields are strings, such as {count: \"{value}\"}. A field that is only {value} or "
+            + "{expected} is a number or null. With a nested map or list, it is the same as 'body'."
     )]
     public IReadOnlyList<KeyValuePair<string, string>> Json { get; init; } = [];
 
@@ -321,17 +339,18 @@ public sealed record RealRequestOptions : IValidatedOptions
         Get is not null ? ("GET", Get)
         : Put is not null ? ("PUT", Put)
         : Post is not null ? ("POST", Post)
+        : Patch is not null ? ("PATCH", Patch)
         : ("DELETE", Delete ?? "/");
 
     /// <inheritdoc/>
     public IEnumerable<(string Key, string Message)> Validate()
     {
-        string?[] paths = [Get, Put, Post, Delete];
+        string?[] paths = [Get, Put, Post, Patch, Delete];
         if (paths.Count(path => path is not null) != 1)
         {
             yield return (
                 "get",
-                "a request needs exactly one of 'get', 'put', 'post' and 'delete', with a path"
+                "a request needs exactly one of 'get', 'put', 'post', 'patch' and 'delete', with a path"
             );
         }
         else if (!Line.Path.StartsWith('/'))
@@ -339,9 +358,9 @@ public sealed record RealRequestOptions : IValidatedOptions
             yield return (Line.Method.ToLowerInvariant(), $"the path '{Line.Path}' must start with '/'");
         }
 
-        if (Get is not null && Json.Count > 0)
+        foreach ((string Key, string Message) problem in ContentProblems())
         {
-            yield return ("json", "a GET request cannot have a 'json' body");
+            yield return problem;
         }
 
         (string Key, IReadOnlyList<int> Statuses)[] lists =
@@ -364,6 +383,47 @@ public sealed record RealRequestOptions : IValidatedOptions
                 "success",
                 $"{status} is also listed under 'mismatch' or 'refused': list it only once"
             );
+        }
+    }
+
+    /// <summary>Returns the headers or cookies that HTTP cannot carry. The messages leave out their values.</summary>
+    internal static IEnumerable<(string Key, string Message)> ProblemsIn(
+        string key,
+        IEnumerable<KeyValuePair<string, string>> fields
+    ) =>
+        from one in fields
+        let problem = !one.Key.All(letter =>
+            char.IsAsciiLetterOrDigit(letter) || "!#$%&'*+-.^_`|~".Contains(letter)
+        )
+            ? "is not a valid name: use letters, digits and '-'"
+        : one.Key.ToUpperInvariant() is "CONTENT-LENGTH" or "TRANSFER-ENCODING"
+            ? "is set by simlab: remove it"
+        : one.Value.Trim().Any(letter => letter is < ' ' or > '~' || (letter == ';' && key == "cookies"))
+            ? "has a character that HTTP does not allow there: write one line, and percent-encode it"
+        : null
+        where problem is not null
+        select ($"{key}/{one.Key}", $"'{one.Key}' {problem}");
+
+    private IEnumerable<(string Key, string Message)> ContentProblems()
+    {
+        if (Get is not null && Json.Count > 0)
+        {
+            yield return ("json", "a GET request cannot have a 'json' body");
+        }
+        else if (Body is not null && (Get is not null || Json.Count > 0))
+        {
+            yield return (
+                "body",
+                Get is null ? "a request has one body: remove 'json'" : "a GET request cannot have a body"
+            );
+        }
+
+        foreach (
+            (string Key, string Message) problem in ProblemsIn("headers", Headers)
+                .Concat(ProblemsIn("cookies", Cookies))
+        )
+        {
+            yield return problem;
         }
     }
 }

@@ -146,8 +146,9 @@ internal sealed class HttpAdapter(AdapterSettings setting) : Adapter
 
     private Task<HttpResult> Send(RealRequestOptions request, in Demand demand, TimeSpan timeout)
     {
-        (string path, string? body) = request.Fill(PrefixedKey(demand.Key), demand.Argument, demand.Expected);
-        return _http.Send(request.Line.Method, path, body, timeout);
+        string identity = $"{setting.Prefix} {demand.Identity ?? $"{request.Line} {demand.Key}"}";
+        var filler = new RequestFiller(PrefixedKey(demand.Key), demand.Argument, demand.Expected, identity);
+        return _http.Send(filler.Fill(request), timeout);
     }
 
     /// <summary>Prefixes a key with the run's name if other users may share the service.</summary>

@@ -1,6 +1,5 @@
 using System.Net;
-using System.Net.Http.Headers;
-using System.Text;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Real.Adapters;
 
@@ -9,8 +8,6 @@ namespace Simulation.Real.Adapters;
 /// </summary>
 internal sealed class HttpEndpoint : IDisposable
 {
-    private static readonly MediaTypeHeaderValue JsonMediaType = new("application/json");
-
     private readonly HttpClient _client;
 
     public HttpEndpoint(IPEndPoint address, int connections)
@@ -35,19 +32,14 @@ internal sealed class HttpEndpoint : IDisposable
     /// <param name="path">The path, starting with a slash.</param>
     /// <param name="body">The JSON body, or null for an empty body.</param>
     /// <param name="timeout">The time limit for the request and the response.</param>
-    public async Task<HttpResult> Send(string method, string path, string? body, TimeSpan timeout)
+    public Task<HttpResult> Send(string method, string path, string? body, TimeSpan timeout) =>
+        Send(new FilledRequest(method, path, body), timeout);
+
+    /// <summary>Sends a request that may have headers, and reads the whole response.</summary>
+    public async Task<HttpResult> Send(FilledRequest filled, TimeSpan timeout)
     {
         using CancellationTokenSource deadline = new(timeout);
-        using HttpRequestMessage request = new(new HttpMethod(method), path);
-
-        // If the connection closes before the response, .NET resends a request that has no content, whatever its
-        // method (HttpConnection.SendAsync). Empty content prevents that.
-        request.Content = new ByteArrayContent(Encoding.UTF8.GetBytes(body ?? ""));
-        if (method != "GET")
-        {
-            request.Content.Headers.ContentType = JsonMediaType;
-        }
-
+        using HttpRequestMessage request = filled.ToMessage(origin: "");
         try
         {
             using HttpResponseMessage response = await _client.SendAsync(request, deadline.Token);

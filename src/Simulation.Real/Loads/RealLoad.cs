@@ -236,7 +236,10 @@ internal sealed class RealLoad(
             _retriesByClient[client]
                 .Execute(
                     adapter,
-                    new Demand(question.Function, key, question.Argument, expected),
+                    new Demand(question.Function, key, question.Argument, expected)
+                    {
+                        Identity = $"{plan.Name} {client} {due.Nanoseconds}",
+                    },
                     faults.RetryStormAt(due),
                     faults.FindActiveAt<DuplicateRequestOptions>(due)
                 )

@@ -20,7 +20,13 @@ internal sealed class ValueSpellings(YamlMap scenario, KindCatalog kinds, Proble
     public YamlMap Normalize() =>
         new OptionMaps(
             kinds,
-            (map, scope) => OptionProperty.Of(scope.Type).Aggregate(map, Normalize)
+            (map, scope) =>
+                OptionProperty
+                    .Of(scope.Type)
+                    .Aggregate(
+                        scope.Type == typeof(RealRequestOptions) ? RequestBodies.Normalize(map) : map,
+                        Normalize
+                    )
         ).Rewrite(scenario);
 
     private YamlMap Normalize(YamlMap map, OptionProperty option)

@@ -5,7 +5,7 @@ using Simulation.Scenarios.Format;
 
 namespace Simulation.Scenarios.Running;
 
-/// <summary>Fills in HTTP request templates and interprets the responses, for real and simulated services.</summary>
+/// <summary>Interprets the responses to HTTP requests, for real and simulated services.</summary>
 internal static class HttpRequests
 {
     private const int NotFound = 404;
@@ -30,30 +30,6 @@ internal static class HttpRequests
         421,
         426,
     ];
-
-    /// <summary>Returns the URL path and the JSON body of a request. The body is null if there is none.</summary>
-    public static (string Path, string? Body) Fill(
-        this RealRequestOptions request,
-        string key,
-        Value value,
-        Value expected
-    )
-    {
-        string Expand(string text) =>
-            text.Replace("{key}", key, StringComparison.Ordinal)
-                .Replace("{value}", value.ToString(), StringComparison.Ordinal)
-                .Replace("{expected}", expected.ToString(), StringComparison.Ordinal);
-
-        JsonObject? body = request.Json.Count == 0 ? null : new JsonObject();
-        foreach ((string name, string text) in request.Json)
-        {
-            // A placeholder by itself becomes a number or null instead of a string.
-            bool isBare = text is "{value}" or "{expected}";
-            body!.Add(name, isBare ? JsonNode.Parse(Expand(text)) : JsonValue.Create(Expand(text)));
-        }
-
-        return (Expand(request.Line.Path), body?.ToJsonString());
-    }
 
     /// <summary>Returns whether a status means that the request took effect.</summary>
     public static bool IsSuccess(this RealRequestOptions request, int status) =>
