@@ -12,6 +12,9 @@ public sealed record ProgramOptions(
 {
     /// <summary>How to find the program if it is an installed server, or null if the user builds it.</summary>
     internal InstalledServer? Server { get; init; }
+
+    /// <summary>The key that lists the SQL files that the server loads, or null.</summary>
+    internal string? SqlFilesKey { get; init; }
 }
 
 /// <summary>Describes a real server that a scenario may name without a path, or not at all.</summary>

@@ -16,9 +16,6 @@ internal sealed class RunNotes
     /// <summary>What components assumed because the scenario does not say.</summary>
     public List<(string Id, string Reason)> Assumptions { get; } = [];
 
-    /// <summary>The known gaps through which a component has kept writes that the real product can lose.</summary>
-    public List<(string Component, string Reason, string Remedy)> HiddenLosses { get; } = [];
-
     /// <summary>Returns the notes of a world.</summary>
     public static RunNotes Of(World world)
     {

@@ -1,3 +1,5 @@
+using System.ComponentModel;
+using System.Text;
 using Simulation.Components;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
@@ -17,6 +19,19 @@ internal sealed record PostgresOptions : ServerOptions, IConditionalOptions
 
     [Option("The installed extensions to create in each database, such as vector.")]
     public IReadOnlyList<string> Extensions { get; init; } = [];
+
+    [Option(
+        "The SQL files to load before the run, in order, such as a schema or a plain pg_dump. They run as psql runs "
+            + "them with ON_ERROR_STOP. See 'simlab explain servers'.",
+        SuggestedFor = "schema"
+    )]
+    public IReadOnlyList<InitFileOptions> Init { get; init; } = [];
+
+    [Option(
+        "The locale by which text is sorted and its case is changed: an ICU language tag such as en-US, or a locale of "
+            + "this machine such as en_US.utf8."
+    )]
+    public string Locale { get; init; } = "C";
 
     [Option("Whether the role app is a superuser, which can read and write the files of the server's user.")]
     public bool Superuser { get; init; }
@@ -51,6 +66,9 @@ internal sealed record PostgresOptions : ServerOptions, IConditionalOptions
 
     [Option("Whether commits keep waiting when no standby is left.", Key = "synchronous_mode_strict")]
     public bool SynchronousModeStrict { get; init; }
+
+    /// <summary>Whether <see cref="Locale"/> is a language tag. A locale of the C library names its encoding.</summary>
+    public bool UsesIcu => Locale is not ("C" or "POSIX") && !Locale.Contains('.');
 
     /// <inheritdoc/>
     public override ServerEngine Engine => PostgresEngine.Instance;
@@ -94,11 +112,11 @@ internal sealed record PostgresOptions : ServerOptions, IConditionalOptions
             yield return ("databases", "needs one or more different names, such as [orders]");
         }
 
-        foreach (string name in Databases.Where(name => !IsName(name) || ReservedNames.Contains(name)))
+        foreach (string name in Databases.Where(name => !IsDatabaseName(name) || ReservedNames.Contains(name)))
         {
             yield return (
                 "databases",
-                $"'{name}' cannot be a database: use letters, digits, '_' and '-', and none of the names "
+                $"'{name}' cannot be a database: use letters, digits, '_', '.' and '-', and none of the names "
                     + string.Join(", ", ReservedNames)
             );
         }
@@ -106,6 +124,11 @@ internal sealed record PostgresOptions : ServerOptions, IConditionalOptions
         foreach (string name in Extensions.Where(name => !IsName(name)))
         {
             yield return ("extensions", $"'{name}' is not the name of an extension, such as pg_trgm");
+        }
+
+        if (!IsName(Locale.Replace('.', '_').Replace('@', '_')))
+        {
+            yield return ("locale", $"'{Locale}' is not the name of a locale, such as en-US");
         }
 
         if (LoopWait + RetryTimeout * 2 > Ttl)
@@ -118,9 +141,25 @@ internal sealed record PostgresOptions : ServerOptions, IConditionalOptions
         }
     }
 
+    private static bool IsDatabaseName(string name) =>
+        Encoding.UTF8.GetByteCount(name) is > 0 and <= NameLengthMax
+        && name == name.Trim()
+        && name.All(one => char.IsLetterOrDigit(one) || one is '_' or '-' or '.' or '$' or ' ');
+
     private static bool IsName(string name) =>
         name.Length is > 0 and <= NameLengthMax
         && name.All(one => char.IsAsciiLetterOrDigit(one) || one is '_' or '-');
+}
+
+/// <summary>An SQL file that a server loads before the run.</summary>
+[DefaultProperty(nameof(File))]
+internal sealed record InitFileOptions
+{
+    [Option("A file relative to the scenario, or a folder whose .sql and .sql.gz files are loaded in name order.")]
+    public required string File { get; init; }
+
+    [Option("The database in which the file starts.", Default = "the first one")]
+    public string? Database { get; init; }
 }
 
 /// <summary>The rules by which a PostgreSQL standby is promoted.</summary>

@@ -24,7 +24,7 @@ internal sealed class QueryInvariant(string name, QueryInvariantOptions options)
         FinalError = isFinal ? result.Error : FinalError;
         bool holds = options.Expected is null
             ? result.Rows.Count == 0
-            : result.ToString() == options.Expected;
+            : result.Matches(options.Expected);
         if (result.Error is null && !holds)
         {
             Violation ??= (time, result);

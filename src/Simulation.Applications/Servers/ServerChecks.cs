@@ -1,4 +1,5 @@
 using Simulation.Applications.Servers.Native;
+using Simulation.Kernel.Actors;
 using Simulation.Runtime;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Problems;
@@ -12,15 +13,27 @@ internal static class ServerChecks
     private const int SelfTestRequests = 400;
 
     /// <summary>The installations and settings with which a server has started in this process.</summary>
-    private static readonly HashSet<string> Passed = new(StringComparer.Ordinal);
+    private static readonly HashSet<(FolderImage Data, string Settings)> Passed = [];
 
     /// <summary>Returns the first problem with a cell's servers, starting with its position, or null.</summary>
     public static string? FindProblem(ScenarioCell cell)
     {
         foreach (PlannedComponent component in cell.Components)
         {
-            if (component.Options is ServerOptions options && FindProblem(options) is var (path, message))
+            try
             {
+                if (component.Options is ServerOptions options)
+                {
+                    TryOut(options, cell.Options.StartInstant ?? SimTimeProvider.Epoch.UtcDateTime);
+                }
+            }
+            catch (ServerException failure) when (failure.HasPosition)
+            {
+                return failure.Message;
+            }
+            catch (Exception failure) when (failure is ServerException or RuntimeSetupException)
+            {
+                (string[] path, string message) = Explain(failure.Message, (ServerOptions)component.Options);
                 return $"{cell.SpanOf(["components", component.Name, .. path])}: {message}";
             }
         }
@@ -75,35 +88,17 @@ internal static class ServerChecks
         }
     }
 
-    private static (string[] Path, string Message)? FindProblem(ServerOptions options)
+    private static void TryOut(ServerOptions options, DateTime date)
     {
-        IReadOnlyList<string> extensions = (options as PostgresOptions)?.Extensions ?? [];
-        string key = string.Join(
-            '\n',
-            [
-                options.Program,
-                .. options.Settings.Select(one => $"{one}"),
-                .. options.DatabaseNames,
-                "",
-                .. extensions,
-            ]
-        );
         lock (Passed)
         {
-            try
+            options.Engine.VersionOf(options.Program!);
+            FolderImage data = options.Engine.Template(options, date);
+            string settings = options.Program + string.Concat(options.Settings);
+            if (!Passed.Contains((data, settings)))
             {
-                if (!Passed.Contains(key))
-                {
-                    options.Engine.VersionOf(options.Program!);
-                    StandaloneServer.TryOut(options);
-                    Passed.Add(key);
-                }
-
-                return null;
-            }
-            catch (Exception failure) when (failure is ServerException or RuntimeSetupException)
-            {
-                return Explain(failure.Message, options, extensions);
+                StandaloneServer.TryOut(options, data, date);
+                Passed.Add((data, settings));
             }
         }
     }
@@ -111,15 +106,24 @@ internal static class ServerChecks
     /// <summary>Finds the key that a server's message is about.</summary>
     private static (string[] Path, string Message) Explain(
         string message,
-        ServerOptions options,
-        IReadOnlyList<string> extensions
+        ServerOptions options
     )
     {
         bool Quotes(string name) =>
             message.Contains($"\"{name}\"", StringComparison.OrdinalIgnoreCase)
             || message.Contains($"'{name} ", StringComparison.OrdinalIgnoreCase);
 
-        if (extensions.FirstOrDefault(Quotes) is { } extension)
+        if (options is PostgresOptions { Locale: not "C" and var locale }
+            && (message.StartsWith("initdb", StringComparison.Ordinal) || message.Contains("-x-icu", StringComparison.Ordinal)))
+        {
+            return (
+                ["locale"],
+                $"the server has no locale '{locale}'. Write an ICU language tag such as en-US, or a UTF-8 locale "
+                    + $"that 'locale -a' lists. {message}"
+            );
+        }
+
+        if ((options as PostgresOptions)?.Extensions.FirstOrDefault(Quotes) is { } extension)
         {
             return (
                 ["extensions"],

@@ -43,6 +43,7 @@ internal abstract class ServerDefinition<TOptions>(ServerEngine engine) : Compon
                     ?? $"install it with 'apt install {engine.Package} gcc', or set 'program'",
                 Model
             ),
+            SqlFilesKey = engine is PostgresEngine ? "init" : null,
         };
 
     /// <summary>The name of the product that models the server.</summary>

@@ -40,14 +40,18 @@ internal abstract partial class ServerEngine
     /// <summary>Returns the path of an installed program, or of the usual server if the name is null.</summary>
     public abstract string? Find(string? name);
 
-    /// <summary>Returns why a setting with a lower-case name is refused, or null if it is allowed.</summary>
-    public abstract string? WhyRefused(string setting);
+    /// <summary>Returns the rule for a setting with a lower-case name, or null if a scenario may change it.</summary>
+    public abstract ManagedSetting? FindManaged(string setting);
+
+    /// <summary>Returns the single value of a setting that is written as a list.</summary>
+    public abstract string Join(IEnumerable<string> values);
 
     public abstract string ConnectionString(string host, string database);
 
     /// <summary>Returns the data of a new server.</summary>
+    /// <param name="date">The date and time in UTC at which the run starts.</param>
     /// <exception cref="ServerException">The data cannot be created.</exception>
-    public abstract FolderImage Template(ServerOptions options);
+    public abstract FolderImage Template(ServerOptions options, DateTime date);
 
     /// <summary>Starts a server on the data in its folder.</summary>
     /// <param name="address">The address of its node.</param>

@@ -1,5 +1,6 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Loading;
 
 namespace Simulation.Applications.Servers;
 
@@ -30,8 +31,12 @@ internal abstract record ServerOptions : IValidatedOptions
     )]
     public int? Replicas { get; init; }
 
-    [Option("The server's own settings, by their real names. All replicas get the same ones.")]
-    public IReadOnlyList<KeyValuePair<string, string>> Settings { get; init; } = [];
+    [Option(
+        "The server's own settings, by their real names. Write a list for a repeated line, such as Redis's save. All "
+            + "replicas get the same ones. Addresses, paths and log files are ignored with a warning.",
+        Key = "settings"
+    )]
+    public IReadOnlyList<KeyValuePair<string, IReadOnlyList<string>>> WrittenSettings { get; init; } = [];
 
     [Option("The simulated time that the server takes for each request.", Min = "0s")]
     public SimDuration ServiceTime { get; init; } = 200.Microseconds;
@@ -50,6 +55,12 @@ internal abstract record ServerOptions : IValidatedOptions
             + "counted. Each row has the {value} of one write, or its {key} and {value}."
     )]
     public StoredOptions? Stored { get; init; }
+
+    /// <summary>The written settings that are passed to the server.</summary>
+    public IEnumerable<KeyValuePair<string, string>> Settings =>
+        from setting in WrittenSettings
+        where Engine.FindManaged(setting.Key.ToLowerInvariant()) is null
+        select KeyValuePair.Create(setting.Key, Engine.Join(setting.Value));
 
     /// <summary>The product's own parts.</summary>
     public abstract ServerEngine Engine { get; }
@@ -89,27 +100,11 @@ internal abstract record ServerOptions : IValidatedOptions
     /// <inheritdoc/>
     public IEnumerable<TextMistake> Mistakes()
     {
-        foreach ((string name, string value) in Settings)
+        foreach ((string name, IReadOnlyList<string> values) in WrittenSettings)
         {
-            if (
-                name.Length == 0
-                || !name.All(one => char.IsAsciiLetterOrDigit(one) || one is '_' or '-' or '.')
-            )
+            if (MistakeIn(name, Engine.Join(values)) is { } mistake)
             {
-                yield return Mistake($"'{name}' is not the name of a setting", "remove it", "settings", name);
-            }
-            else if (Engine.WhyRefused(name.ToLowerInvariant()) is { } reason)
-            {
-                yield return Mistake(
-                    $"'{name}' cannot be set, because {reason}",
-                    "remove it",
-                    "settings",
-                    name
-                );
-            }
-            else if (value.Any(char.IsControl) || $" {value}".Contains(" --", StringComparison.Ordinal))
-            {
-                yield return Mistake($"'{name}' needs a single value", "write one line", "settings", name);
+                yield return mistake with { Path = ["settings", name] };
             }
         }
 
@@ -130,6 +125,14 @@ internal abstract record ServerOptions : IValidatedOptions
     /// <summary>Returns an error at the value of a key.</summary>
     protected static TextMistake Mistake(string message, string suggestion, params string[] path) =>
         new(0, 1, message, suggestion) { Path = path };
+
+    private TextMistake? MistakeIn(string name, string value) =>
+        name.Length == 0 || !name.All(one => char.IsAsciiLetterOrDigit(one) || one is '_' or '-' or '.')
+            ? Mistake($"'{name}' is not the name of a setting", "remove it")
+        : Engine.FindManaged(name.ToLowerInvariant()) is { } managed ? managed.Check(name, value)
+        : value.Any(char.IsControl) || $" {value}".Contains(" --", StringComparison.Ordinal)
+            ? Mistake($"'{name}' needs a single value", "write one line")
+        : null;
 
     private TextMistake? MistakeIn(QueryOptions query, string[] path)
     {
@@ -152,6 +155,12 @@ internal abstract record ServerOptions : IValidatedOptions
                 takesSql ? "add it to 'databases'" : "remove 'database'",
                 [.. path, "database"]
             )
+            : query.IsFolded
+                ? Mistake(
+                    $"{QueryOptions.FoldedProblem}, so this check cannot pass",
+                    takesSql ? "write 'sql: |' to keep the line breaks" : "remove the comment",
+                    [.. path, takesSql ? "sql" : "command"]
+                ) with { IsWarning = true }
             : null;
     }
 }
@@ -159,6 +168,8 @@ internal abstract record ServerOptions : IValidatedOptions
 /// <summary>A query that simlab sends to the primary. It takes no time and is not affected by the network.</summary>
 internal abstract record QueryOptions
 {
+    public const string FoldedProblem = "YAML joins the lines of the query, and a '--' comment hides those after it";
+
     [Option("The SQL query, for PostgreSQL. It runs in a read-only transaction.")]
     public string? Sql { get; init; }
 
@@ -170,13 +181,23 @@ internal abstract record QueryOptions
 
     /// <summary>The text to send.</summary>
     public string Text => (Sql ?? Command)!.Trim();
+
+    /// <summary>Whether a comment hides code that was written on a later line.</summary>
+    public bool IsFolded => Text.EndsWith(FoldedQueries.Mark, StringComparison.Ordinal);
+
+    /// <summary>Returns the query's result, or an error if the result would be no evidence.</summary>
+    public QueryResult RunIn(ServerSession session) =>
+        IsFolded ? QueryResult.Failed(FoldedProblem)
+        : session.Query(Text) is { HasResultSet: true } result ? result
+        : QueryResult.Failed("it has no result set. Write a query such as SELECT");
 }
 
 /// <summary>A condition on the data of a real server.</summary>
 internal sealed record QueryInvariantOptions : QueryOptions
 {
     [Option(
-        "The result as text. Columns are separated by a comma and a space, and rows by a semicolon and a space.",
+        "The result. Columns are separated by a comma and a space, and rows by a semicolon and a space or by a line "
+            + "break. PostgreSQL's numbers and Booleans are compared by value, and a null is NULL.",
         Key = "equals",
         Default = "no rows"
     )]

@@ -3,21 +3,6 @@ using Simulation.Applications.Servers.Native;
 
 namespace Simulation.Applications.Servers;
 
-/// <summary>The reply to a query.</summary>
-/// <param name="Rows">The values as text. A null value is empty.</param>
-/// <param name="Error">The server's error message, or null if the query succeeded.</param>
-internal sealed record QueryResult(IReadOnlyList<string[]> Rows, string? Error = null)
-{
-    /// <summary>The names of the columns, if the server reports them.</summary>
-    public IReadOnlyList<string> Columns { get; init; } = [];
-
-    public static QueryResult Failed(string error) => new([], error);
-
-    /// <inheritdoc/>
-    public override string ToString() =>
-        Error ?? string.Join("; ", Rows.Select(row => string.Join(", ", row)));
-}
-
 /// <summary>simlab's own connection to a server, outside the simulated network. It has one query at a time.</summary>
 /// <param name="socket">The socket, or null if the server refused the connection.</param>
 internal abstract class ServerSession(ServerMachine machine, ServerSocket? socket) : IDisposable
@@ -26,6 +11,7 @@ internal abstract class ServerSession(ServerMachine machine, ServerSocket? socke
     private const int ReplyBytesMax = 64 << 20;
 
     private readonly ArrayBufferWriter<byte> _received = new();
+    private ReadOnlyMemory<byte> _unsent;
 
     /// <summary>Whether the session can take a query.</summary>
     public bool IsOpen { get; private set; } = socket is not null;
@@ -47,12 +33,8 @@ internal abstract class ServerSession(ServerMachine machine, ServerSocket? socke
     public void Send(string text)
     {
         _received.ResetWrittenCount();
-        ReadOnlySpan<byte> rest = Encode(text);
-        while (IsOpen && rest.Length > 0 && socket!.Send(rest) is > 0 and var count)
-        {
-            rest = rest[count..];
-            machine.Run();
-        }
+        _unsent = Encode(text);
+        SendRest();
     }
 
     /// <summary>Lets the server run. Returns the result of the query, or null if it has not finished.</summary>
@@ -62,6 +44,7 @@ internal abstract class ServerSession(ServerMachine machine, ServerSocket? socke
         while (IsOpen)
         {
             machine.Run();
+            SendRest();
             count = socket!.Receive(_received.GetSpan(ReadBytes));
             if (count <= 0)
             {
@@ -96,4 +79,13 @@ internal abstract class ServerSession(ServerMachine machine, ServerSocket? socke
 
     /// <summary>Returns the result in the bytes received since the query, or null if they are incomplete.</summary>
     protected abstract QueryResult? Parse(ReadOnlySpan<byte> bytes);
+
+    private void SendRest()
+    {
+        while (IsOpen && _unsent.Length > 0 && socket!.Send(_unsent.Span) is > 0 and var count)
+        {
+            _unsent = _unsent[count..];
+            machine.Run();
+        }
+    }
 }

@@ -2,31 +2,33 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using Simulation.Applications.Servers.Native;
+using Simulation.Kernel.Actors;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Applications.Servers;
 
-/// <summary>A server outside any simulated world, for checking an installation or a scenario's settings.</summary>
-internal sealed class StandaloneServer : IDisposable
+/// <summary>A server outside any simulated world, for checking settings and for loading a schema.</summary>
+/// <param name="date">The date and time in UTC at which it starts.</param>
+internal sealed class StandaloneServer(ServerOptions options, ulong seed, DateTime date) : IDisposable
 {
     private const int ClientCount = 8;
-    private const long StartUnixNanoseconds = 1_900_000_000_000_000_000;
 
-    private readonly ServerFolder _folder = new();
-    private readonly ServerOptions _options;
-    private readonly RandomStream _random;
+    private static readonly SimDuration FirstUptime = 1_000.Seconds;
+    private static readonly SimDuration WaitMax = 300.Seconds;
+
+    private readonly RandomStream _random = new(seed);
     private RunningServer? _server;
-    private SimDuration _uptime = 1_000.Seconds;
+    private SimDuration _elapsed;
 
-    private StandaloneServer(ServerOptions options, ulong seed) => (_options, _random) = (options, new(seed));
+    public ServerFolder Folder { get; } = new();
 
     /// <summary>Starts a server and stops it again.</summary>
     /// <exception cref="ServerException">It does not start.</exception>
-    public static void TryOut(ServerOptions options)
+    public static void TryOut(ServerOptions options, FolderImage data, DateTime date)
     {
-        using var standalone = new StandaloneServer(options, seed: 1);
-        standalone.Start();
+        using var standalone = new StandaloneServer(options, seed: 1, date);
+        standalone.Start(data);
     }
 
     /// <summary>Runs clients that contend for locks.</summary>
@@ -38,10 +40,11 @@ internal sealed class StandaloneServer : IDisposable
         int requests
     )
     {
-        options = options is RedisOptions ? options with { Settings = [new("appendonly", "yes")] } : options;
-        using var standalone = new StandaloneServer(options, seed);
+        options = options is RedisOptions ? options with { WrittenSettings = [new("appendonly", ["yes"])] } : options;
+        DateTime date = SimTimeProvider.Epoch.UtcDateTime;
+        using var standalone = new StandaloneServer(options, seed, date);
         var disk = new ProbeDisk();
-        RunningServer server = standalone.Start(disk);
+        RunningServer server = standalone.Start(options.Engine.Template(options, date), disk);
         (string, int) result = standalone.Contend(server, requests);
         return server.Machine.LacksSymbol
                 ? throw server.Machine.Failure("does not export the symbols that simlab needs to find races")
@@ -53,19 +56,48 @@ internal sealed class StandaloneServer : IDisposable
     public void Dispose()
     {
         _server?.Dispose();
-        _folder.Dispose();
+        Folder.Dispose();
     }
 
-    private RunningServer Start(IServerDisk? disk = null)
+    /// <summary>Advances time until a condition holds. Returns false if it does not within five minutes.</summary>
+    public bool RunUntil(Func<bool> isDone)
     {
-        _folder.ReplaceData(_options.Engine.Template(_options));
+        SimDuration deadline = _elapsed + WaitMax;
+        while (!isDone())
+        {
+            if (_elapsed >= deadline || _server!.Machine.NextTurnAfter is not { } sleep)
+            {
+                return false;
+            }
+
+            _elapsed += sleep;
+            _server.Machine.Run();
+        }
+
+        return true;
+    }
+
+    /// <summary>Shuts the server down cleanly.</summary>
+    public void Stop()
+    {
+        _server!.Machine.Signal(_server.StopSignal);
+        if (!RunUntil(() => _server.Machine.HasExited))
+        {
+            throw _server.Machine.Failure("did not stop");
+        }
+    }
+
+    public RunningServer Start(FolderImage data, IServerDisk? disk = null)
+    {
+        Folder.ReplaceData(data);
+        long startNanoseconds = (date - DateTime.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick;
         var site = new ServerSite(
-            _options.Engine.Title,
-            _folder,
+            options.Engine.Title,
+            Folder,
             _random,
-            () => (_uptime.Nanoseconds, StartUnixNanoseconds + _uptime.Nanoseconds)
+            () => ((FirstUptime + _elapsed).Nanoseconds, startNanoseconds + _elapsed.Nanoseconds)
         );
-        _server = _options.Engine.Start(_options, site, IPAddress.Loopback, ServerRole.Primary);
+        _server = options.Engine.Start(options, site, IPAddress.Loopback, ServerRole.Primary);
         _server.Machine.Syncs.Disk = disk;
         _server.Machine.Boot(_server.Socket);
         return _server.ReadStatus() is null ? throw _server.Machine.Failure("did not start") : _server;
@@ -80,7 +112,7 @@ internal sealed class StandaloneServer : IDisposable
                 .Select(_ =>
                     (
                         server.Connect(null, isReadOnly: false),
-                        _options.Engine.ContendedRequests(_random).GetEnumerator(),
+                        options.Engine.ContendedRequests(_random).GetEnumerator(),
                         false
                     )
                 ),
@@ -89,7 +121,7 @@ internal sealed class StandaloneServer : IDisposable
         int waitCount = 0;
         while (requests > 0)
         {
-            _uptime += new SimDuration(_random.NextBelow(2.Milliseconds.Nanoseconds));
+            _elapsed += new SimDuration(_random.NextBelow(2.Milliseconds.Nanoseconds));
             server.Machine.Syncs.Complete(ProbeDisk.Ticket);
             int index = _random.NextBelow(ClientCount);
             (ServerSession session, IEnumerator<string> script, bool wasWaiting) = clients[index];
@@ -107,10 +139,10 @@ internal sealed class StandaloneServer : IDisposable
 
             clients[index].IsWaiting = result is null;
             waitCount += result is null && !wasWaiting ? 1 : 0;
-            transcript.Append(result is null ? "" : $"{_uptime.Nanoseconds} {index} {result}\n");
+            transcript.Append(result is null ? "" : $"{_elapsed.Nanoseconds} {index} {result}\n");
         }
 
-        transcript.AppendJoin('\n', server.Machine.ReadLog().Where(line => !line.Contains(_folder.Root)));
+        transcript.AppendJoin('\n', server.Machine.ReadLog().Where(line => !line.Contains(Folder.Root)));
         return (
             Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(transcript.ToString()))),
             waitCount

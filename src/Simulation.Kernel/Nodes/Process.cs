@@ -128,9 +128,6 @@ public abstract class Process : UntypedActor
     /// <summary>Called when the process crashes or exits, before its connections are closed.</summary>
     internal virtual void OnKilled() { }
 
-    /// <summary>Called before a crash that loses unsynced writes. It must not affect the simulation.</summary>
-    internal virtual void OnPowerFailure() { }
-
     /// <summary>Called just before a graceful stop ends the process. Its writes still reach the disk.</summary>
     internal virtual void OnShutDown() { }
 

@@ -59,7 +59,8 @@ public static class OptionSchema
 
     private static JsonObject OfOption(OptionProperty option, object? initial)
     {
-        JsonObject schema = OfType(option.Type, option);
+        // The body of a request may have any shape, because it becomes JSON text before it is bound.
+        JsonObject schema = option.Key is "json" or "body" ? [] : OfType(option.Type, option);
         if (option is { IsNullable: true, IsOffWhenNull: true, Type.IsEnum: true })
         {
             schema = AnyOf(schema, new JsonObject { ["const"] = "off" });
@@ -95,6 +96,8 @@ public static class OptionSchema
                 OptionProperty.IsRecord(value) ? AnyOf(Of(value), new JsonObject { ["type"] = "null" })
                 : value == typeof(string)
                     ? new JsonObject { ["type"] = new JsonArray("string", "number", "boolean") }
+                : value == typeof(IReadOnlyList<string>) && option.Key == "settings"
+                    ? new JsonObject { ["type"] = new JsonArray("string", "number", "boolean", "array") }
                 : OfType(value, option);
             return new JsonObject { ["type"] = "object", ["additionalProperties"] = values };
         }
@@ -107,7 +110,7 @@ public static class OptionSchema
                     ? new() { ["type"] = "object" }
                     : OfType(element, option);
             var list = new JsonObject { ["type"] = "array", ["items"] = items };
-            return OptionProperty.IsRecord(element) ? list : AnyOf(list, OfType(element, option));
+            return OptionProperty.IsRecord(element) && OptionProperty.ShorthandOf(element) is null ? list : AnyOf(list, OfType(element, option));
         }
 
         return !OptionProperty.IsRecord(type) ? OfScalar(type, option)

@@ -51,6 +51,14 @@ internal sealed class ScalarPositions
             ? new SourceSpan(_span.File, found.Line, found.Column, 1)
             : _span;
 
+    /// <summary>Returns the offsets in the scalar's value at which its later lines in the file start.</summary>
+    public IEnumerable<int> LineStartsIn(string value) =>
+        Enumerable
+            .Range(0, value.Length)
+            .Where(offset => !char.IsWhiteSpace(value[offset]))
+            .Take(_pairs.Count)
+            .Where((_, index) => index > 0 && _pairs[index].File.Line > _pairs[index - 1].File.Line);
+
     /// <summary>Returns the positions of the characters other than white space, from an offset on.</summary>
     private static IEnumerable<(int Line, int Column)> VisibleIn(string text, int line, int next, char style)
     {

@@ -24,16 +24,6 @@ internal static class KnownGaps
 
     private static IEnumerable<MetGap> Find(ScenarioCell cell, RunFacts facts)
     {
-        foreach ((string component, string reason, string remedy) in facts.HiddenLosses.Distinct())
-        {
-            yield return new(
-                cell,
-                component,
-                new(reason, remedy, GapClaims.Durability, _ => SimTime.Zero),
-                SimTime.Zero
-            );
-        }
-
         foreach (PlannedComponent component in cell.Components)
         {
             if ((cell.Written?["components"] as YamlMap)?[component.Name] is not YamlMap keys)

@@ -48,7 +48,7 @@ internal sealed class ProgramBinder(UserCodeGate gate, KindCatalog kinds, Proble
             ? entry with
             {
                 Value = programs.Server is { } server
-                    ? BindServer(component, programs, server)
+                    ? BindServer(BindSqlFiles(component, programs.SqlFilesKey), programs, server)
                     : programs.Keys.Aggregate(component, (map, keys) => BindKey(map, keys, programs)),
             }
             : entry;
@@ -81,6 +81,50 @@ internal sealed class ProgramBinder(UserCodeGate gate, KindCatalog kinds, Proble
         }
 
         return component.With(file with { Text = key, IsPlain = true }, Admit(file, "", programs));
+    }
+
+    /// <summary>Replaces the files and folders under a key with a map for each file.</summary>
+    private YamlMap BindSqlFiles(YamlMap component, string? key)
+    {
+        if (key is null || component.EntryOf(key) is not { } entry || !gate.Request())
+        {
+            return component;
+        }
+
+        IEnumerable<YamlNode> Expand(YamlNode item) =>
+            (item is YamlMap map ? map["file"] : item) is YamlScalar { IsNull: false } name
+                ? AdmitSqlFiles(name, Path.GetDirectoryName(entry.Key.Span.File) ?? "")
+                    .Select(path => (item as YamlMap ?? new(item.Span, [])).With(name with { Text = "file" }, name with { Text = path }))
+                : [item];
+
+        IReadOnlyList<YamlNode> items = (entry.Value as YamlList)?.Items ?? [entry.Value];
+        return component.With(entry.Key, new YamlList(entry.Value.Span, [.. items.SelectMany(Expand)]));
+    }
+
+    private string[] AdmitSqlFiles(YamlScalar name, string folder)
+    {
+        try
+        {
+            string path = Path.GetFullPath(Path.Combine(folder, name.Text));
+            string[] files = Directory.Exists(path) ? [.. Directory.GetFiles(path, "*.sql"), .. Directory.GetFiles(path, "*.sql.gz")] : [path];
+            files = [.. files.Where(file => new FileInfo(file) is { Exists: true, Length: > 0 }).Order(StringComparer.Ordinal)];
+            if (Directory.Exists(path) && Directory.GetFiles(path, "*.sh").Min(StringComparer.Ordinal) is { } script)
+            {
+                Report(name, $"{script} is a shell script, which simlab does not run", "list the SQL files instead");
+            }
+            else if (files.Length == 0)
+            {
+                Report(name, $"{path} {(Path.Exists(path) ? "contains no SQL" : "does not exist")}", "name a .sql file or a folder of them, relative to the scenario");
+            }
+
+            _programs.AddRange(files.Select(file => (file, gate.Admit(file))));
+            return files;
+        }
+        catch (Exception failure) when (failure is UnusableAssembly or IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            Report(name, failure.Message, null);
+            return [];
+        }
     }
 
     private YamlMap BindKey(YamlMap map, string[] keys, ProgramOptions programs) =>

@@ -23,6 +23,9 @@ public sealed class ServerInputTests
     [InlineData("postgres", "settings: {'a = 1 #': 2}", "not the name of a setting")]
     [InlineData("postgres", "settings: {work_mem: \"1MB\\nssl = on\"}", "needs a single value")]
     [InlineData("postgres", "databases: ['a\"; drop']", "cannot be a database")]
+    [InlineData("postgres", "settings: {fsync: off}", "cannot be set")]
+    [InlineData("postgres", "init: absent.sql", "absent.sql does not exist")]
+    [InlineData("postgres", "locale: en US", "not the name of a locale")]
     [InlineData("postgres", "databases: []", "one or more")]
     [InlineData("postgres", "extensions: ['a b']", "not the name of an extension")]
     [InlineData("postgres", "replicas: 6", "5")]
@@ -164,6 +167,8 @@ public sealed class ServerInputTests
     [InlineData("postgres", "settings: {work_mem: lots}", "invalid value for parameter \"work_mem\"")]
     [InlineData("postgres", "settings: {work_men: 1MB}", "unrecognized configuration parameter \"work_men\"")]
     [InlineData("postgres", "extensions: [vectr]", "extension \"vectr\" is not available")]
+    [InlineData("postgres", "locale: english", "no locale 'english'")]
+    [InlineData("postgres", "locale: xx_XX.utf8", "such as en-US")]
     [InlineData("redis", "settings: {maxmemory: lots}", "argument must be a memory value")]
     public void The_servers_own_error_is_reported_at_its_key(string server, string keys, string message)
     {
