@@ -113,6 +113,42 @@ public sealed class AspireTests : ImportTestBase
     }
 
     [Fact]
+    public void Init_scripts_are_loaded_in_order_unless_one_needs_a_shell()
+    {
+        const string Resources = """
+            'db': {'type': 'container.v0', 'image': 'postgres', 'env': {'POSTGRES_DB': 'shop'}, 'bindMounts': [
+              {'source': 'init', 'target': '/docker-entrypoint-initdb.d'},
+              {'source': 'z.sql', 'target': '/docker-entrypoint-initdb.d/1.sql'}]},
+            'a': {'type': 'project.v0', 'path': 'a', 'args': ['{db.connectionString}']}
+            """;
+        Array.ForEach(["init/2.sql", "init/README.md", "z.sql"], name => Write(name, "select 1"));
+
+        Assert.Matches(
+            """init:\n.*z.sql", database: "shop"}\n.*2.sql", database: "shop"}\n  a:""",
+            new AspireWriter(ImportManifest(Resources, Options), Options).Write().Text.ToString()
+        );
+
+        Write("init/3.sh", "true");
+        Assert.Contains(
+            "3.sh is not plain SQL",
+            Assert.Single(ImportManifest(Resources, Options).Log.NotModelled)
+        );
+    }
+
+    [Fact]
+    public void Callers_reach_all_replicas_of_a_project()
+    {
+        AspireOptions options = Options with { Replicas = new Dictionary<string, int> { ["api"] = 3 } };
+        const string Web =
+            ", 'web': {'type': 'project.v0', 'path': 'a', 'args': ['{api.bindings.https.url}']}";
+
+        Assert.Matches(
+            "(?s)replicas: 3.*http://api:8080",
+            new AspireWriter(ImportManifest(Servers + Web, options), options).Write().Text.ToString()
+        );
+    }
+
+    [Fact]
     public void A_project_needs_its_Dapr_sidecar() =>
         Assert.Equal(
             ["api"],

@@ -20,7 +20,8 @@ internal static class ServerVerdicts
             if (invariant.Violation is var (at, result))
             {
                 string was = InvariantMonitor.Excerpt(result.Rows.Count == 0 ? "no rows" : result.ToString());
-                string expected = invariant.Options.Expected?.TrimEnd('\n').ReplaceLineEndings("; ") ?? "no rows";
+                string expected =
+                    invariant.Options.Expected?.TrimEnd('\n').ReplaceLineEndings("; ") ?? "no rows";
                 string because = $"At {at}, {query} returned {was} instead of {expected}.";
                 yield return held with
                 {

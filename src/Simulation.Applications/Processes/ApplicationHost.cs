@@ -5,6 +5,7 @@ using Simulation.Kernel.Actors;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Runtime;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Applications.Processes;
 
@@ -81,6 +82,9 @@ internal sealed class ApplicationHost
 
     /// <summary>The places at which threads were switched, each once for each component.</summary>
     public List<(string Component, string Place)> SwitchedPlaces { get; } = [];
+
+    /// <summary>The routes that <see cref="RouteLister"/> has read.</summary>
+    public List<ListedRoutes> Routes { get; } = [];
 
     /// <summary>The single places in <see cref="ApplicationOptions.ThreadSwitches"/> that were reached.</summary>
     public HashSet<string> ReachedPlaces { get; } = new(StringComparer.Ordinal);

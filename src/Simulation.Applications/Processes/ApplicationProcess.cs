@@ -340,6 +340,11 @@ internal sealed class ApplicationProcess(ApplicationHost host, ApplicationOption
         StaticStorage.InitializeModule(assembly.ManifestModule);
         MethodInfo main = TestEntryPoint.Find(Environment) ?? assembly.EntryPoint!;
         object?[] arguments = main.GetParameters().Length == 0 ? [] : [options.Arguments.ToArray()];
+        if (options.Environment.ContainsKey(RouteLister.Variable))
+        {
+            RouteLister.Attach(assembly, routes => host.Routes.Add(new(Address.GroupName, routes)));
+        }
+
         object? result = main.Invoke(null, BindingFlags.DoNotWrapExceptions, null, arguments, null);
 
         // A .NET process exits when its last foreground thread ends.

@@ -10,15 +10,25 @@ internal sealed record ManagedSetting(string Reason, string? Value = "", bool Is
 {
     public static ManagedSetting Replication { get; } = new("simlab manages replication");
 
-    public static ManagedSetting File { get; } = new("the server keeps all its files in a private folder", IsIgnored: true);
+    public static ManagedSetting File { get; } =
+        new("the server keeps all its files in a private folder", IsIgnored: true);
 
-    public static ManagedSetting Fixed(string? value) => new("the simulation depends on it", value, IsIgnored: true);
+    public static ManagedSetting Fixed(string? value) =>
+        new("the simulation depends on it", value, IsIgnored: true);
 
     /// <summary>Returns the problem with a written value, or null if it is the value that applies.</summary>
     public TextMistake? Check(string name, string written) =>
         Normalize(written) == Normalize(Value)
             ? null
-            : new(0, 1, $"'{name}' {(IsIgnored ? "is ignored" : "cannot be set")}, because {Reason}", "remove it") { IsWarning = IsIgnored };
+            : new(
+                0,
+                1,
+                $"'{name}' {(IsIgnored ? "is ignored" : "cannot be set")}, because {Reason}",
+                "remove it"
+            )
+            {
+                IsWarning = IsIgnored,
+            };
 
     private static string? Normalize(string? value) =>
         value?.ToUpperInvariant() switch

@@ -59,13 +59,24 @@ internal sealed class PostgresEngine : ServerEngine
             "recovery_target_inclusive" => ManagedSetting.Replication with { Value = "on" },
             "recovery_target_timeline" => ManagedSetting.Replication with { Value = "latest" },
             "recovery_target_action" => ManagedSetting.Replication with { Value = "pause" },
-            _ when setting.StartsWith("recovery_target", StringComparison.Ordinal) => ManagedSetting.Replication,
+            _ when setting.StartsWith("recovery_target", StringComparison.Ordinal) =>
+                ManagedSetting.Replication,
             "include" => ManagedSetting.File with { IsIgnored = false },
-            "include_dir" or "include_if_exists" or "data_directory" or "config_file" or "hba_file" or "ident_file" or "external_pid_file" => ManagedSetting.File,
-            _ when setting.EndsWith("_command", StringComparison.Ordinal) => new("the server cannot start programs"),
+            "include_dir"
+            or "include_if_exists"
+            or "data_directory"
+            or "config_file"
+            or "hba_file"
+            or "ident_file"
+            or "external_pid_file" => ManagedSetting.File,
+            _ when setting.EndsWith("_command", StringComparison.Ordinal) => new(
+                "the server cannot start programs"
+            ),
             "fsync" or "hot_standby" => ManagedSetting.Fixed("on") with { IsIgnored = false },
             "io_method" => ManagedSetting.Fixed("sync"),
-            _ => Array.Find(FixedSettings, one => one.Name == setting).Value is { } value ? ManagedSetting.Fixed(value) : null,
+            _ => Array.Find(FixedSettings, one => one.Name == setting).Value is { } value
+                ? ManagedSetting.Fixed(value)
+                : null,
         };
 
     public override string Join(IEnumerable<string> values) => string.Join(", ", values);
@@ -80,7 +91,8 @@ internal sealed class PostgresEngine : ServerEngine
         ServerRole role
     ) => PostgresServer.Start((PostgresOptions)options, site, address, role);
 
-    public override FolderImage Template(ServerOptions options, DateTime date) => PostgresTemplate.Of((PostgresOptions)options, date);
+    public override FolderImage Template(ServerOptions options, DateTime date) =>
+        PostgresTemplate.Of((PostgresOptions)options, date);
 
     public override IEnumerable<string> ContendedRequests(RandomStream random)
     {

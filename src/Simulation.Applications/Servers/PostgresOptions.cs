@@ -112,7 +112,9 @@ internal sealed record PostgresOptions : ServerOptions, IConditionalOptions
             yield return ("databases", "needs one or more different names, such as [orders]");
         }
 
-        foreach (string name in Databases.Where(name => !IsDatabaseName(name) || ReservedNames.Contains(name)))
+        foreach (
+            string name in Databases.Where(name => !IsDatabaseName(name) || ReservedNames.Contains(name))
+        )
         {
             yield return (
                 "databases",
@@ -155,7 +157,9 @@ internal sealed record PostgresOptions : ServerOptions, IConditionalOptions
 [DefaultProperty(nameof(File))]
 internal sealed record InitFileOptions
 {
-    [Option("A file relative to the scenario, or a folder whose .sql and .sql.gz files are loaded in name order.")]
+    [Option(
+        "A file relative to the scenario, or a folder whose .sql and .sql.gz files are loaded in name order."
+    )]
     public required string File { get; init; }
 
     [Option("The database in which the file starts.", Default = "the first one")]

@@ -6,8 +6,12 @@ namespace Simulation.Applications.Servers;
 
 /// <summary>A client for PostgreSQL's simple query protocol.</summary>
 /// <param name="isReadOnly">The value of <c>default_transaction_read_only</c>, or null for the server's.</param>
-internal sealed class PostgresSession(ServerMachine machine, string user, string database, bool? isReadOnly = null)
-    : ServerSession(machine, machine.Connect(PostgresServer.SocketName, client: null))
+internal sealed class PostgresSession(
+    ServerMachine machine,
+    string user,
+    string database,
+    bool? isReadOnly = null
+) : ServerSession(machine, machine.Connect(PostgresServer.SocketName, client: null))
 {
     /// <summary>The number of ReadyForQuery messages that end the reply. The startup adds one.</summary>
     private int _readyCount;
@@ -26,11 +30,14 @@ internal sealed class PostgresSession(ServerMachine machine, string user, string
     protected override byte[] Encode(string text)
     {
         string mode = isReadOnly is null ? "" : $"default_transaction_read_only\0{isReadOnly}\0";
-        byte[] startup = _readyCount == 0 ? WithLength($"\0\u0003\0\0user\0{user}\0database\0{database}\0{mode}\0") : [];
+        byte[] startup =
+            _readyCount == 0 ? WithLength($"\0\u0003\0\0user\0{user}\0database\0{database}\0{mode}\0") : [];
         _readyCount = _readyCount == 0 ? 2 : 1;
 
         // The server ignores the rows if it refuses the statement.
-        byte[] rows = CopyData is null ? [] : [(byte)'d', .. WithLength(CopyData), (byte)'c', .. WithLength("")];
+        byte[] rows = CopyData is null
+            ? []
+            : [(byte)'d', .. WithLength(CopyData), (byte)'c', .. WithLength("")];
         return [.. startup, (byte)'Q', .. WithLength(text + "\0"), .. rows];
     }
 
@@ -41,7 +48,11 @@ internal sealed class PostgresSession(ServerMachine machine, string user, string
         (string Name, CellType Type)[]? columns = null;
         QueryResult? failure = null;
         int readyCount = 0;
-        while (bytes.Length > 4 && BinaryPrimitives.ReadInt32BigEndian(bytes[1..]) is var size && size < bytes.Length)
+        while (
+            bytes.Length > 4
+            && BinaryPrimitives.ReadInt32BigEndian(bytes[1..]) is var size
+            && size < bytes.Length
+        )
         {
             ReadOnlySpan<byte> body = bytes[5..(size + 1)];
             switch ((char)bytes[0])
@@ -55,19 +66,23 @@ internal sealed class PostgresSession(ServerMachine machine, string user, string
                     break;
                 case 'E':
                     string[] fields = Encoding.UTF8.GetString(body).Split('\0');
-                    failure = QueryResult.Failed(fields.First(field => field.StartsWith('M'))[1..]) with { ErrorFields = fields };
+                    failure = QueryResult.Failed(fields.First(field => field.StartsWith('M'))[1..]) with
+                    {
+                        ErrorFields = fields,
+                    };
                     break;
                 case 'S' when body.StartsWith("standard_conforming_strings\0"u8):
                     HasEscapes = body.EndsWith("off\0"u8);
                     break;
                 case 'Z' when ++readyCount == _readyCount:
                     IsInTransaction = body[0] != 'I';
-                    return failure ?? new QueryResult(rows)
-                    {
-                        Columns = Array.ConvertAll(columns ?? [], column => column.Name),
-                        Types = types,
-                        HasResultSet = columns is not null,
-                    };
+                    return failure
+                        ?? new QueryResult(rows)
+                        {
+                            Columns = Array.ConvertAll(columns ?? [], column => column.Name),
+                            Types = types,
+                            HasResultSet = columns is not null,
+                        };
                 default:
                     break;
             }

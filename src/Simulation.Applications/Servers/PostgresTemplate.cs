@@ -71,7 +71,10 @@ internal static class PostgresTemplate
         {
             if (!Images.TryGetValue(key, out FolderImage? image))
             {
-                string entry = RuntimeCache.Default.GetOrBuild("postgres-" + key, folder => create().WriteTo(Path.Combine(folder, Data)));
+                string entry = RuntimeCache.Default.GetOrBuild(
+                    "postgres-" + key,
+                    folder => create().WriteTo(Path.Combine(folder, Data))
+                );
                 Images[key] = image = FolderImage.Of(Path.Combine(entry, Data));
             }
 
@@ -84,7 +87,10 @@ internal static class PostgresTemplate
         if (options.UsesIcu)
         {
             // ICU treats an unknown language as its root locale.
-            yield return ("postgres", $"select '' collate \"{options.Locale.Split("-u-")[0].Replace('_', '-')}-x-icu\"\n");
+            yield return (
+                "postgres",
+                $"select '' collate \"{options.Locale.Split("-u-")[0].Replace('_', '-')}-x-icu\"\n"
+            );
         }
 
         // Databases are copies of template1, including those that an application creates.
@@ -111,12 +117,20 @@ internal static class PostgresTemplate
             ? ["--no-locale", "--lc-ctype=C.UTF-8", "--locale-provider=icu", "--icu-locale=" + options.Locale]
             : ["--locale=" + options.Locale, "--lc-messages=C"];
         string[] flags = ["-U", Administrator, "-A", "trust", "-E", "UTF8", .. locale];
-        Keeper.RunTool(folder, "", [Beside(program, "initdb"), "-D", Data, .. flags, $"--wal-segsize={WalReader.SegmentBytes >> 20}"]);
+        Keeper.RunTool(
+            folder,
+            "",
+            [Beside(program, "initdb"), "-D", Data, .. flags, $"--wal-segsize={WalReader.SegmentBytes >> 20}"]
+        );
         folder.Write($"{Data}/pg_hba.conf", AccessRules);
         return Finish(folder, program, SetupSteps(options));
     }
 
-    private static FolderImage Finish(ServerFolder folder, string program, IEnumerable<(string Database, string Sql)> steps)
+    private static FolderImage Finish(
+        ServerFolder folder,
+        string program,
+        IEnumerable<(string Database, string Sql)> steps
+    )
     {
         folder.Write($"{Data}/postgresql.conf", SetupSettings);
         foreach ((string database, string sql) in steps.Where(step => step.Sql.Length > 0))
@@ -126,9 +140,19 @@ internal static class PostgresTemplate
 
         // This leaves one WAL segment to copy in each run. The last start records the settings that standbys check.
         Keeper.RunTool(folder, "", Beside(program, "pg_resetwal"), "-D", Data);
-        Keeper.RunTool(folder, "", program, "--single", "-D", Data, "--max_locks_per_transaction=10", "postgres");
+        Keeper.RunTool(
+            folder,
+            "",
+            program,
+            "--single",
+            "-D",
+            Data,
+            "--max_locks_per_transaction=10",
+            "postgres"
+        );
         return folder.CopyData();
     }
 
-    private static string Beside(string program, string tool) => Path.Combine(Path.GetDirectoryName(program)!, tool);
+    private static string Beside(string program, string tool) =>
+        Path.Combine(Path.GetDirectoryName(program)!, tool);
 }

@@ -22,9 +22,7 @@ internal sealed class QueryInvariant(string name, QueryInvariantOptions options)
     public void Record(QueryResult result, SimTime time, bool isFinal)
     {
         FinalError = isFinal ? result.Error : FinalError;
-        bool holds = options.Expected is null
-            ? result.Rows.Count == 0
-            : result.Matches(options.Expected);
+        bool holds = options.Expected is null ? result.Rows.Count == 0 : result.Matches(options.Expected);
         if (result.Error is null && !holds)
         {
             Violation ??= (time, result);

@@ -34,13 +34,27 @@ internal sealed partial record QueryResult(IReadOnlyList<string[]> Rows, string?
     /// <summary>Returns a field of the error, such as its SQLSTATE for <c>C</c>, or null.</summary>
     public string? ErrorField(char type) => ErrorFields.FirstOrDefault(one => one.StartsWith(type))?[1..];
 
-    /// <summary>Returns whether the rows are those in the text of <c>equals</c>. A YAML block ends with a line feed.</summary>
-    public bool Matches(string expected) => MatchesExactly(expected) || MatchesExactly(expected.TrimEnd('\n'));
+    /// <summary>
+    /// Returns whether the rows are those in the text of <c>equals</c>. A YAML block ends with a line feed.
+    /// </summary>
+    public bool Matches(string expected) =>
+        MatchesExactly(expected) || MatchesExactly(expected.TrimEnd('\n'));
 
     /// <inheritdoc/>
     public override string ToString() =>
-        Error ?? string.Join("; ", Rows.Select((values, row) =>
-            string.Join(", ", values.Select((value, column) => Types?[row][column] == CellType.Null ? "NULL" : value))));
+        Error
+        ?? string.Join(
+            "; ",
+            Rows.Select(
+                (values, row) =>
+                    string.Join(
+                        ", ",
+                        values.Select(
+                            (value, column) => Types?[row][column] == CellType.Null ? "NULL" : value
+                        )
+                    )
+            )
+        );
 
     private static bool Skip(ref ReadOnlySpan<char> rest, string text)
     {
@@ -67,7 +81,9 @@ internal sealed partial record QueryResult(IReadOnlyList<string[]> Rows, string?
         };
     }
 
-    /// <summary>Returns a number's significant digits and exponent. A numeric can have more digits than a decimal.</summary>
+    /// <summary>
+    /// Returns a number's significant digits and exponent. A numeric can have more digits than a decimal.
+    /// </summary>
     private static (string Digits, int Exponent) Canonical(string number)
     {
         if (Number().Match(number) is not { Success: true, Groups: var parts })
@@ -76,11 +92,21 @@ internal sealed partial record QueryResult(IReadOnlyList<string[]> Rows, string?
         }
 
         string digits = (parts["whole"].Value + parts["fraction"].Value).TrimStart('0');
-        int exponent = parts["exponent"].Success ? int.Parse(parts["exponent"].Value, CultureInfo.InvariantCulture) : 0;
-        return digits.Length == 0 ? ("", 0) : (parts["sign"].Value + digits.TrimEnd('0'), exponent + digits.Length - parts["fraction"].Length);
+        int exponent = parts["exponent"].Success
+            ? int.Parse(parts["exponent"].Value, CultureInfo.InvariantCulture)
+            : 0;
+        return digits.Length == 0
+            ? ("", 0)
+            : (
+                parts["sign"].Value + digits.TrimEnd('0'),
+                exponent + digits.Length - parts["fraction"].Length
+            );
     }
 
-    [GeneratedRegex(@"^(\+|(?<sign>-))?(?=\.?[0-9])(?<whole>[0-9]*)(\.(?<fraction>[0-9]*))?(E(?<exponent>[+-]?[0-9]{1,6}))?$", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"^(\+|(?<sign>-))?(?=\.?[0-9])(?<whole>[0-9]*)(\.(?<fraction>[0-9]*))?(E(?<exponent>[+-]?[0-9]{1,6}))?$",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Number();
 
     private bool MatchesExactly(ReadOnlySpan<char> rest)
@@ -94,7 +120,10 @@ internal sealed partial record QueryResult(IReadOnlyList<string[]> Rows, string?
 
             foreach ((int column, string value) in values.Index())
             {
-                if ((column > 0 && !Skip(ref rest, ", ")) || !SkipValue(ref rest, value, Types?[row][column] ?? CellType.Text))
+                if (
+                    (column > 0 && !Skip(ref rest, ", "))
+                    || !SkipValue(ref rest, value, Types?[row][column] ?? CellType.Text)
+                )
                 {
                     return false;
                 }

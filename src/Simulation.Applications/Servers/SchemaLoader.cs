@@ -9,13 +9,19 @@ namespace Simulation.Applications.Servers;
 /// Runs a scenario's SQL files as the applications' role, which is a superuser meanwhile. psql itself is not used,
 /// because it can start programs, and its timing would change the data.
 /// </summary>
-internal sealed partial class SchemaLoader(StandaloneServer server, ServerMachine machine, PostgresOptions options) : IDisposable
+internal sealed partial class SchemaLoader(
+    StandaloneServer server,
+    ServerMachine machine,
+    PostgresOptions options
+) : IDisposable
 {
     private const string UndefinedObject = "42704";
     private const string DuplicateObject = "42710";
     private const string InvalidParameterValue = "22023";
 
-    /// <summary>Gives applications the rights of the roles in the files, unless the membership would be circular.</summary>
+    /// <summary>
+    /// Gives applications the rights of the roles in the files, unless the membership would be circular.
+    /// </summary>
     private const string GrantRoles = $"""
         do $$ declare name text; begin
             for name in select rolname from pg_roles
@@ -27,7 +33,9 @@ internal sealed partial class SchemaLoader(StandaloneServer server, ServerMachin
         end $$
         """;
 
-    /// <summary>The scenario's databases that no file has changed, so that a file may still create them itself.</summary>
+    /// <summary>
+    /// The scenario's databases that no file has changed, so that a file may still create them itself.
+    /// </summary>
     private readonly HashSet<string> _unused = new(options.Databases, StringComparer.Ordinal);
     private PostgresSession _session = new(machine, ApplicationRole, "postgres", isReadOnly: false);
     private SqlScript _script = null!;
@@ -66,10 +74,16 @@ internal sealed partial class SchemaLoader(StandaloneServer server, ServerMachin
     /// <inheritdoc/>
     public void Dispose() => _session.Dispose();
 
-    [GeneratedRegex("""^(create|(?<drop>drop))\s+database\s+(if\s+exists\s+)?("(?<quoted>[^"]+)"|(?<plain>[\w$]+))""", RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        """^(create|(?<drop>drop))\s+database\s+(if\s+exists\s+)?("(?<quoted>[^"]+)"|(?<plain>[\w$]+))""",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex DatabaseStatement();
 
-    [GeneratedRegex(@"^(?:alter|create|grant|revoke|set\s+(?:role|session\s+authorization))\b", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"^(?:alter|create|grant|revoke|set\s+(?:role|session\s+authorization))\b",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex MayNameRole();
 
     [GeneratedRegex(@"^(?:set|select|(?:create|alter|drop)\s+(?:role|user))\b", RegexOptions.IgnoreCase)]
@@ -92,11 +106,17 @@ internal sealed partial class SchemaLoader(StandaloneServer server, ServerMachin
         }
         else if (DatabaseStatement().Match(statement.Text) is { Success: true, Groups: var parts })
         {
-            ChangeDatabase(statement, parts["quoted"].Value + parts["plain"].Value.ToLowerInvariant(), parts["drop"].Success);
+            ChangeDatabase(
+                statement,
+                parts["quoted"].Value + parts["plain"].Value.ToLowerInvariant(),
+                parts["drop"].Success
+            );
         }
         else if (statement.Text.StartsWith("alter system", StringComparison.OrdinalIgnoreCase))
         {
-            throw new ServerException("simlab writes the server's configuration. Move the value to 'settings'.");
+            throw new ServerException(
+                "simlab writes the server's configuration. Move the value to 'settings'."
+            );
         }
         // pg_dump 17 writes this default, which older servers do not know.
         else if (statement.Text != "SET transaction_timeout = 0;")
@@ -114,7 +134,9 @@ internal sealed partial class SchemaLoader(StandaloneServer server, ServerMachin
         }
     }
 
-    /// <summary>Creates or drops a database. The file's own definition replaces the empty one that simlab made.</summary>
+    /// <summary>
+    /// Creates or drops a database. The file's own definition replaces the empty one that simlab made.
+    /// </summary>
     private void ChangeDatabase(SqlStatement statement, string name, bool drops)
     {
         bool isEmpty = _unused.Remove(name);
@@ -138,12 +160,20 @@ internal sealed partial class SchemaLoader(StandaloneServer server, ServerMachin
 
     private void RunCommand(SqlStatement command)
     {
-        string[] words = [.. Argument().Matches(command.Text).Select(word => SqlScript.Unquote(_script.Substitute(word.Value.TrimEnd(';'))))];
+        string[] words =
+        [
+            .. Argument()
+                .Matches(command.Text)
+                .Select(word => SqlScript.Unquote(_script.Substitute(word.Value.TrimEnd(';')))),
+        ];
         switch (words)
         {
             case [_, ..] when command.Text.Contains('`') || command.Text.LastIndexOf('\\') > 0:
-                throw new ServerException($"the psql command {words[0]} cannot have a backquote or another backslash. Write plain values.");
-            case [@"\connect" or @"\c", "-reuse-previous=on", var target] when target.Split('=', 2) is ["dbname", var name]:
+                throw new ServerException(
+                    $"the psql command {words[0]} cannot have a backquote or another backslash. Write plain values."
+                );
+            case [@"\connect" or @"\c", "-reuse-previous=on", var target]
+                when target.Split('=', 2) is ["dbname", var name]:
                 Connect(SqlScript.Unquote(name), command.Offset);
                 break;
             case [@"\connect" or @"\c", var name]:
@@ -158,7 +188,16 @@ internal sealed partial class SchemaLoader(StandaloneServer server, ServerMachin
                 break;
 
             // These change only what psql prints or allows, or name the encoding in which the file was read.
-            case [@"\restrict" or @"\unrestrict" or @"\echo" or @"\qecho" or @"\warn" or @"\timing" or @"\pset", ..]:
+            case [
+                @"\restrict"
+                or @"\unrestrict"
+                or @"\echo"
+                or @"\qecho"
+                or @"\warn"
+                or @"\timing"
+                or @"\pset",
+                ..,
+            ]:
             case [@"\encoding", "UTF8" or "utf8" or "SQL_ASCII"]:
                 break;
             default:
@@ -182,11 +221,18 @@ internal sealed partial class SchemaLoader(StandaloneServer server, ServerMachin
 
         Administer($"alter role {ApplicationRole} superuser");
         _session.Dispose();
-        _session = new PostgresSession(machine, ApplicationRole, database == "-" ? _session.Database : database, isReadOnly: false);
+        _session = new PostgresSession(
+            machine,
+            ApplicationRole,
+            database == "-" ? _session.Database : database,
+            isReadOnly: false
+        );
         Run(new SqlStatement(offset, ""));
     }
 
-    /// <summary>Runs a statement, and creates the roles that it needs. A dump names roles without defining them.</summary>
+    /// <summary>
+    /// Runs a statement, and creates the roles that it needs. A dump names roles without defining them.
+    /// </summary>
     private QueryResult Run(SqlStatement statement)
     {
         bool mayNameRole = MayNameRole().IsMatch(statement.Text);
@@ -196,12 +242,18 @@ internal sealed partial class SchemaLoader(StandaloneServer server, ServerMachin
         string role = RoleError().Match(result.Error ?? "").Groups["name"].Value;
         string? code = mayNameRole && role.Length > 0 ? result.ErrorField('C') : null;
         bool isMissing = code is UndefinedObject or InvalidParameterValue;
-        if (result.Error is not null && !isMissing && (code, role) is not (DuplicateObject, ApplicationRole or ReplicationRole))
+        if (
+            result.Error is not null
+            && !isMissing
+            && (code, role) is not (DuplicateObject, ApplicationRole or ReplicationRole)
+        )
         {
             throw Describe(result, statement);
         }
 
-        _ = hasSavepoint ? Query(_session, (result.Error is null ? "" : "rollback to simlab; ") + "release simlab") : null;
+        _ = hasSavepoint
+            ? Query(_session, (result.Error is null ? "" : "rollback to simlab; ") + "release simlab")
+            : null;
         if (!isMissing)
         {
             return result;
@@ -213,10 +265,24 @@ internal sealed partial class SchemaLoader(StandaloneServer server, ServerMachin
 
     private ServerException Describe(QueryResult failure, SqlStatement statement)
     {
-        string message = string.Join(' ', "MDH".Select(failure.ErrorField).OfType<string>().DefaultIfEmpty(failure.Error!).Select(text => text.TrimEnd('.') + "."));
-        if (statement.Rows is { } rows && CopyLine().Match(failure.ErrorField('W') ?? "") is { Success: true } row)
+        string message = string.Join(
+            ' ',
+            "MDH"
+                .Select(failure.ErrorField)
+                .OfType<string>()
+                .DefaultIfEmpty(failure.Error!)
+                .Select(text => text.TrimEnd('.') + ".")
+        );
+        if (
+            statement.Rows is { } rows
+            && CopyLine().Match(failure.ErrorField('W') ?? "") is { Success: true } row
+        )
         {
-            return _script.ErrorAt(rows.Offset, message, int.Parse(row.Groups["line"].Value, CultureInfo.InvariantCulture) - 1);
+            return _script.ErrorAt(
+                rows.Offset,
+                message,
+                int.Parse(row.Groups["line"].Value, CultureInfo.InvariantCulture) - 1
+            );
         }
 
         int position = int.Parse(failure.ErrorField('P') ?? "1", CultureInfo.InvariantCulture);

@@ -104,17 +104,19 @@ internal static class ServerChecks
     }
 
     /// <summary>Finds the key that a server's message is about.</summary>
-    private static (string[] Path, string Message) Explain(
-        string message,
-        ServerOptions options
-    )
+    private static (string[] Path, string Message) Explain(string message, ServerOptions options)
     {
         bool Quotes(string name) =>
             message.Contains($"\"{name}\"", StringComparison.OrdinalIgnoreCase)
             || message.Contains($"'{name} ", StringComparison.OrdinalIgnoreCase);
 
-        if (options is PostgresOptions { Locale: not "C" and var locale }
-            && (message.StartsWith("initdb", StringComparison.Ordinal) || message.Contains("-x-icu", StringComparison.Ordinal)))
+        if (
+            options is PostgresOptions { Locale: not "C" and var locale }
+            && (
+                message.StartsWith("initdb", StringComparison.Ordinal)
+                || message.Contains("-x-icu", StringComparison.Ordinal)
+            )
+        )
         {
             return (
                 ["locale"],

@@ -104,7 +104,10 @@ internal abstract record ServerOptions : IValidatedOptions
         {
             if (MistakeIn(name, Engine.Join(values)) is { } mistake)
             {
-                yield return mistake with { Path = ["settings", name] };
+                yield return mistake with
+                {
+                    Path = ["settings", name],
+                };
             }
         }
 
@@ -150,17 +153,20 @@ internal abstract record ServerOptions : IValidatedOptions
         }
 
         return query.Database is { } database && !DatabaseNames.Contains(database)
-            ? Mistake(
-                $"the server has no database '{database}'",
-                takesSql ? "add it to 'databases'" : "remove 'database'",
-                [.. path, "database"]
-            )
+                ? Mistake(
+                    $"the server has no database '{database}'",
+                    takesSql ? "add it to 'databases'" : "remove 'database'",
+                    [.. path, "database"]
+                )
             : query.IsFolded
                 ? Mistake(
                     $"{QueryOptions.FoldedProblem}, so this check cannot pass",
                     takesSql ? "write 'sql: |' to keep the line breaks" : "remove the comment",
                     [.. path, takesSql ? "sql" : "command"]
-                ) with { IsWarning = true }
+                ) with
+                {
+                    IsWarning = true,
+                }
             : null;
     }
 }
@@ -168,7 +174,8 @@ internal abstract record ServerOptions : IValidatedOptions
 /// <summary>A query that simlab sends to the primary. It takes no time and is not affected by the network.</summary>
 internal abstract record QueryOptions
 {
-    public const string FoldedProblem = "YAML joins the lines of the query, and a '--' comment hides those after it";
+    public const string FoldedProblem =
+        "YAML joins the lines of the query, and a '--' comment hides those after it";
 
     [Option("The SQL query, for PostgreSQL. It runs in a read-only transaction.")]
     public string? Sql { get; init; }

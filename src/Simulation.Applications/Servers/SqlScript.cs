@@ -43,11 +43,16 @@ internal sealed partial class SqlScript
             throw ErrorAt(0, "this dump is an archive. Convert it with: pg_restore --file dump.sql FILE");
         }
 
-        _text = bytes is [0xFF, 0xFE, ..] ? Encoding.Unicode.GetString(bytes) : Encoding.UTF8.GetString(bytes);
+        _text = bytes is [0xFF, 0xFE, ..]
+            ? Encoding.Unicode.GetString(bytes)
+            : Encoding.UTF8.GetString(bytes);
         _text = _text.TrimStart('\uFEFF');
         if (_text.Contains('\0') || (bytes is not [0xFF, 0xFE, ..] && !Utf8.IsValid(bytes)))
         {
-            throw ErrorAt(_text.AsSpan().IndexOfAny('\0', '\uFFFD'), "the text is not UTF-8. Convert it, or use pg_dump --encoding UTF8.");
+            throw ErrorAt(
+                _text.AsSpan().IndexOfAny('\0', '\uFFFD'),
+                "the text is not UTF-8. Convert it, or use pg_dump --encoding UTF8."
+            );
         }
     }
 
@@ -69,13 +74,18 @@ internal sealed partial class SqlScript
         quote + text.Replace($"{quote}", $"{quote}{quote}", StringComparison.Ordinal) + quote;
 
     public static string Unquote(string text) =>
-        text is [('"' or '\'') and var quote, .. var inner, _] ? inner.Replace($"{quote}{quote}", $"{quote}", StringComparison.Ordinal) : text;
+        text is [('"' or '\'') and var quote, .. var inner, _]
+            ? inner.Replace($"{quote}{quote}", $"{quote}", StringComparison.Ordinal)
+            : text;
 
     /// <summary>Returns the exception for a problem at an offset, or a number of lines below it.</summary>
     public ServerException ErrorAt(int offset, string message, int linesBelow = 0)
     {
         ReadOnlySpan<char> before = _text.AsSpan(0, Math.Min(offset, _text.Length));
-        (int line, int column) = (before.Count('\n') + 1 + linesBelow, before.Length - before.LastIndexOf('\n'));
+        (int line, int column) = (
+            before.Count('\n') + 1 + linesBelow,
+            before.Length - before.LastIndexOf('\n')
+        );
         return new ServerException($"{_file}:{line}:{column}: {message}") { HasPosition = true };
     }
 
@@ -96,7 +106,9 @@ internal sealed partial class SqlScript
     /// <summary>Returns the value of a token such as <c>:name</c> or <c>:'name'</c>, or else the token.</summary>
     public string Substitute(string token) =>
         token is [':', .. var name] && Variables.TryGetValue(Unquote(name), out string? value)
-            ? name is ['"' or '\'', ..] ? Quote(value, name[0]) : value
+            ? name is ['"' or '\'', ..]
+                ? Quote(value, name[0])
+                : value
             : token;
 
     [GeneratedRegex(@"^\\\.\r?$", RegexOptions.Multiline)]
@@ -117,7 +129,10 @@ internal sealed partial class SqlScript
                 (int offset, string command) = (_next, ReadLine().Split("--")[0].TrimEnd());
                 return command is @"\g" or @"\gexec"
                     ? new SqlStatement(start, sql.ToString()) { RunsResult = command == @"\gexec" }
-                    : throw ErrorAt(offset, $"the psql command {command.Split(' ')[0]} is not supported here. End the statement with ';'.");
+                    : throw ErrorAt(
+                        offset,
+                        $"the psql command {command.Split(' ')[0]} is not supported here. End the statement with ';'."
+                    );
             }
 
             string token = ReadToken(hasEscapes);
@@ -126,7 +141,12 @@ internal sealed partial class SqlScript
             {
                 string word = token.ToUpperInvariant();
                 first ??= word;
-                parentheses += word switch { "(" => 1, ")" => -1, _ => 0 };
+                parentheses += word switch
+                {
+                    "(" => 1,
+                    ")" => -1,
+                    _ => 0,
+                };
                 blocks += (previous, word, blocks) switch
                 {
                     ("BEGIN", "ATOMIC", _) or (_, "CASE", > 0) => 1,
@@ -150,7 +170,12 @@ internal sealed partial class SqlScript
         }
 
         (int start, Match end) = (_next, EndOfRows().Match(_text, _next));
-        _next = end.Success ? end.Index + end.Length : throw ErrorAt(lineStart, @"the rows of COPY do not end with a line '\.'. Is the file complete?");
+        _next = end.Success
+            ? end.Index + end.Length
+            : throw ErrorAt(
+                lineStart,
+                @"the rows of COPY do not end with a line '\.'. Is the file complete?"
+            );
         return (start, _text[start..end.Index]);
     }
 
@@ -164,10 +189,13 @@ internal sealed partial class SqlScript
     private string ReadToken(bool hasEscapes)
     {
         int start = _next;
-        _next = _text[start] == ':' && Variable().Match(_text, start) is { Success: true } variable
-            ? start + variable.Length
-            : SqlLexer.EndOfToken(_text, start, hasEscapes);
-        return _next < 0 ? throw ErrorAt(start, "this quote or comment is never closed.") : _text[start.._next];
+        _next =
+            _text[start] == ':' && Variable().Match(_text, start) is { Success: true } variable
+                ? start + variable.Length
+                : SqlLexer.EndOfToken(_text, start, hasEscapes);
+        return _next < 0
+            ? throw ErrorAt(start, "this quote or comment is never closed.")
+            : _text[start.._next];
     }
 
     private ReadOnlySpan<byte> ReadBytes()
@@ -177,13 +205,19 @@ internal sealed partial class SqlScript
             using FileStream file = File.OpenRead(_file);
             bool isCompressed = Path.GetExtension(_file) == ".gz";
             using Stream stream = isCompressed ? new GZipStream(file, CompressionMode.Decompress) : file;
-            byte[] bytes = GC.AllocateUninitializedArray<byte>((int)(isCompressed ? BytesMax : Math.Min(file.Length, BytesMax)) + 1);
+            byte[] bytes = GC.AllocateUninitializedArray<byte>(
+                (int)(isCompressed ? BytesMax : Math.Min(file.Length, BytesMax)) + 1
+            );
             int count = stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
             return count <= BytesMax
                 ? bytes.AsSpan(0, count)
-                : throw ErrorAt(0, $"the file exceeds {BytesMax >> 20} MiB, and each run copies its data. Dump fewer rows.");
+                : throw ErrorAt(
+                    0,
+                    $"the file exceeds {BytesMax >> 20} MiB, and each run copies its data. Dump fewer rows."
+                );
         }
-        catch (Exception failure) when (failure is IOException or InvalidDataException or UnauthorizedAccessException)
+        catch (Exception failure)
+            when (failure is IOException or InvalidDataException or UnauthorizedAccessException)
         {
             throw ErrorAt(0, $"the file cannot be read: {failure.Message}");
         }

@@ -40,7 +40,13 @@ internal sealed class StandaloneServer(ServerOptions options, ulong seed, DateTi
         int requests
     )
     {
-        options = options is RedisOptions ? options with { WrittenSettings = [new("appendonly", ["yes"])] } : options;
+        options =
+            options is RedisOptions
+                ? options with
+                {
+                    WrittenSettings = [new("appendonly", ["yes"])],
+                }
+                : options;
         DateTime date = SimTimeProvider.Epoch.UtcDateTime;
         using var standalone = new StandaloneServer(options, seed, date);
         var disk = new ProbeDisk();

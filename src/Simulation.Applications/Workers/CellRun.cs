@@ -4,6 +4,7 @@ using Simulation.Applications.Processes;
 using Simulation.Applications.Servers;
 using Simulation.Applications.Servers.Native;
 using Simulation.Applications.Threading;
+using Simulation.Components.Waits;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Events;
@@ -100,6 +101,7 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
                 Applications = OutputOf(_deployed!.Host) with
                 {
                     Servers = [.. _deployed.Servers.Select(one => $"{one.Name}: {one.Version}")],
+                    Transfers = [.. Transfers()],
                 },
             },
             TestFiles = _deployed.Test?.Files,
@@ -143,7 +145,15 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
             StartDate = host.StartDate.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture),
             PortConflicts = host.Network.PortConflicts,
             SwitchedPlaces = [.. host.SwitchedPlaces],
+            Routes = [.. host.Routes],
         };
+
+    private IEnumerable<(string Component, int Second, int Count)> Transfers() =>
+        from link in _world!.Processes.SelectMany(ObservedLinks.Of(_world).From)
+        from end in new[] { link.Caller, link.Target }
+        from second in link.Transfers
+        group second.Value by (end.GroupName, Second: second.Key) into counts
+        select (counts.Key.GroupName, counts.Key.Second, counts.Sum());
 
     private RunOptions CreateOptions(Action<double> progress) =>
         new()

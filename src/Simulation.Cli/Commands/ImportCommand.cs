@@ -103,6 +103,10 @@ internal sealed class ImportCommand : Command
         "RESOURCE",
         "Leave out an Aspire resource that the others do not need, such as a log server. Can be repeated."
     );
+    private readonly Option<bool> _start = CommonOptions.Flag(
+        "--start-projects",
+        "Run the projects of an Aspire manifest in the simulation to list their routes. Those of an AppHost always run."
+    );
     private readonly Option<bool> _noExtensions = CommonOptions.Flag(
         "--no-extensions",
         "Refuse to build and run an Aspire AppHost."
@@ -145,6 +149,7 @@ internal sealed class ImportCommand : Command
             _against,
             _pages,
             _omitted,
+            _start,
             _noExtensions,
             _force,
             _format,
@@ -202,8 +207,14 @@ internal sealed class ImportCommand : Command
             Omitted = parsed.GetValue(_omitted) ?? [],
             Rate = parsed.GetValue(_rate),
         };
+        if (parsed.GetValue(_noExtensions) || options.Pages.Count > 0)
+        {
+            IgnoredOptions.Reject(parsed, "cannot be combined with --no-extensions or --page", _start.Name);
+        }
+
         AspireImportRun run = new(shell, laboratory, options)
         {
+            StartsProjects = parsed.GetValue(_start),
             OverwritesEdits = parsed.GetValue(_force),
             RefusesCode = parsed.GetValue(_noExtensions),
             PrintsJson = parsed.GetValue(_format) == OutputFormat.Json,
@@ -213,7 +224,13 @@ internal sealed class ImportCommand : Command
 
     private int Run(ParseResult parsed, Shell shell, ILaboratory laboratory)
     {
-        IgnoredOptions.Reject(parsed, "needs an Aspire AppHost or manifest", _pages.Name, _omitted.Name);
+        IgnoredOptions.Reject(
+            parsed,
+            "needs an Aspire AppHost or manifest",
+            _pages.Name,
+            _omitted.Name,
+            _start.Name
+        );
         bool isExample = parsed.GetValue(_example);
         string name =
             isExample && parsed.GetResult(_name)!.Implicit ? ExampleCapture.Name : parsed.GetValue(_name)!;

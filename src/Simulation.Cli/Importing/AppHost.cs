@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Globalization;
 using Simulation.Cli.Invocation;
 using Simulation.Import.Aspire;
 using Simulation.Import.Input;
@@ -25,6 +26,9 @@ internal sealed class AppHost(Shell shell, string file)
 
     public string Folder => Path.GetDirectoryName(file)!;
 
+    /// <summary>The replica count of each resource after <see cref="Publish"/>, or null if they are unknown.</summary>
+    public Dictionary<string, int>? Replicas { get; private set; }
+
     /// <summary>Returns the full path of the AppHost that a file or folder is, or null if it is none.</summary>
     public static string? Find(string path) =>
         (Directory.Exists(path) ? Directory.GetFiles(path) : [path])
@@ -47,16 +51,31 @@ internal sealed class AppHost(Shell shell, string file)
     public string Publish(string folder)
     {
         string manifest = Path.Join(folder, "aspire-manifest.json");
-        Dotnet(
-            "run",
-            IsSingleFile(file) ? "--file" : "--project",
-            file,
-            "--",
-            "--publisher",
-            "manifest",
-            "--output-path",
-            manifest
-        );
+        string[] run = ["run", IsSingleFile(file) ? "--file" : "--project", file];
+        string[] publish = ["--", "--publisher", "manifest", "--output-path", manifest];
+        try
+        {
+            string hook = "DOTNET_STARTUP_HOOKS=" + typeof(StartupHook).Assembly.Location;
+            foreach (string line in Dotnet([.. run, "--environment", hook, .. publish]))
+            {
+                if (line.Split(' ', 3) is [StartupHook.Prefix, var count, var name])
+                {
+                    (Replicas ??= new(StringComparer.OrdinalIgnoreCase))[name] = int.Parse(
+                        count,
+                        CultureInfo.InvariantCulture
+                    );
+                }
+            }
+        }
+        catch (ImportException failure)
+            when (failure.Message.Contains("'System.Runtime, Version=", StringComparison.Ordinal))
+        {
+            shell.Say(
+                "the AppHost's .NET is too old to report its replica counts, so set 'replicas' in the scenario"
+            );
+            Dotnet([.. run, .. publish]);
+        }
+
         return File.Exists(manifest)
             ? manifest
             : throw new ImportException(
@@ -121,6 +140,7 @@ internal sealed class AppHost(Shell shell, string file)
             .Where(line =>
                 line.Length > 0
                 && !line.StartsWith("at ", StringComparison.Ordinal)
+                && !line.StartsWith(StartupHook.Prefix, StringComparison.Ordinal)
                 && !line.Contains(": warning ", StringComparison.Ordinal)
             )
             .Distinct()

@@ -25,6 +25,9 @@ internal sealed class AspireImportRun(Shell shell, ILaboratory laboratory, Aspir
     /// <summary>Whether an AppHost must not be built or run.</summary>
     public bool RefusesCode { get; init; }
 
+    /// <summary>Whether a manifest's projects run, as those of an AppHost always do.</summary>
+    public bool StartsProjects { get; init; }
+
     public bool PrintsJson { get; init; }
 
     /// <summary>Returns whether a path is an AppHost or a manifest. An unreadable one is neither.</summary>
@@ -98,12 +101,16 @@ internal sealed class AspireImportRun(Shell shell, ILaboratory laboratory, Aspir
         {
             CheckAssembly = assembly =>
                 ApplicationFiles.Check(assembly) is [var problem, ..] ? problem : null,
+            ListRoutes = new RouteDiscovery(shell, laboratory, options, _files.ScenarioPath).ListRoutes,
         };
         if (AppHost.Find(path) is not { } file)
         {
             return IsBuildFile(path)
                 ? throw new ImportException($"{path} is not an Aspire AppHost; pass the AppHost's folder")
-                : AspireApplication.Import(path, checking);
+                : AspireApplication.Import(
+                    path,
+                    StartsProjects ? checking : checking with { ListRoutes = null }
+                );
         }
 
         if (RefusesCode)
@@ -126,6 +133,7 @@ internal sealed class AspireImportRun(Shell shell, ILaboratory laboratory, Aspir
             checking with
             {
                 AppHostFolder = host.Folder,
+                Replicas = host.Replicas,
                 FindAssembly = host.FindAssembly,
             }
         );

@@ -81,7 +81,10 @@ internal sealed class MovedUserCode(ScenarioSource source)
                 entry.Key,
                 MoveTo(file, FindExtension(file.Text, hash.Text))
             ),
-            (YamlMap map, "init") when map.EntryOf("file") is { Value: YamlScalar file } entry => map.With(entry.Key, MoveTo(file, Candidates(file.Text).FirstOrDefault())),
+            (YamlMap map, "init") when map.EntryOf("file") is { Value: YamlScalar file } entry => map.With(
+                entry.Key,
+                MoveTo(file, Candidates(file.Text).FirstOrDefault())
+            ),
             (YamlMap map, _) => map with
             {
                 Entries =

@@ -13,6 +13,7 @@ internal sealed class ObservedConnection(ObservedLink link)
     public void OnSent()
     {
         link.UsedAt = link.Now;
+        link.CountTransfer();
         if (_waitingSince is null && !_isClosed)
         {
             _waitingSince = link.Now;
@@ -25,6 +26,7 @@ internal sealed class ObservedConnection(ObservedLink link)
         _workedAt = link.Now;
         EndWait();
         link.OnAnswered();
+        link.CountTransfer();
     }
 
     /// <summary>Records that the application has given up the connection.</summary>

@@ -28,6 +28,9 @@ internal sealed class ObservedLink(ProcessRef caller, ProcessRef target)
     /// <summary>The time at which a connection of that interruption had last worked.</summary>
     public SimTime WorkedAt { get; private set; }
 
+    /// <summary>The number of times that the caller sent or received data, by second of the run.</summary>
+    public Dictionary<int, int> Transfers { get; } = [];
+
     public SimTime Now => caller.World.Loop.Now;
 
     /// <summary>Returns for how much of an interval at least one connection awaited a reply.</summary>
@@ -46,6 +49,9 @@ internal sealed class ObservedLink(ProcessRef caller, ProcessRef target)
 
         return total;
     }
+
+    public void CountTransfer() =>
+        Transfers[(int)Now.TotalSeconds] = Transfers.GetValueOrDefault((int)Now.TotalSeconds) + 1;
 
     public void BeginWait() => _waitingSince = _waitingCount++ == 0 ? Now : _waitingSince;
 

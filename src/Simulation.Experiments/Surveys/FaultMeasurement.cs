@@ -45,6 +45,11 @@ internal sealed record FaultMeasurement(
     /// <summary>The background work that was not done, or null if the run had none.</summary>
     public LostWork? LostWork { get; private init; }
 
+    /// <summary>
+    /// The transfers on the connections of applications during the window, by the component at each end.
+    /// </summary>
+    public ILookup<string, int>? Transfers { get; private init; }
+
     /// <summary>Measures the requests that started in the window of a schedule.</summary>
     public static FaultMeasurement Of(
         RunResult run,
@@ -65,6 +70,11 @@ internal sealed record FaultMeasurement(
         {
             WhyNotApplied = EvidenceRule.WhyNoFaultWasApplied(run),
             MetricDoubts = run.MetricDoubts,
+            Transfers = run
+                .Applications?.Transfers.Where(one =>
+                    one.Second + 1 > schedule.Start.TotalSeconds && one.Second < schedule.End.TotalSeconds
+                )
+                .ToLookup(one => one.Component, one => one.Count, StringComparer.Ordinal),
             Timelines =
             [
                 .. run.Workloads.Select(one => new RecoveryTimeline(

@@ -31,13 +31,22 @@ internal sealed class SurveyRows(
     /// </summary>
     /// <param name="faults">The baseline, followed by the faults.</param>
     /// <param name="outcomes">The runs of each fault, starting with the scenario as written.</param>
+    /// <param name="idle">The baseline without load, if <see cref="DependencyUse"/> needs it.</param>
     public IReadOnlyList<SurveyRow> Of(
         IReadOnlyList<SingleFault> faults,
-        IReadOnlyList<DerivedOutcome<FaultMeasurement>[]> outcomes
+        IReadOnlyList<DerivedOutcome<FaultMeasurement>[]> outcomes,
+        FaultMeasurement? idle = null
     )
     {
         FaultMeasurement? baseline = outcomes[0][0].Value;
-        SurveyRow[] rows = [.. faults.Zip(outcomes, (fault, runs) => Checked(RowOf(fault, runs, baseline)))];
+        HashSet<string> unused = DependencyUse.Unused(plan.Cell, baseline, idle);
+        SurveyRow[] rows =
+        [
+            .. faults.Zip(
+                outcomes,
+                (fault, runs) => Checked(MarkIfUnused(RowOf(fault, runs, baseline), fault.Component, unused))
+            ),
+        ];
         return
         [
             rows[0],
@@ -53,6 +62,15 @@ internal sealed class SurveyRows(
                 .ThenByDescending(row => row.Cells.Zip(rows[0].Cells, Slowdown).DefaultIfEmpty().Max()),
         ];
     }
+
+    private SurveyRow MarkIfUnused(SurveyRow row, string? component, HashSet<string> unused) =>
+        row is { Status: RowStatus.Measured or RowStatus.NoEffect, IsHarmful: false }
+        && unused.Contains(component ?? "")
+            ? new(row.Fault, row.Description, row.Command, RowStatus.NotExercised, _cells.Unknown())
+            {
+                Notes = [$"no request used {component}; add a workload that does"],
+            }
+            : row;
 
     private SurveyRow RowOf(
         SingleFault fault,

@@ -69,7 +69,8 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
     public static int RunCountOf(SurveyTarget target) =>
         target.Plan.IsSkeleton
             ? 0
-            : (DistinctFaults(target).Length + 1) * (target.Plan.AlternativeSets.Count + 1);
+            : (DistinctFaults(target).Length + 1) * (target.Plan.AlternativeSets.Count + 1)
+                + (DependencyUse.NeedsIdleRun(target.Plan.Cell) ? 1 : 0);
 
     /// <summary>Returns the faults to run. Faults with the same keys share their runs.</summary>
     private static SingleFault[] DistinctFaults(SurveyTarget target) =>
@@ -134,10 +135,15 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
             };
         }
 
+        FaultMeasurement? idle = DependencyUse.NeedsIdleRun(plan.Cell) ? RunIdle(plan, variant.Label) : null;
         Dictionary<string, DerivedOutcome<FaultMeasurement>[]> outcomes = RunFaults(target, variant.Label);
         SingleFault[] faults = [SingleFault.None, .. target.Faults];
         FaultMeasurement? baseline = outcomes[SingleFault.None.Keys][0].Value;
-        IReadOnlyList<SurveyRow> ranked = rows.Of(faults, [.. faults.Select(fault => outcomes[fault.Keys])]);
+        IReadOnlyList<SurveyRow> ranked = rows.Of(
+            faults,
+            [.. faults.Select(fault => outcomes[fault.Keys])],
+            idle
+        );
         return variant with
         {
             Rows = ranked,
@@ -150,6 +156,18 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
                 : [],
         };
     }
+
+    private FaultMeasurement? RunIdle(SurveyPlan plan, string label) =>
+        runs.Run(
+            [
+                new DerivedRun(
+                    plan.Original,
+                    DependencyUse.IdleScenario(plan).Without(Assumptions.Key),
+                    $"idle {label}".TrimEnd()
+                ),
+            ],
+            (_, result) => FaultMeasurement.Of(result, plan.Cell, plan.Schedule, SingleFault.None)
+        )[0].Value;
 
     /// <summary>Runs each fault with and without alternatives. Returns the outcomes by the fault's keys.</summary>
     private Dictionary<string, DerivedOutcome<FaultMeasurement>[]> RunFaults(

@@ -15,19 +15,14 @@ internal sealed record AspireApplication(
     /// <summary>The projects that need a resource that is not simulated.</summary>
     public IEnumerable<Resource> Incomplete => Components.Where(one => one.Missing().Count > 0);
 
-    /// <summary>Reads a manifest and the builds of its projects. It runs none of their code.</summary>
+    /// <summary>Reads a manifest and the builds of its projects.</summary>
     /// <exception cref="ImportException">The manifest is not valid, or a project is not built.</exception>
     public static AspireApplication Import(string path, AspireOptions options)
     {
         AspireManifest manifest = new(path, options);
         IReadOnlyList<Resource> unbuilt = manifest.LocateBuilds();
-        Expressions expressions = new(manifest);
         ImportLog log = new();
-        foreach (Resource project in manifest.Projects)
-        {
-            new ProjectSettings(project, manifest, expressions, log).Translate();
-        }
-
+        Translate(manifest, options, Path.GetDirectoryName(Path.GetFullPath(path))!, log);
         manifest.CheckOmitted();
         if (unbuilt is [var first, ..])
         {
@@ -68,7 +63,53 @@ internal sealed record AspireApplication(
             );
         }
 
+        return WithPages(components, manifest, options, log);
+    }
+
+    private static void Translate(
+        AspireManifest manifest,
+        AspireOptions options,
+        string folder,
+        ImportLog log
+    )
+    {
+        foreach (Resource resource in manifest.Resources)
+        {
+            resource.Replicas = options.Replicas?.GetValueOrDefault(resource.Label, 1) ?? 1;
+            ServerImage.FindInitFiles(resource, folder);
+        }
+
+        Expressions expressions = new(manifest);
+        foreach (Resource project in manifest.Projects)
+        {
+            new ProjectSettings(project, manifest, expressions, log).Translate();
+        }
+
+        foreach (Resource server in manifest.Resources.Where(one => one.InitFiles.Count > 0))
+        {
+            // By default, the database has the name of the user, which is postgres in the image and app here.
+            server.InitDatabase =
+                expressions.Expand(server.Json["env"]["POSTGRES_DB"], "").Text is { Length: > 0 } name ? name
+                : server.Databases.Contains("postgres") ? "postgres"
+                : "app";
+            server.Databases.Add(server.InitDatabase);
+        }
+    }
+
+    private static AspireApplication WithPages(
+        Resource[] components,
+        AspireManifest manifest,
+        AspireOptions options,
+        ImportLog log
+    )
+    {
         PageSelection selection = new(manifest, options.Pages);
+        if (options is { Pages.Count: 0, ListRoutes: { } listRoutes })
+        {
+            listRoutes(new(components, selection, log));
+            selection = new(manifest, options.Pages);
+        }
+
         if (selection.Pages.Count == 0)
         {
             log.Warnings.Add("no page was found, so the scenario has no load; name one with --page");

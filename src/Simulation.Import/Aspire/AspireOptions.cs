@@ -17,6 +17,14 @@ internal sealed record AspireOptions(string Name, string Folder)
     /// <summary>The folder with the AppHost's settings, or null for the folder of the manifest.</summary>
     public string? AppHostFolder { get; init; }
 
+    /// <summary>The replica counts that the AppHost sets, by resource, or null if they are unknown.</summary>
+    public IReadOnlyDictionary<string, int>? Replicas { get; init; }
+
+    /// <summary>
+    /// Runs the projects and sets their <see cref="Resource.ListedRoutes"/>. Null if no code may run.
+    /// </summary>
+    public Action<AspireApplication>? ListRoutes { get; init; }
+
     /// <summary>Returns the built assembly of a project file, or null if there is none.</summary>
     public Func<string, string?> FindAssembly { get; init; } = ProjectBuild.Find;
 

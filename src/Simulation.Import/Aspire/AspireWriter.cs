@@ -11,11 +11,6 @@ internal sealed class AspireWriter(AspireApplication application, AspireOptions 
     private const int StartSecondsMax = 5;
     private const string StartPeriod = "10s";
 
-    private static readonly Assumption Deployment = new(
-        "A1",
-        "Each resource has one replica on its own node, keeps its files in a crash, and uses no TLS."
-    );
-
     private readonly ScenarioDraft _draft = new(options.Name);
 
     private YamlText Text => _draft.Text;
@@ -63,6 +58,16 @@ internal sealed class AspireWriter(AspireApplication application, AspireOptions 
             Text.Line(4, "superuser: true", "to create tables in the database postgres");
         }
 
+        if (server.InitFiles.Count > 0)
+        {
+            Text.Line(4, "init:");
+        }
+
+        foreach (string file in server.InitFiles)
+        {
+            Text.Line(6, $"- {{file: {QuotePath(file)}, database: {Quote(server.InitDatabase)}}}");
+        }
+
         if (ServerImage.ExtensionOf(server) is { } extension)
         {
             Text.Line(4, $"extensions: [{extension}]");
@@ -81,9 +86,12 @@ internal sealed class AspireWriter(AspireApplication application, AspireOptions 
 
     private void WriteProject(Resource project)
     {
-        string app = Path.GetRelativePath(Path.Combine(options.Folder, "."), project.Assembly)
-            .Replace('\\', '/');
-        Text.Line(4, $"app: {Quote(app)}");
+        Text.Line(4, $"app: {QuotePath(project.Assembly)}");
+        if (project.Replicas > 1)
+        {
+            Text.Line(4, $"replicas: {project.Replicas}");
+        }
+
         if (project.WebBindings is [var binding, ..])
         {
             Text.Line(4, $"port: {project.PortOf(binding)}");
@@ -111,6 +119,9 @@ internal sealed class AspireWriter(AspireApplication application, AspireOptions 
         );
     }
 
+    private string QuotePath(string file) =>
+        Quote(Path.GetRelativePath(Path.Combine(options.Folder, "."), file).Replace('\\', '/'));
+
     private string WorkloadOf(Page page)
     {
         // Only writes have a {value}, which is unique within a key.
@@ -123,7 +134,12 @@ internal sealed class AspireWriter(AspireApplication application, AspireOptions 
 
     private IEnumerable<AssumedValue> Assumptions()
     {
-        yield return new(Deployment);
+        string replicas = application.Components.All(one => one.Replicas == 1)
+            ? "Each resource has one replica on"
+            : "Each replica has";
+        yield return new(
+            new("A1", $"{replicas} its own node, keeps its synced files in a crash, and uses no TLS.")
+        );
         string[] images =
         [
             .. application

@@ -12,14 +12,36 @@ internal static partial class AttributeRoutes
 
     /// <summary>Returns the routes of an assembly.</summary>
     /// <param name="controllerPattern">The route of the actions that specify none, or null.</param>
-    public static IEnumerable<Route> Of(ModuleDefinition module, string? controllerPattern) =>
+    /// <param name="calls">The builder methods that the assembly calls. A route exists only if one maps it.</param>
+    public static IEnumerable<Route> Of(
+        ModuleDefinition module,
+        string? controllerPattern,
+        IReadOnlySet<string> calls
+    ) =>
         module
             .Types.Where(type => !type.IsAbstract)
             .SelectMany(type =>
-                type.Name.EndsWith(Controller, StringComparison.Ordinal)
-                    ? OfController(type, controllerPattern)
-                : type.BaseType?.FullName == "Microsoft.AspNetCore.Mvc.RazorPages.Page" ? OfRazorPage(type)
-                : TemplatesOf(type, "Route").Select(template => new Route("GET", template, NeedsLogin(type)))
+                type switch
+                {
+                    _ when type.Name.EndsWith(Controller, StringComparison.Ordinal) => calls.Any(call =>
+                        call.Contains(Controller, StringComparison.Ordinal) || call == "UseMvc"
+                    )
+                        ? OfController(type, controllerPattern)
+                        : [],
+                    { BaseType.FullName: "Microsoft.AspNetCore.Mvc.RazorPages.Page" } => calls.Overlaps([
+                        "MapRazorPages",
+                        "MapFallbackToPage",
+                        "UseMvc",
+                    ])
+                        ? OfRazorPage(type)
+                        : [],
+                    _ when calls.Overlaps(["MapRazorComponents", "MapBlazorHub"]) => TemplatesOf(
+                            type,
+                            "Route"
+                        )
+                        .Select(template => new Route("GET", template, NeedsLogin(type))),
+                    _ => [],
+                }
             );
 
     /// <summary>Returns whether the attributes of a handler and its class require authorization.</summary>

@@ -153,7 +153,7 @@ internal sealed partial class Expressions(AspireManifest manifest)
     /// <summary>Returns a part of a binding's address. An HTTPS binding serves plain HTTP.</summary>
     private static string? AddressOf(Resource resource, string binding, string part)
     {
-        string host = resource.Kind == Resource.Dotnet ? $"{resource.Name}-1" : $"{{{resource.Name}.host}}";
+        string host = resource.Kind == Resource.Dotnet ? resource.Host : $"{{{resource.Name}.host}}";
         string? scheme = resource.WebBindings.Contains(binding)
             ? "http"
             : resource.Json["bindings"][binding]["scheme"].Text;

@@ -45,7 +45,7 @@ internal sealed partial class PageSelection
     /// <summary>The routes that were found but are not requested.</summary>
     public List<Page> Skipped { get; } = [];
 
-    private static bool ServesPages(Resource resource) =>
+    public static bool ServesPages(Resource resource) =>
         resource is { Kind: Resource.Dotnet, WebBindings: [var first, ..] }
         && resource.Json["bindings"][first]["transport"].Text != "http2";
 
@@ -56,7 +56,10 @@ internal sealed partial class PageSelection
             from project in _manifest.Projects.Where(ServesPages)
             let isEntry = project.IsExternal
                 || !_manifest.Projects.Any(other => other != project && other.Uses.Contains(project))
-            from route in Route.AllIn(project.Assembly).Where(one => !one.IsErrorPage).DefaultIfEmpty()
+            from route in Route
+                .AllIn(project.Assembly, project.ListedRoutes)
+                .Where(one => !one.IsErrorPage)
+                .DefaultIfEmpty()
             where route is not null || project.IsExternal
             orderby project.IsExternal descending, route?.Path.Count(letter => letter == '/')
             select (

@@ -104,11 +104,7 @@ internal sealed partial class ProjectSettings(
                 Resource.Redis => RedisPassword().Replace(text, ""),
                 Resource.RabbitMq => UserInfo().Replace(text, "guest:guest"),
                 Resource.Dotnet => text.Replace("https://*:", "http://*:", StringComparison.Ordinal)
-                    .Replace(
-                        $"https://{resource.Name}-1",
-                        $"http://{resource.Name}-1",
-                        StringComparison.Ordinal
-                    ),
+                    .Replace($"https://{resource.Host}", $"http://{resource.Host}", StringComparison.Ordinal),
                 _ => text,
             };
         }

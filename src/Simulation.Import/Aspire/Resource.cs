@@ -39,6 +39,21 @@ internal sealed class Resource(string label, string name, YamlValue json)
     /// <summary>A project's environment variables, with the references of a scenario.</summary>
     public SortedDictionary<string, string> Variables { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The routes that a project listed when it ran, or null if it did not.</summary>
+    public IReadOnlyList<Route>? ListedRoutes { get; set; }
+
+    /// <summary>The number of a project's instances.</summary>
+    public int Replicas { get; set; } = 1;
+
+    /// <summary>The host name by which other projects reach a project.</summary>
+    public string Host => Replicas > 1 ? name : $"{name}-1";
+
+    /// <summary>The full paths of the SQL files that a PostgreSQL container runs at its first start.</summary>
+    public IReadOnlyList<string> InitFiles { get; set; } = [];
+
+    /// <summary>The database in which <see cref="InitFiles"/> start.</summary>
+    public string InitDatabase { get; set; } = "";
+
     public List<string> Arguments { get; } = [];
 
     /// <summary>The resources to which a project's settings refer.</summary>

@@ -26,15 +26,40 @@ internal sealed partial record Route(string Method, string Template, bool NeedsI
     public bool IsErrorPage => Path.Split('/')[^1].ToUpperInvariant() is "ERROR" or "NOT-FOUND" or "NOTFOUND";
 
     /// <summary>Returns the routes in an application's assembly, without running it.</summary>
-    public static IReadOnlyList<Route> AllIn(string assembly)
+    /// <param name="listed">The routes that the running application has listed, which take precedence, or null.</param>
+    public static IReadOnlyList<Route> AllIn(string assembly, IReadOnlyList<Route>? listed)
     {
         using var module = ModuleDefinition.ReadModule(assembly);
         TypeDefinition[] types = [.. module.GetTypes()];
         MappedRoutes mapped = new(types);
+        HashSet<string> calls =
+        [
+            .. module
+                .GetMemberReferences()
+                .Where(one => one.DeclaringType.Namespace == "Microsoft.AspNetCore.Builder")
+                .Select(one => one.Name),
+        ];
+        Route[] declared = [.. mapped.Routes, .. AttributeRoutes.Of(module, mapped.ControllerPattern, calls)];
+        ILookup<(string, string), bool> needsInput = declared.ToLookup(
+            one => (one.Method, one.Path),
+            one => one.NeedsInput
+        );
+
+        // These two route requests without the table of endpoints.
+        calls.IntersectWith(["MapBlazorHub", "UseMvc"]);
+        IEnumerable<Route> routes =
+            listed
+                ?.Select(one =>
+                    one with
+                    {
+                        NeedsInput = one.NeedsInput || needsInput[(one.Method, one.Path)].Contains(true),
+                    }
+                )
+                .Concat(AttributeRoutes.Of(module, null, calls))
+            ?? declared;
         return
         [
-            .. mapped
-                .Routes.Concat(AttributeRoutes.Of(module, mapped.ControllerPattern))
+            .. routes
                 .DistinctBy(route => (route.Method, route.Path))
                 .OrderBy(route => route.Path, StringComparer.Ordinal),
         ];

@@ -9,6 +9,8 @@ internal static partial class ServerImage
     /// <summary>The user name or password for a simulated server that accepts any.</summary>
     public const string Guest = "guest";
 
+    private const string InitFolder = "/docker-entrypoint-initdb.d";
+
     /// <summary>Returns the kind of a container, or else the reason why it is not simulated.</summary>
     public static (string? Kind, string? Unsupported) Classify(YamlValue container)
     {
@@ -20,11 +22,59 @@ internal static partial class ServerImage
             _ => null,
         };
         bool hasFiles = container["bindMounts"]
-            .Items.Any(mount => !DataFolder().IsMatch(mount["target"].Text ?? ""));
+            .Items.Any(mount =>
+                !DataFolder().IsMatch(mount["target"].Text ?? "")
+                && !(kind == Resource.Postgres && IsInit(mount))
+            );
         return container["image"].Text is not { } image ? (null, "a container built from a Dockerfile")
             : kind is null ? (null, $"image {image}")
             : hasFiles ? (null, "a server with mounted scripts or settings")
             : (kind, null);
+    }
+
+    /// <summary>Finds the init scripts of PostgreSQL. A server whose scripts cannot run is not simulated.</summary>
+    /// <param name="folder">The manifest's folder.</param>
+    public static void FindInitFiles(Resource server, string folder)
+    {
+        if (server.Kind != Resource.Postgres)
+        {
+            return;
+        }
+
+        // The image runs the files directly in its folder, in the order of their names.
+        (string Name, string Path)[] files =
+        [
+            .. from mount in server.Json["bindMounts"].Items.Where(IsInit)
+            let source = Path.GetFullPath(
+                (mount["source"].Text ?? "?").Replace('\\', '/').Replace('\0', '?'),
+                folder
+            )
+            let name = mount["target"].Text![InitFolder.Length..].Trim('/')
+            from file in name.Length == 0 && Directory.Exists(source) ? Directory.GetFiles(source) : [source]
+            select (name.Length == 0 ? Path.GetFileName(file) : name, file),
+        ];
+        server.InitFiles =
+        [
+            .. files
+                .Where(one =>
+                    SqlFile().IsMatch(one.Name) && new FileInfo(one.Path) is { Exists: true, Length: > 0 }
+                )
+                .OrderBy(one => one.Name, StringComparer.OrdinalIgnoreCase)
+                .Select(one => one.Path),
+        ];
+        if (
+            Array.Find(
+                files,
+                one => !Path.Exists(one.Path) || Path.GetExtension(one.Name) is ".sh" or ".xz" or ".zst"
+            ) is
+            ({ } script, var path)
+        )
+        {
+            (server.Kind, server.Unsupported) = (
+                null,
+                $"its init script {script} {(Path.Exists(path) ? "is not plain SQL" : "is missing")}"
+            );
+        }
     }
 
     /// <summary>Returns the PostgreSQL extension that an image adds, or null.</summary>
@@ -71,8 +121,14 @@ internal static partial class ServerImage
             _ => null,
         };
 
+    private static bool IsInit(YamlValue mount) =>
+        $"{mount["target"].Text}/".StartsWith(InitFolder + "/", StringComparison.Ordinal);
+
     private static string? NameOf(YamlValue container) =>
         container["image"].Text?.Split('/')[^1].Split(':', '@')[0];
+
+    [GeneratedRegex(@"^[^/]+\.sql(?:\.gz)?$")]
+    private static partial Regex SqlFile();
 
     [GeneratedRegex("^/(?:data|var/lib|bitnami)(?:/|$)")]
     private static partial Regex DataFolder();

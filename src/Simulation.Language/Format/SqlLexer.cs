@@ -25,7 +25,8 @@ internal static class SqlLexer
     public static int EndOfLine(string sql, int start) =>
         sql.IndexOf('\n', start) is >= 0 and var end ? end : sql.Length;
 
-    private static bool IsInWord(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '_' or > '\x7f';
+    private static bool IsInWord(char letter) =>
+        char.IsAsciiLetterOrDigit(letter) || letter is '_' or > '\x7f';
 
     private static int EndOfWord(string sql, int end, bool allowsDollar)
     {
@@ -56,7 +57,8 @@ internal static class SqlLexer
     {
         int body = EndOfWord(sql, start + 1, allowsDollar: false) + 1;
         return body > sql.Length || sql[body - 1] != '$' ? start + 1
-            : sql.IndexOf(sql[start..body], body, StringComparison.Ordinal) is >= 0 and var close ? close + body - start
+            : sql.IndexOf(sql[start..body], body, StringComparison.Ordinal) is >= 0 and var close
+                ? close + body - start
             : -1;
     }
 

@@ -110,7 +110,9 @@ public static class OptionSchema
                     ? new() { ["type"] = "object" }
                     : OfType(element, option);
             var list = new JsonObject { ["type"] = "array", ["items"] = items };
-            return OptionProperty.IsRecord(element) && OptionProperty.ShorthandOf(element) is null ? list : AnyOf(list, OfType(element, option));
+            return OptionProperty.IsRecord(element) && OptionProperty.ShorthandOf(element) is null
+                ? list
+                : AnyOf(list, OfType(element, option));
         }
 
         return !OptionProperty.IsRecord(type) ? OfScalar(type, option)

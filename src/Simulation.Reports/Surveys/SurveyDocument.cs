@@ -137,6 +137,7 @@ internal static class SurveyDocument
                 hidden.Count(row => row.Status == RowStatus.NoEffect),
                 "not tested because they touched nothing"
             ),
+            (hidden.Count(row => row.Status == RowStatus.NotExercised), "not exercised by any request"),
             (hidden.Count(row => row.Status == RowStatus.NotRun), "not run"),
         ];
         IEnumerable<string> parts = groups

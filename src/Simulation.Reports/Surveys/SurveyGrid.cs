@@ -105,6 +105,7 @@ internal static class SurveyGrid
         row.Status switch
         {
             RowStatus.NotRun or RowStatus.Invalid => new Cell("not run", Tone.Doubtful),
+            RowStatus.NotExercised => new Cell("not exercised", Tone.Doubtful),
             RowStatus.NoEffect => new Cell("not tested", Tone.Doubtful),
             _ => (Cell?)null,
         };

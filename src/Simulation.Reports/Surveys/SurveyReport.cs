@@ -113,6 +113,9 @@ internal enum RowStatus
 
     /// <summary>The scenario is a skeleton, so the row lists only the workloads that may be affected.</summary>
     Skeleton,
+
+    /// <summary>No request used the failed dependency of an application, so its failure may still matter.</summary>
+    NotExercised,
 }
 
 /// <summary>The effect of one fault on all workloads.</summary>

@@ -27,6 +27,14 @@ internal sealed record ApplicationOutput(
     /// <summary>The name and version of each real server, such as <c>db: PostgreSQL 18.1</c>.</summary>
     public IReadOnlyList<string> Servers { get; init; } = [];
 
+    /// <summary>
+    /// The number of transfers in each second on a component's connections from applications, or its own.
+    /// </summary>
+    public IReadOnlyList<(string Component, int Second, int Count)> Transfers { get; init; } = [];
+
+    /// <summary>The routes of the applications that were asked to list them and that have started.</summary>
+    public IReadOnlyList<ListedRoutes> Routes { get; init; } = [];
+
     /// <summary>Returns the lines up to and including a time, or all lines if it is null.</summary>
     public IEnumerable<ApplicationLogLine> LogUntil(SimTime? end) =>
         Log.TakeWhile(line => end is null || line.Time <= end);
@@ -50,6 +58,12 @@ internal sealed record ApplicationOutput(
                     : []
             );
 }
+
+/// <summary>The routes that a running application has mapped, and whether each needs a login or a parameter.</summary>
+internal sealed record ListedRoutes(
+    string Component,
+    IReadOnlyList<(string Method, string Template, bool NeedsInput)> Routes
+);
 
 /// <summary>A line that an application wrote to its console.</summary>
 /// <param name="Time">The true simulated time.</param>

@@ -8,7 +8,9 @@ namespace Simulation.Scenarios.Loading;
 /// <param name="textOf">Returns the text of a scenario file.</param>
 internal sealed class FoldedQueries(IReadOnlyList<Parameter> parameters, Func<string, string?> textOf)
 {
-    /// <summary>The end of a marked query. It is part of the text, so that stored and derived scenarios keep it.</summary>
+    /// <summary>
+    /// The end of a marked query. It is part of the text, so that stored and derived scenarios keep it.
+    /// </summary>
     public const string Mark = " -- (folded by YAML)";
 
     /// <summary>Returns a scenario, whose parameters are not yet substituted, with such queries marked.</summary>
@@ -16,14 +18,23 @@ internal sealed class FoldedQueries(IReadOnlyList<Parameter> parameters, Func<st
         MarkAt(MarkAt(scenario, ["components", "*", "stored"]), ["components", "*", "invariants", "*"]);
 
     private YamlMap MarkAt(YamlMap map, string[] path) =>
-        map with { Entries = [.. map.Entries.Select(entry => MarkAt(entry, path))] };
+        map with
+        {
+            Entries = [.. map.Entries.Select(entry => MarkAt(entry, path))],
+        };
 
     private YamlEntry MarkAt(YamlEntry entry, string[] path) =>
         (path, entry.Key.Text, entry.Value) switch
         {
-            ([var step, ..], var key, YamlMap map) when step == "*" || step == key => entry with { Value = MarkAt(map, path[1..]) },
-            ([], "sql" or "command", YamlScalar query) when PartsOf(query).Any(part => HidesCode(part, entry.Key.Text == "sql")) =>
-                entry with { Value = query with { Text = query.Text.TrimEnd() + Mark } },
+            ([var step, ..], var key, YamlMap map) when step == "*" || step == key => entry with
+            {
+                Value = MarkAt(map, path[1..]),
+            },
+            ([], "sql" or "command", YamlScalar query)
+                when PartsOf(query).Any(part => HidesCode(part, entry.Key.Text == "sql")) => entry with
+            {
+                Value = query with { Text = query.Text.TrimEnd() + Mark },
+            },
             _ => entry,
         };
 
@@ -43,12 +54,21 @@ internal sealed class FoldedQueries(IReadOnlyList<Parameter> parameters, Func<st
 
         int[] codeLines =
         [
-            .. new ScalarPositions(query, file.ReplaceLineEndings("\n")).LineStartsIn(text).Where(start => text.AsSpan(start) is not ['-', '-', ..]),
+            .. new ScalarPositions(query, file.ReplaceLineEndings("\n"))
+                .LineStartsIn(text)
+                .Where(start => text.AsSpan(start) is not ['-', '-', ..]),
         ];
         bool isLua = text.TrimStart().StartsWith("EVAL", StringComparison.OrdinalIgnoreCase);
-        for (int start = 0; start >= 0 && start < text.Length; start = isSql ? SqlLexer.EndOfToken(text, start) : start + 1)
+        for (
+            int start = 0;
+            start >= 0 && start < text.Length;
+            start = isSql ? SqlLexer.EndOfToken(text, start) : start + 1
+        )
         {
-            if (text.AsSpan(start) is ['-', '-', .. var rest] && (isSql || (isLua && rest is not ['[', '[', ..])))
+            if (
+                text.AsSpan(start) is ['-', '-', .. var rest]
+                && (isSql || (isLua && rest is not ['[', '[', ..]))
+            )
             {
                 int next = ~Array.BinarySearch(codeLines, start);
                 if (next < codeLines.Length && codeLines[next] < SqlLexer.EndOfLine(text, start))

@@ -94,7 +94,18 @@ internal sealed class ProgramBinder(UserCodeGate gate, KindCatalog kinds, Proble
         IEnumerable<YamlNode> Expand(YamlNode item) =>
             (item is YamlMap map ? map["file"] : item) is YamlScalar { IsNull: false } name
                 ? AdmitSqlFiles(name, Path.GetDirectoryName(entry.Key.Span.File) ?? "")
-                    .Select(path => (item as YamlMap ?? new(item.Span, [])).With(name with { Text = "file" }, name with { Text = path }))
+                    .Select(path =>
+                        (item as YamlMap ?? new(item.Span, [])).With(
+                            name with
+                            {
+                                Text = "file",
+                            },
+                            name with
+                            {
+                                Text = path,
+                            }
+                        )
+                    )
                 : [item];
 
         IReadOnlyList<YamlNode> items = (entry.Value as YamlList)?.Items ?? [entry.Value];
@@ -106,21 +117,45 @@ internal sealed class ProgramBinder(UserCodeGate gate, KindCatalog kinds, Proble
         try
         {
             string path = Path.GetFullPath(Path.Combine(folder, name.Text));
-            string[] files = Directory.Exists(path) ? [.. Directory.GetFiles(path, "*.sql"), .. Directory.GetFiles(path, "*.sql.gz")] : [path];
-            files = [.. files.Where(file => new FileInfo(file) is { Exists: true, Length: > 0 }).Order(StringComparer.Ordinal)];
-            if (Directory.Exists(path) && Directory.GetFiles(path, "*.sh").Min(StringComparer.Ordinal) is { } script)
+            string[] files = Directory.Exists(path)
+                ? [.. Directory.GetFiles(path, "*.sql"), .. Directory.GetFiles(path, "*.sql.gz")]
+                : [path];
+            files =
+            [
+                .. files
+                    .Where(file => new FileInfo(file) is { Exists: true, Length: > 0 })
+                    .Order(StringComparer.Ordinal),
+            ];
+            if (
+                Directory.Exists(path)
+                && Directory.GetFiles(path, "*.sh").Min(StringComparer.Ordinal) is { } script
+            )
             {
-                Report(name, $"{script} is a shell script, which simlab does not run", "list the SQL files instead");
+                Report(
+                    name,
+                    $"{script} is a shell script, which simlab does not run",
+                    "list the SQL files instead"
+                );
             }
             else if (files.Length == 0)
             {
-                Report(name, $"{path} {(Path.Exists(path) ? "contains no SQL" : "does not exist")}", "name a .sql file or a folder of them, relative to the scenario");
+                Report(
+                    name,
+                    $"{path} {(Path.Exists(path) ? "contains no SQL" : "does not exist")}",
+                    "name a .sql file or a folder of them, relative to the scenario"
+                );
             }
 
             _programs.AddRange(files.Select(file => (file, gate.Admit(file))));
             return files;
         }
-        catch (Exception failure) when (failure is UnusableAssembly or IOException or UnauthorizedAccessException or ArgumentException)
+        catch (Exception failure)
+            when (failure
+                    is UnusableAssembly
+                        or IOException
+                        or UnauthorizedAccessException
+                        or ArgumentException
+            )
         {
             Report(name, failure.Message, null);
             return [];

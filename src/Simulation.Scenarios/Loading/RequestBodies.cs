@@ -7,7 +7,9 @@ namespace Simulation.Scenarios.Loading;
 /// <summary>Writes the structured body of an HTTP request as JSON text, in which 1 and "1" stay different.</summary>
 internal static partial class RequestBodies
 {
-    /// <summary>Returns a request whose <c>body</c> is text. A flat map under <c>json</c> keeps its own rules.</summary>
+    /// <summary>
+    /// Returns a request whose <c>body</c> is text. A flat map under <c>json</c> keeps its own rules.
+    /// </summary>
     public static YamlMap Normalize(YamlMap request)
     {
         YamlEntry? entry = request.EntryOf("body") ?? request.EntryOf("json");

@@ -114,7 +114,7 @@ internal sealed partial class RequestFiller(string key, Value value, Value expec
     }
 
     /// <summary>Replaces the placeholders in a text.</summary>
-    /// <param name="escape">Encodes a script's field. Null for free text, in which braces may mean something else.</param>
+    /// <param name="escape">Encodes a script's field. Null for free text, which may have other braces.</param>
     private string Expand(string text, Func<string, string>? escape = null) =>
         Placeholder()
             .Replace(

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Simulation.Reports;
 using Simulation.Scenarios.Running;
+using Simulation.Testing;
 using Simulation.Tests.Guards;
 using static Simulation.Tests.Applications.ApplicationScenarios;
 
@@ -91,9 +92,7 @@ public sealed class AspireImportTests : IDisposable
             )
         );
 
-        JsonArray rows = JsonNode.Parse(output[..(output.LastIndexOf('}') + 1)])!["variants"]![0]![
-            "rows"
-        ]!.AsArray();
+        JsonArray rows = JsonIn(output)["variants"]![0]!["rows"]!.AsArray();
         IEnumerable<double?> ErrorsOf(string fault) =>
             rows.Single(row => $"{row!["fault"]}" == fault)!["workloads"]!
                 .AsArray()
@@ -103,6 +102,60 @@ public sealed class AspireImportTests : IDisposable
         Assert.Equal([0, 1, 1, null, null], ErrorsOf("api:down"));
         Assert.Equal([null, null, null, null, null], ErrorsOf("admin:down"));
         Assert.Contains("web-absent fails 100% of its requests even without a fault", output);
+    }
+
+    [SlowTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_running_application_lists_only_the_routes_that_it_has_mapped(bool mapsControllers)
+    {
+        AddToWeb($"\"Extra\": \"/extra\", \"Controllers\": \"{mapsControllers}\"");
+
+        (_, string output) = await _site.RunAsync(
+            "import",
+            "m.json",
+            "--start-projects",
+            "--omit=admin",
+            "-o",
+            "json"
+        );
+
+        string[] pages = ["web/extra", "web/site", "web/site/stock", "web/site/streamed"];
+        Assert.Equal(
+            mapsControllers ? ["web/api/Books", .. pages] : pages,
+            JsonIn(output)["pages"]!.AsArray().Select(page => $"{page}").Order(StringComparer.Ordinal)
+        );
+    }
+
+    [SlowTheory]
+    [InlineData("web/site", "not-exercised", ExitCode.Unknown)]
+    [InlineData("web/site/stock", "measured", ExitCode.Held)]
+    public async Task A_dependency_that_is_only_polled_is_not_exercised_and_a_spare_replica_is_harmless(
+        string page,
+        string status,
+        ExitCode expected
+    )
+    {
+        AddToWeb("\"Polled\": \"{api.bindings.http.url}\"");
+        await _site.RunAsync("import", "m.json", "--omit=admin", "--page", page);
+        _site.Write(
+            "two.yaml",
+            ReadFile("imported.yaml")
+                .MustReplace("  api:\n", "  api:\n    replicas: 2\n")
+                .MustReplace("api-1", "api")
+        );
+
+        (int exit, string output) = await _site.RunAsync(
+            "survey two.yaml --fault api:one-down --fault-for 6s --recover-for 3s --seed 2 --jobs 1"
+                .Split(' ')
+                .Concat(["-o", "json", "--fail-on", "errors > 5%"])
+                .ToArray()
+        );
+
+        Assert.Equal(
+            (status, (int)expected),
+            ($"{JsonIn(output)["variants"]![0]!["rows"]![1]!["status"]}", exit)
+        );
     }
 
     [SlowFact]
@@ -159,4 +212,11 @@ public sealed class AspireImportTests : IDisposable
             run.Expectations.Select(one => one.Judgement)
         );
     }
+
+    private static JsonNode JsonIn(string output) => JsonNode.Parse(output[..(output.LastIndexOf('}') + 1)])!;
+
+    private string ReadFile(string name) => File.ReadAllText(_site.PathOf(name));
+
+    private void AddToWeb(string variables) =>
+        _site.Write("m.json", ReadFile("m.json").MustReplace("\"Backend\"", variables + ", \"Backend\""));
 }

@@ -18,16 +18,27 @@ public sealed class QueryInvariantTests
     [InlineData(">\nselect 1 -- note\n\nwhere false", false)]
     [InlineData(">\nselect 1 -- note\n  where false", false)]
     [InlineData(">\nselect '--', $$--$$ /* -- */\nwhere false", false)]
-    public void A_comment_that_hides_folded_lines_is_reported_also_in_the_stored_scenario(string sql, bool isHidden)
+    public void A_comment_that_hides_folded_lines_is_reported_also_in_the_stored_scenario(
+        string sql,
+        bool isHidden
+    )
     {
         Requirement.Linux("the options of real servers");
         string block = sql.Replace("\n", "\n          ", StringComparison.Ordinal);
         foreach ((string query, string rest) in new[] { (block, ""), ("${q}", "params:\n  q: " + block) })
         {
-            var scenario = Load(Scenario(ApplicationScenarios.App, $"      it:\n        sql: {query}") + rest);
+            var scenario = Load(
+                Scenario(ApplicationScenarios.App, $"      it:\n        sql: {query}") + rest
+            );
 
-            Assert.Equal(isHidden ? [ProblemSeverity.Warning] : [], scenario.Found.Select(one => one.Severity));
-            Assert.Equal(isHidden, Load(scenario.Runs[0].Scenario!.Resolved).Problems(false).Contains("cannot pass"));
+            Assert.Equal(
+                isHidden ? [ProblemSeverity.Warning] : [],
+                scenario.Found.Select(one => one.Severity)
+            );
+            Assert.Equal(
+                isHidden,
+                Load(scenario.Runs[0].Scenario!.Resolved).Problems(false).Contains("cannot pass")
+            );
         }
     }
 
@@ -37,7 +48,11 @@ public sealed class QueryInvariantTests
         (string Sql, string Expected, Judgement Verdict)[] cases =
         [
             ("select 0.00, true, 1e20::float8, null", "0, true, 100000000000000000000, NULL", Judgement.Held),
-            ("values ('a, b', -0.50, false), ('c; d', 10, true)", @"a, b, -.5, f\nc; d, 1e1, t\n", Judgement.Held),
+            (
+                "values ('a, b', -0.50, false), ('c; d', 10, true)",
+                @"a, b, -.5, f\nc; d, 1e1, t\n",
+                Judgement.Held
+            ),
             ("select 1 + 1e-40", "1", Judgement.Failed),
             ("select 10", "1", Judgement.Failed),
             ("select -1", "1", Judgement.Failed),
@@ -52,13 +67,25 @@ public sealed class QueryInvariantTests
             ("set work_mem = 100", "", Judgement.Unknown),
             ("select 1 -- note\n        + 1", "1", Judgement.Unknown),
         ];
-        string invariants = string.Join('\n', cases.Select((one, index) => $"      i{index}: {{sql: \"{one.Sql}\", equals: \"{one.Expected}\"}}"));
+        string invariants = string.Join(
+            '\n',
+            cases.Select(
+                (one, index) => $"      i{index}: {{sql: \"{one.Sql}\", equals: \"{one.Expected}\"}}"
+            )
+        );
 
-        RunResult run = Load(Scenario(ProgramOf("postgres"), invariants)).Runs[0].Run(new() { SkipsRepeat = true })!;
+        RunResult run = Load(Scenario(ProgramOf("postgres"), invariants))
+            .Runs[0]
+            .Run(new() { SkipsRepeat = true })!;
 
         Assert.Equal(cases.Select(one => one.Verdict), run.Expectations.Skip(1).Select(one => one.Judgement));
     }
 
     private static string Scenario(string program, string invariants) =>
-        Script("", "", "a 1 select 1").Replace(" {  }", $"\n    kind: postgres\n    program: {program}\n    invariants:\n{invariants}", StringComparison.Ordinal);
+        Script("", "", "a 1 select 1")
+            .Replace(
+                " {  }",
+                $"\n    kind: postgres\n    program: {program}\n    invariants:\n{invariants}",
+                StringComparison.Ordinal
+            );
 }

@@ -29,7 +29,12 @@ public sealed class ServerSchemaTests : IDisposable
         string script = Repository.PathOf("tests", "data", "schemas", "shop.sql");
         using var plain = PlainServer.Create(FreePort.Find());
         string url = plain.Url[..^"postgres".Length] + "shop-1";
-        await RunToolAsync("psql", plain.Url, "-c", "create database \"shop-1\" template template0 encoding UTF8");
+        await RunToolAsync(
+            "psql",
+            plain.Url,
+            "-c",
+            "create database \"shop-1\" template template0 encoding UTF8"
+        );
         await RunToolAsync("psql", url, "-f", script);
         string expected = (await RunToolAsync("psql", url, "-Atc", Digest)).Trim();
         await RunToolAsync("pg_dump", url, "-f", "a.sql");
@@ -39,7 +44,10 @@ public sealed class ServerSchemaTests : IDisposable
 
         foreach (string file in (string[])[script, "a.sql", "b.sql.gz", "c.sql", "d.sql"])
         {
-            Assert.Equal(["a: " + expected, "a: off"], Query($"databases: [shop-1], init: {_site.PathOf(file)}", Digest, "show is_superuser"));
+            Assert.Equal(
+                ["a: " + expected, "a: off"],
+                Query($"databases: [shop-1], init: {_site.PathOf(file)}", Digest, "show is_superuser")
+            );
         }
     }
 
@@ -48,7 +56,11 @@ public sealed class ServerSchemaTests : IDisposable
     {
         _site.Write("2.sql", "begin; insert into t values (now()); grant all on t to x, y; commit");
         _site.Write("1.sql", "\uFEFFcreate table t (day date);\r\n");
-        string text = Script($"{KeysOf("postgres")}, replicas: 2, init: {_site.PathOf(".")}", "start-date: 2031-02-03", "a 1 select day::text || pg_is_in_recovery() from t");
+        string text = Script(
+            $"{KeysOf("postgres")}, replicas: 2, init: {_site.PathOf(".")}",
+            "start-date: 2031-02-03",
+            "a 1 select day::text || pg_is_in_recovery() from t"
+        );
 
         Assert.Equal(["a: 2031-02-03true"], LogOf(Run(text.MustReplace("{db}", "{db};Host=db-2"))));
     }
@@ -80,22 +92,33 @@ public sealed class ServerSchemaTests : IDisposable
     [InlineData("C.UTF-8", "a: Banana true")]
     [InlineData("en-US", "a: apple true")]
     public void The_locale_decides_order_and_case(string locale, string expected) =>
-        Assert.Equal([expected], Query($"locale: {locale}", "select least('apple', 'Banana') || ' ' || ('École' ilike 'école')"));
+        Assert.Equal(
+            [expected],
+            Query($"locale: {locale}", "select least('apple', 'Banana') || ' ' || ('École' ilike 'école')")
+        );
 
     [SlowFact]
     public void Every_default_in_PostgreSQLs_sample_configuration_is_accepted()
     {
         string keys = KeysOf("postgres");
-        string file = Path.GetFullPath("../../postgresql.conf.sample", ProgramOf("postgres").Replace("/lib/", "/share/"));
+        string file = Path.GetFullPath(
+            "../../postgresql.conf.sample",
+            ProgramOf("postgres").Replace("/lib/", "/share/")
+        );
         Requirement.Installed("postgres", File.Exists(file) ? file : null);
         string[] lines =
         [
-            .. from line in Regex.Matches(File.ReadAllText(file), @"(?m)^#(?<name>\w+) = (?<value>'.*?'|[^\s#]+)")
+            .. from line in Regex.Matches(
+                File.ReadAllText(file),
+                @"(?m)^#(?<name>\w+) = (?<value>'.*?'|[^\s#]+)"
+            )
             where line.Groups["value"].Value != "'...'"
             select $"{line.Groups["name"]}: {line.Groups["value"]}",
         ];
 
-        var scenario = Load(Script($"{keys}, settings: {{{string.Join(", ", lines)}}}", "", "a 1 show work_mem"));
+        var scenario = Load(
+            Script($"{keys}, settings: {{{string.Join(", ", lines)}}}", "", "a 1 show work_mem")
+        );
 
         Assert.True(lines.Length > 250);
         Assert.All(scenario.Found, one => Assert.Equal(ProblemSeverity.Warning, one.Severity));
@@ -128,7 +151,8 @@ public sealed class ServerSchemaTests : IDisposable
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
                 UseShellExecute = false,
-            })!;
+            }
+        )!;
         (int exit, string output) = await Site.FinishAsync(process);
         Assert.True(exit == 0, output);
         return output;
