@@ -283,7 +283,13 @@ internal sealed record InvariantOptions : IValidatedOptions
     /// <inheritdoc/>
     public IEnumerable<(string Key, string Message)> Validate()
     {
-        foreach ((string Key, string Message) problem in RealRequestOptions.ProblemsIn("headers", Headers))
+        foreach (
+            (string Key, string Message) problem in new RealRequestOptions
+            {
+                Get = "/",
+                Headers = Headers,
+            }.Validate()
+        )
         {
             yield return problem;
         }

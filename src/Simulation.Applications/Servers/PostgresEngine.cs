@@ -56,9 +56,8 @@ internal sealed class PostgresEngine : ServerEngine
         {
             "synchronous_standby_names" => new("'synchronous_mode' manages it"),
             "primary_conninfo" or "primary_slot_name" or "promote_trigger_file" => ManagedSetting.Replication,
-            "recovery_target_inclusive" => ManagedSetting.Replication with { Value = "on" },
             "recovery_target_timeline" => ManagedSetting.Replication with { Value = "latest" },
-            "recovery_target_action" => ManagedSetting.Replication with { Value = "pause" },
+            "recovery_target_action" or "recovery_target_inclusive" => null,
             _ when setting.StartsWith("recovery_target", StringComparison.Ordinal) =>
                 ManagedSetting.Replication,
             "include" => ManagedSetting.File with { IsIgnored = false },

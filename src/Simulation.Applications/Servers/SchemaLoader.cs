@@ -259,7 +259,18 @@ internal sealed partial class SchemaLoader(
             return result;
         }
 
-        Administer($"create role {SqlScript.Quote(role)} login{(role == "postgres" ? " superuser" : "")}");
+        // An open transaction would not see a role that another session creates.
+        string create =
+            $"create role {SqlScript.Quote(role)} login{(role == "postgres" ? " superuser" : "")}";
+        if (hasSavepoint)
+        {
+            Run(statement with { Text = create });
+        }
+        else
+        {
+            Administer(create);
+        }
+
         return Run(statement);
     }
 

@@ -1,4 +1,4 @@
-using Simulation.Components;
+using Simulation.Components.Calls;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Yaml;
@@ -46,13 +46,14 @@ internal static class DependencyUse
 
     /// <summary>Returns the components that only an application's own connections can reach.</summary>
     private static IEnumerable<string> Candidates(ScenarioCell cell) =>
-        from component in cell.Components
+        from component in cell.HasPrograms ? cell.Components : []
+        // Applications and their servers are defined in one assembly. Without workloads, applications are the load.
         where
-            component
-                is { Kind.Programs.Server: not null }
-                    or { Options: IServesOnlyApplications }
-                    or { Kind.Name: "sqlite" }
-            || (component.Kind.Programs is not null && cell.Workloads.Count > 0)
+            cell.Components.Any(one =>
+                one.Kind.Programs is not null
+                && one.Kind.OptionsType.Assembly == component.Kind.OptionsType.Assembly
+            )
+        where cell.Workloads.Count > 0 || component.Kind.AcceptsCalls(component.Options) == CallKinds.None
         where !cell.Workloads.Any(workload => WorkloadReach.Includes(cell, workload, component.Name))
         select component.Name;
 }

@@ -387,7 +387,7 @@ public sealed record RealRequestOptions : IValidatedOptions
     }
 
     /// <summary>Returns the headers or cookies that HTTP cannot carry. The messages leave out their values.</summary>
-    internal static IEnumerable<(string Key, string Message)> ProblemsIn(
+    private static IEnumerable<(string Key, string Message)> ProblemsIn(
         string key,
         IEnumerable<KeyValuePair<string, string>> fields
     ) =>

@@ -1,5 +1,5 @@
 using Simulation.Applications.Kinds;
-using Simulation.Cli.Invocation;
+using Simulation.Cli.Lab;
 using Simulation.Histories;
 using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Running;
@@ -98,9 +98,7 @@ public sealed class RequestTests
     public void A_mistake_in_the_script_has_its_position() =>
         Assert.Contains(
             "it.yaml:15:",
-            Assert
-                .ThrowsAny<CommandFailure>(() => RunScript(Script.MustReplace("items[0]", "items[1]")))
-                .Message,
+            Assert.Throws<ScriptMistake>(() => RunScript(Script.MustReplace("items[0]", "items[1]"))).Message,
             StringComparison.Ordinal
         );
 
