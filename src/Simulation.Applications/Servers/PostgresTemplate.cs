@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Security.Cryptography;
 using Simulation.Applications.Servers.Native;
 using Simulation.Runtime;
 using static Simulation.Applications.Servers.PostgresEngine;
@@ -30,6 +32,7 @@ internal static class PostgresTemplate
 
         """;
 
+    private static readonly ConcurrentDictionary<(string, long, DateTime), string> Hashes = [];
     private static readonly Dictionary<string, FolderImage> Images = new(StringComparer.Ordinal);
 
     /// <inheritdoc cref="ServerEngine.Template"/>
@@ -48,7 +51,7 @@ internal static class PostgresTemplate
             return Empty();
         }
 
-        string files = string.Concat(options.Init.Select(one => (one.Database, SqlScript.HashOf(one.File))));
+        string files = string.Concat(options.Init.Select(one => (one.Database, HashOf(one.File))));
         return Cached(
             RuntimeCache.KeyOf(key, files, $"{date.Ticks}", string.Concat(options.Settings)),
             () =>
@@ -64,6 +67,17 @@ internal static class PostgresTemplate
             }
         );
     }
+
+    /// <summary>Returns the hash of a file, which is read again only if it has changed.</summary>
+    private static string HashOf(string file) =>
+        Hashes.GetOrAdd(
+            (file, new FileInfo(file).Length, File.GetLastWriteTimeUtc(file)),
+            static key =>
+            {
+                using FileStream stream = File.OpenRead(key.Item1);
+                return Convert.ToHexString(SHA256.HashData(stream));
+            }
+        );
 
     private static FolderImage Cached(string key, Func<FolderImage> create)
     {

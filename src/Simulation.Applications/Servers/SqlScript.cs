@@ -1,6 +1,4 @@
-using System.Collections.Concurrent;
 using System.IO.Compression;
-using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using System.Text.Unicode;
@@ -25,8 +23,6 @@ internal sealed record SqlStatement(int Offset, string Text)
 internal sealed partial class SqlScript
 {
     private const int BytesMax = 64 << 20;
-
-    private static readonly ConcurrentDictionary<(string, long, DateTime), string> Hashes = [];
 
     private readonly string _file;
     private readonly string _text = "";
@@ -58,17 +54,6 @@ internal sealed partial class SqlScript
 
     /// <summary>The variables that <c>\set</c> has defined.</summary>
     public Dictionary<string, string> Variables { get; } = new(StringComparer.Ordinal);
-
-    /// <summary>Returns the hash of a file, which is read again only if it has changed.</summary>
-    public static string HashOf(string file) =>
-        Hashes.GetOrAdd(
-            (file, new FileInfo(file).Length, File.GetLastWriteTimeUtc(file)),
-            static key =>
-            {
-                using FileStream stream = File.OpenRead(key.Item1);
-                return Convert.ToHexString(SHA256.HashData(stream));
-            }
-        );
 
     public static string Quote(string text, char quote = '"') =>
         quote + text.Replace($"{quote}", $"{quote}{quote}", StringComparison.Ordinal) + quote;

@@ -1,10 +1,13 @@
+using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Simulation.Applications.Servers;
+using Simulation.Real.Targets;
 using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using Simulation.Tests.Guards;
 using static Simulation.Tests.Applications.ServerScenarios;
+using PlainServer = Simulation.Campaigns.Tests.PostgresServer;
 
 namespace Simulation.Tests.Applications;
 
@@ -12,6 +15,10 @@ namespace Simulation.Tests.Applications;
 [Collection(Collection)]
 public sealed class ServerSchemaTests : IDisposable
 {
+    private const string Digest =
+        "select (select md5(string_agg(items::text, '|' order by id)) from items) || (table totals) || sign_of(1) "
+        + "|| (select string_agg(note, '' order by note) from log) || (select last_value from items_id_seq)";
+
     private readonly Site _site = new();
 
     private static string Programs =>
@@ -21,6 +28,34 @@ public sealed class ServerSchemaTests : IDisposable
         )!;
 
     public void Dispose() => _site.Dispose();
+
+    [SlowFact]
+    public async Task A_script_and_its_dumps_give_the_data_that_psql_gives()
+    {
+        string script = Repository.PathOf("tests", "data", "schemas", "shop.sql");
+        using var plain = PlainServer.Create(FreePort.Find());
+        string url = plain.Url[..^"postgres".Length] + "shop-1";
+        await RunToolAsync(
+            "psql",
+            plain.Url,
+            "-c",
+            "create database \"shop-1\" template template0 encoding UTF8"
+        );
+        await RunToolAsync("psql", url, "-f", script);
+        string expected = (await RunToolAsync("psql", url, "-Atc", Digest)).Trim();
+        await RunToolAsync("pg_dump", url, "-f", "a.sql");
+        await RunToolAsync("pg_dump", url, "-f", "b.sql.gz", "-Z1", "--create", "--rows-per-insert=500");
+        await RunToolAsync("pg_dump", url, "-f", "c.sql", "--create", "--clean", "--if-exists");
+        await RunToolAsync("pg_dumpall", "-d", url, "-f", "d.sql");
+
+        foreach (string file in (string[])[script, "a.sql", "b.sql.gz", "c.sql", "d.sql"])
+        {
+            Assert.Equal(
+                ["a: " + expected, "a: off"],
+                Query($"databases: [shop-1], init: {_site.PathOf(file)}", Digest, "show is_superuser")
+            );
+        }
+    }
 
     [SlowFact]
     public void A_folder_is_loaded_in_order_on_the_start_date_and_standbys_have_its_data()
@@ -80,7 +115,7 @@ public sealed class ServerSchemaTests : IDisposable
                 File.ReadAllText(file),
                 @"(?m)^#(?<name>\w+) = (?<value>'.*?'|[^\s#]+)"
             )
-            where line.Groups["value"].Value != "'...'"
+            where line.Groups["value"].Value != "'...'" && !line.Value.Contains("${sysconfdir}")
             select $"{line.Groups["name"]}: {line.Groups["value"]}",
         ];
 
@@ -109,4 +144,20 @@ public sealed class ServerSchemaTests : IDisposable
 
     private static string[] Query(string keys, params string[] queries) =>
         LogOf(Run(Script($"{KeysOf("postgres")}, {keys}", "", [.. queries.Select(sql => "a 1 " + sql)])));
+
+    private async Task<string> RunToolAsync(string tool, params string[] arguments)
+    {
+        using Process process = Process.Start(
+            new ProcessStartInfo(Path.Combine(Programs, tool), arguments)
+            {
+                WorkingDirectory = _site.PathOf("."),
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+                UseShellExecute = false,
+            }
+        )!;
+        (int exit, string output) = await Site.FinishAsync(process);
+        Assert.True(exit == 0, output);
+        return output;
+    }
 }

@@ -55,8 +55,9 @@ public sealed partial class GateTests
                 "Simulation.Applications/Servers/Native/Keeper.cs",
                 "Simulation.Applications/Servers/Native/ServerFolder.cs",
                 "Simulation.Applications/Servers/Native/TurnMonitor.cs",
-                "Simulation.Applications/Servers/PostgresEngine.cs",
+                "Simulation.Applications/Servers/PostgresTemplate.cs",
                 "Simulation.Applications/Servers/ServerDefinition.cs",
+                "Simulation.Applications/Servers/SqlScript.cs",
                 "Simulation.Applications/Storage/NodeFolders.cs",
                 "Simulation.Applications/Threading/Watchdog.cs",
                 "Simulation.Applications/Workers/WorkerPool.cs",
@@ -76,6 +77,8 @@ public sealed partial class GateTests
                 "Simulation.Runtime/ScratchFolder.cs",
                 // Only simlab's own assemblies, in the program's folder.
                 "Simulation.Scenarios/Compatibility/SplitAssemblies.cs",
+                // The SQL files of servers, after the gate for user code has allowed them.
+                "Simulation.Scenarios/Loading/ProgramBinder.cs",
                 // The search for installed servers.
                 "Simulation.Scenarios/Running/InstalledPrograms.cs",
             ],

@@ -58,7 +58,7 @@ public sealed partial class SourceTests
         "Simulation.Runtime/",
         "Simulation.Applications/Workers/",
         // The checks before a run use these caches from several threads.
-        "Simulation.Applications/Servers/PostgresEngine.cs",
+        "Simulation.Applications/Servers/PostgresTemplate.cs",
         "Simulation.Applications/Servers/ServerChecks.cs",
         "Simulation.Applications/Servers/ServerEngine.cs",
     ];
