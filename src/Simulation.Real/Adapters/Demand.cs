@@ -13,7 +13,7 @@ public readonly record struct Demand(KvFunction Function, string Key, Value Argu
     /// <summary>The timeout of this attempt, or null to use the workload's timeout.</summary>
     public SimDuration? Patience { get; init; }
 
-    /// <summary>A text that all attempts of a client's operation share, or null outside a workload.</summary>
+    /// <summary>An ID that all attempts of a client's operation share, or null outside a workload.</summary>
     internal string? Identity { get; init; }
 }
 

@@ -9,7 +9,7 @@ using Simulation.Scenarios.Format;
 namespace Simulation.Scenarios.Running;
 
 /// <summary>Replaces the placeholders of an HTTP request with the values of one operation.</summary>
-/// <param name="identity">A text that only the attempts of this operation share, from which {uuid} is derived.</param>
+/// <param name="identity">An ID that only the attempts of this operation share, from which {uuid} is derived.</param>
 internal sealed partial class RequestFiller(string key, Value value, Value expected, string identity)
 {
     private readonly List<string> _usedFields = [];
@@ -113,7 +113,7 @@ internal sealed partial class RequestFiller(string key, Value value, Value expec
             : Expand(text, unchanged => unchanged);
     }
 
-    /// <summary>Replaces the placeholders in a text.</summary>
+    /// <summary>Replaces the placeholders in a string.</summary>
     /// <param name="escape">Encodes a script's field. Null for free text, which may have other braces.</param>
     private string Expand(string text, Func<string, string>? escape = null) =>
         Placeholder()
