@@ -140,8 +140,8 @@ stage_sweeps() {
         simlab sweep "$file" --seeds 1..5 --out "$scratch/sweeps"
     done
     simlab sweep scenarios/swarm-of-queues.yaml --seeds 1..5 --out "$scratch/sweeps" --set mode=quorum-queue
-    # Seed 3 cuts the power of a classic queue, which is a known gap of the model. A failure would exit with 1.
-    expect_exit 2 simlab sweep scenarios/swarm-of-queues.yaml --seeds 1..5 --out "$scratch/sweeps" --set mode=classic-queue
+    # Seed 3 cuts the power of a classic queue, which confirms messages before it syncs them.
+    expect_exit 1 simlab sweep scenarios/swarm-of-queues.yaml --seeds 1..5 --out "$scratch/sweeps" --set mode=classic-queue
     simlab shrink scenarios/negative/raft-local-reads.yaml --seed 20 --file "$scratch/shrunk.yaml"
     expect_exit 1 simlab run "$scratch/shrunk.yaml" --out "$scratch/sweeps"
 }
