@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Simulation.Applications.Servers.Native;
 using Simulation.Runtime;
@@ -32,7 +31,7 @@ internal static class PostgresTemplate
 
         """;
 
-    private static readonly ConcurrentDictionary<(string, long, DateTime), string> Hashes = [];
+    private static readonly Dictionary<(string, long, DateTime), string> Hashes = [];
     private static readonly Dictionary<string, FolderImage> Images = new(StringComparer.Ordinal);
 
     /// <inheritdoc cref="ServerEngine.Template"/>
@@ -69,15 +68,20 @@ internal static class PostgresTemplate
     }
 
     /// <summary>Returns the hash of a file, which is read again only if it has changed.</summary>
-    private static string HashOf(string file) =>
-        Hashes.GetOrAdd(
-            (file, new FileInfo(file).Length, File.GetLastWriteTimeUtc(file)),
-            static key =>
+    private static string HashOf(string file)
+    {
+        (string, long, DateTime) version = (file, new FileInfo(file).Length, File.GetLastWriteTimeUtc(file));
+        lock (Hashes)
+        {
+            if (!Hashes.TryGetValue(version, out string? hash))
             {
-                using FileStream stream = File.OpenRead(key.Item1);
-                return Convert.ToHexString(SHA256.HashData(stream));
+                using FileStream stream = File.OpenRead(file);
+                Hashes[version] = hash = Convert.ToHexString(SHA256.HashData(stream));
             }
-        );
+
+            return hash;
+        }
+    }
 
     private static FolderImage Cached(string key, Func<FolderImage> create)
     {

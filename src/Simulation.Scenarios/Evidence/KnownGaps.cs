@@ -1,6 +1,5 @@
 using Simulation.Checkers;
 using Simulation.Components.Products;
-using Simulation.Kernel.Time;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Products;

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Simulation.Reports;
 using Simulation.Scenarios.Running;
-using Simulation.Testing;
 using Simulation.Tests.Guards;
 using static Simulation.Tests.Applications.ApplicationScenarios;
 

@@ -3,7 +3,6 @@ using Simulation.Cli.Lab;
 using Simulation.Histories;
 using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Running;
-using Simulation.Testing;
 using static Simulation.Tests.Applications.ServerScenarios;
 
 namespace Simulation.Tests.Applications;

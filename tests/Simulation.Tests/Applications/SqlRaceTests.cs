@@ -110,7 +110,11 @@ public sealed class SqlRaceTests
             .. forms,
         ];
         using Process program = Process.Start(
-            new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true }
+            new ProcessStartInfo("dotnet", arguments)
+            {
+                UseShellExecute = false,
+                RedirectStandardOutput = true,
+            }
         )!;
         string output = program.StandardOutput.ReadToEnd();
         program.WaitForExit();

@@ -54,6 +54,7 @@ public sealed class RunGrowthTests
             ["check", folder["huge.gz"], "-m", "linearizable"]
         )
         {
+            UseShellExecute = false,
             RedirectStandardError = true,
         };
         check.Environment["DOTNET_GCHeapHardLimit"] = "0x40000000";
