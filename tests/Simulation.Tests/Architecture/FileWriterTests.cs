@@ -23,6 +23,7 @@ public sealed partial class FileWriterTests
         "Simulation.Reports/Traces/EventsJsonl.cs",
         // Temporary files, the runtime cache, and the working folders of servers.
         "Simulation.Applications/Servers/Native/",
+        "Simulation.Applications/Servers/ServerDisk.cs",
         "Simulation.Applications/Storage/NodeFolders.cs",
         "Simulation.Campaigns/Storage/SqliteStore.cs",
         "Simulation.Cli/Benchmarks/ProcessBenchmarks.cs",

@@ -41,6 +41,7 @@ public sealed partial class UserCodeGateTests : IDisposable
         ),
         ["ServerOptions.Program"] = WithServer($"program: {RedisEngine.Instance.Find(null)}"),
         ["QueryOptions.Command"] = WithServer("invariants: {empty: {command: DBSIZE, equals: 0}}"),
+        ["InitFileOptions.File"] = WithServer("init: [schema.sql]", "postgres"),
         [Program] = WithRealSystem("{speaks: redis, nodes: {n1: {start: [touch, '{here}/ran']}}}"),
     };
 
@@ -217,12 +218,13 @@ public sealed partial class UserCodeGateTests : IDisposable
 
     private static Type ListOf(Type type) => type == typeof(string) ? typeof(string[]) : type;
 
-    private static string WithServer(string keys) =>
-        $"scenario: v1\nname: it\nduration: 2s\ncomponents: {{db: {{kind: redis, {keys} }} }}\nworkload: []\n";
+    private static string WithServer(string keys, string kind = "redis") =>
+        $"scenario: v1\nname: it\nduration: 2s\ncomponents: {{db: {{kind: {kind}, {keys} }} }}\nworkload: []\n";
 
     private void Prepare(string key)
     {
         _site.AddUserCode();
+        _site.Write("schema.sql", "CREATE TABLE t (n int);\n");
         _site.Write("it.yaml", Samples[key]);
     }
 
