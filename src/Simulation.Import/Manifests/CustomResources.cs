@@ -171,7 +171,7 @@ internal static partial class CustomResources
         return sections;
     }
 
-    /// <summary>Adds the pods that a known operator creates without a count of their own.</summary>
+    /// <summary>Adds the pods that a known operator creates even if the resource sets no count.</summary>
     private static IEnumerable<Section> WithImplied(
         List<Section> sections,
         Manifest resource,

@@ -28,7 +28,7 @@ internal static partial class ServerRecognizer
         ("rabbitmq", ["rabbitmq"], ["5672"]),
     ];
 
-    /// <summary>Returns the product whose name a text contains, or null.</summary>
+    /// <summary>Returns the first known product that is named in the text, or null.</summary>
     public static StoreProduct? NamedIn(string text) =>
         StoreProduct.Find(
             Array
