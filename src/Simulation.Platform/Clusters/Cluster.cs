@@ -114,7 +114,7 @@ internal sealed class ClusterDefinition : ComponentDefinition<ClusterOptions>
         [
             Headline.Total("invariant violations", "violations").AsAnomaly(),
             Headline.ShortfallEnd("all pods ready again at", "ready", "wanted").Charted("ready pods"),
-            Headline.LongestShortfall("longest time with too few pods marked ready", "ready", "wanted"),
+            Headline.LongestShortfall("longest time below desired pods", "ready", "wanted"),
             Headline.LastEvent(
                 "rollout",
                 DeploymentReconciler.CompletedEvent,

@@ -71,7 +71,7 @@ internal sealed class PipelineDefinition : ComponentDefinition<PipelineOptions>
             Headline.P50("p50 result delay", "result-delay"),
             Headline.Max("max source lag", "lag").Charted("source lag"),
             Headline.Total("job restarts", "restarts"),
-            Headline.Max("longest finished step", "step-time"),
+            Headline.Max("longest step", "step-time"),
             Headline.Max("most work lost with a worker", "work-lost"),
             Headline.Mean("mean busy workers", "working").Charted("busy workers"),
         ];
