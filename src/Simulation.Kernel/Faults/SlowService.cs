@@ -48,7 +48,7 @@ public sealed class SlowService(SlowServiceOptions options) : Fault
             "slow-service",
             "Adds time to each request of one component. A service's worker stays busy for that time. Other "
                 + "kinds, and services with 'batch', receive each message from outside the component that much later. "
-                + "In a part of a sharded database, the delay applies to the shards instead of the routers.",
+                + "In a sharded database, a request is delayed at a selected router, or else at a selected shard.",
             options => new SlowService(options)
         ) with
         {
@@ -126,8 +126,9 @@ public sealed class SlowService(SlowServiceOptions options) : Fault
             ),
         ];
         bool isPartial = options.Shards.Count > 0 || component.Routers.Except(_selection.Processes).Any();
+        bool selectsData = options.Shards.Count > 0 || options.Roles.Count > 0;
         return isPartial && routers.Count > 0 && shards.Count > 0
-            ? new(shards, [.. component.All], routers, options.Add)
+            ? new(selectsData ? shards : [.. _selection.Processes], [.. component.All], routers, options.Add)
             : new([.. _selection.Processes], [.. component.All], [], options.Add);
     }
 
@@ -161,7 +162,14 @@ public sealed class SlowService(SlowServiceOptions options) : Fault
                 return false;
             }
 
-            bool isRequest = !peers.Contains(source) || routers.Contains(source.GroupName);
+            // A slowed router has already delayed the request.
+            bool isRequest =
+                !peers.Contains(source)
+                || (
+                    routers.Contains(source.GroupName)
+                    && !routers.Contains(target.GroupName)
+                    && !slowed.Contains(source)
+                );
             _hasDelayed |= isRequest;
             _hasServedPeer |= !isRequest && !slowed.Contains(source);
             return isRequest;

@@ -31,6 +31,19 @@ public sealed class SlowShardTests
             )
         );
 
+    [Theory]
+    [InlineData("product: vitess")]
+    [InlineData("product: citus")]
+    [InlineData("kind: database")]
+    public void A_request_through_a_slow_router_to_a_slow_shard_is_delayed_once(string store) =>
+        TestScenario.AssertHeld(
+            Run(
+                $"{store}, shards: 4",
+                "replicas: 2",
+                """{that: "max(latency) > 100ms", during: slow}, {that: "max(latency) < 200ms", during: slow}"""
+            )
+        );
+
     [Fact]
     public void A_replica_that_only_replication_reaches_is_no_evidence() =>
         Assert.NotEqual(
