@@ -123,7 +123,11 @@ internal sealed class StepCalls
         RandomStream random = _replica.Random.Split($"policy/{_targetsByStep.Count}");
         return policy is { NeedsPipeline: true }
             ? new CallRules(timeout, _replica.CreatePolicy(policy, random), Retries: null)
-            : new CallRules(timeout, Pipeline: null, policy?.Retry is { } retry ? new(retry, random) : null);
+            : new CallRules(
+                timeout,
+                Pipeline: null,
+                policy?.Retry is { } retry ? new(retry, random, _replica.Self) : null
+            );
     }
 
     private StoreWork? CreateWork(StepOptions step) =>

@@ -42,10 +42,25 @@ internal sealed class PolicyMeters
     /// <summary>The replica that makes the calls.</summary>
     public ProcessRef Replica { get; }
 
-    /// <summary>Records for the report that a strategy made another attempt.</summary>
-    public ValueTask RecordAttempt(string strategy, string clause)
+    /// <summary>Records a retry for the report.</summary>
+    public static void RecordRetry(ProcessRef caller) =>
+        MechanismLog
+            .Record(caller, "retry", Symptoms.Difference)
+            ?.Text = "it retried a call that had failed or timed out";
+
+    /// <summary>Records a retry of the pipeline for the report.</summary>
+    public ValueTask OnRetry()
     {
-        MechanismLog.Record(Replica, strategy, Symptoms.Difference)?.Text = clause;
+        RecordRetry(Replica);
+        return default;
+    }
+
+    /// <summary>Records a hedged attempt for the report.</summary>
+    public ValueTask OnHedging()
+    {
+        MechanismLog
+            .Record(Replica, "hedge", Symptoms.Difference)
+            ?.Text = "it hedged a slow or failed call with another attempt";
         return default;
     }
 

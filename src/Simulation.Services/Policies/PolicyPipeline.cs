@@ -85,8 +85,7 @@ internal static class PolicyPipeline
         if (options.Retry is { } retry)
         {
             RetryStrategyOptions<KvReply?> strategy = CreateRetry(retry, random, budget);
-            strategy.OnRetry = _ =>
-                meters.RecordAttempt("retry", "it retried a call that had failed or timed out");
+            strategy.OnRetry = _ => meters.OnRetry();
             builder.AddRetry(strategy);
         }
 
@@ -101,8 +100,7 @@ internal static class PolicyPipeline
                 new HedgingStrategyOptions<KvReply?>
                 {
                     MaxHedgedAttempts = hedge.Max,
-                    OnHedging = _ =>
-                        meters.RecordAttempt("hedge", "it hedged a slow or failed call with another attempt"),
+                    OnHedging = _ => meters.OnHedging(),
                     DelayGenerator = arguments =>
                         new(
                             CanRetry(arguments.Context) ? hedge.After.ToTimeSpan() : Timeout.InfiniteTimeSpan

@@ -1,4 +1,5 @@
 using Simulation.Components.Calls;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
@@ -10,14 +11,17 @@ namespace Simulation.Components.Services.Policies;
 /// <remarks>Source: Polly.Core, RetryHelper.</remarks>
 /// <param name="options">The retry settings.</param>
 /// <param name="random">The random stream for jitter.</param>
-internal sealed class RetrySchedule(PolicyRetryOptions options, RandomStream random)
+/// <param name="caller">The process whose retries are reported.</param>
+internal sealed class RetrySchedule(PolicyRetryOptions options, RandomStream random, ProcessRef caller)
 {
     /// <summary>A bound that keeps delays finite. The delay is then far beyond any run.</summary>
     private const int DoublingsMax = 60;
 
     private static readonly SimDuration DelayMax = 1_000_000_000.Seconds;
 
-    private readonly RetryBudget? _budget = options.Budget is { } fraction ? new(fraction) : null;
+    private readonly RetryBudget? _budget = options.Budget is { } fraction
+        ? new(fraction) { Owner = caller }
+        : null;
 
     /// <summary>Adds a call to the retry budget.</summary>
     public void OnCall() => _budget?.Earn();
@@ -32,6 +36,7 @@ internal sealed class RetrySchedule(PolicyRetryOptions options, RandomStream ran
 
         double delay = options.Backoff.First.Nanoseconds * FactorOf(call);
         call.Count++;
+        PolicyMeters.RecordRetry(caller);
         return new SimDuration((long)Math.Min(delay, (options.Backoff.Max ?? DelayMax).Nanoseconds));
     }
 
