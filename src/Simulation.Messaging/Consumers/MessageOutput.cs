@@ -3,6 +3,7 @@ using Simulation.Components.Logs;
 using Simulation.Components.Logs.Records;
 using Simulation.Components.LogTransactions;
 using Simulation.Components.Producers;
+using Simulation.Components.Waits;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
@@ -168,6 +169,9 @@ internal sealed class MessageOutput : ISendListener
         if (_isTransactionOpen)
         {
             _isTransactionOpen = false;
+            MechanismLog
+                .Record(_self, "consumer-transaction", Symptoms.Difference)
+                ?.Text = "a transaction committed or aborted the output together with the consumed offsets";
             _onTransactionEnded(wasCommitted);
         }
     }

@@ -51,7 +51,7 @@ internal sealed class EventMeters(MetricRegistry metrics, string component)
         ),
         ComponentMetric
             .Count("snapshots", MetricUnit.Count, "Snapshots written.")
-            .AsMechanism("a snapshot was saved, so that later commands replayed fewer events"),
+            .AsMechanism("a snapshot was saved, which shortens later replays"),
         ComponentMetric.Samples(
             "load-time",
             MetricUnit.Duration,

@@ -91,6 +91,10 @@ internal sealed class Leadership
         follower.LastFetchAt = now;
     }
 
+    /// <summary>Returns whether an in-sync follower has not fetched since a time.</summary>
+    public bool HasSilentFollower(SimTime since) =>
+        _followers.Any(follower => follower.IsInMaximalIsr && follower.LastFetchAt < since);
+
     /// <summary>Returns the smallest log end offset in the current and proposed ISR.</summary>
     /// <param name="own">The leader's durable log end offset.</param>
     public long MinInSyncEndOffset(long own)

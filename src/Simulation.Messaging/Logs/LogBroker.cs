@@ -298,6 +298,7 @@ internal sealed class LogBroker(int number, LogLayout layout, IReadOnlyList<Repl
         else if (ReferenceEquals(timer, _checkpointTimer))
         {
             Array.ForEach(_replicas, replica => replica?.Checkpoint());
+            _produceHandler.RecordStalls();
             _checkpointTimer.Set(CheckpointInterval);
         }
         else if (_cleaner.TryExpire(timer))

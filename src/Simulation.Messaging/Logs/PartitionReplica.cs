@@ -216,6 +216,10 @@ internal sealed class PartitionReplica
         return true;
     }
 
+    /// <summary>Returns whether a commit is waiting for a follower that has not fetched since a time.</summary>
+    public bool IsStalledSince(SimTime time) =>
+        _commitWaiters.Count > 0 && Leadership?.HasSilentFollower(time) == true;
+
     /// <summary>Completes the waiters whose records are now committed.</summary>
     public void CompleteWaiters()
     {

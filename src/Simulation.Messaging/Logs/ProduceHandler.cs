@@ -11,6 +11,9 @@ namespace Simulation.Components.Logs;
 /// </summary>
 internal sealed class ProduceHandler(LogBroker broker)
 {
+    /// <summary>The time without a fetch after which the report calls a follower silent.</summary>
+    private static readonly SimDuration SilenceMin = 2.Seconds;
+
     private readonly LogMeters _meters = broker.Layout.Meters;
 
     /// <summary>Handles a produce request.</summary>
@@ -77,8 +80,8 @@ internal sealed class ProduceHandler(LogBroker broker)
 
         if (acks == ProducerAcks.All)
         {
+            RecordIsrWait(replica);
             replica.AwaitCommit(end, offset, waiter, slot);
-            RecordIsrWait();
         }
         else if (acks == ProducerAcks.One && replica.DurableEnd < end)
         {
@@ -90,10 +93,28 @@ internal sealed class ProduceHandler(LogBroker broker)
         }
     }
 
-    private void RecordIsrWait() =>
-        MechanismLog
-            .Record(broker.Address, "acks-all", Symptoms.Difference)
-            ?.Text = "a batch had to wait until each in-sync replica had it or had left the ISR";
+    /// <summary>Records for the report that writes are waiting for a follower that no longer fetches.</summary>
+    public void RecordStalls()
+    {
+        if (
+            MechanismLog.In(broker.Address.World) is { } log
+            && broker.Replicas.Any(replica => replica.IsStalledSince(broker.Time - SilenceMin))
+        )
+        {
+            log.Add(broker.Address.GroupName, "silent-follower", Symptoms.Failures, count: 0)?.Text =
+                "writes with acks=all waited for a follower whose fetches had stopped, while it was still in the ISR";
+        }
+    }
+
+    private void RecordIsrWait(PartitionReplica replica)
+    {
+        if (replica.Leadership is { InSyncCount: > 1 })
+        {
+            MechanismLog
+                .Record(broker.Address, "acks-all", Symptoms.Difference)
+                ?.Text = "a batch had to wait until each in-sync replica had it or had left the ISR";
+        }
+    }
 
     private void RecordUnderMinIsr(int partition, int minimum)
     {

@@ -20,7 +20,7 @@ internal sealed class SagaMeters(World world, string component, IReadOnlyList<Sa
         ComponentMetric.Count("undos", MetricUnit.Count, "Steps that were compensated."),
         ComponentMetric
             .Count("repeats", MetricUnit.Count, "Step retries.")
-            .AsMechanism("a step was retried until it had an outcome"),
+            .AsMechanism("a step without an outcome was retried"),
         ComponentMetric
             .Count(
                 "keys-hit",
