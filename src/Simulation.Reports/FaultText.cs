@@ -1,3 +1,4 @@
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Running;
 
@@ -17,15 +18,35 @@ internal static class FaultText
 
     private const int ClientNamesMax = 2;
 
+    private static readonly string[] SideSeparators = [" | ", " - "];
+
     /// <summary>Returns the interval in which the fault was active. An open interval ends with the run.</summary>
     public static string FormatInterval(RunResult run, FaultOutcome fault) =>
         fault is { IsOneOff: true, Activations.Count: 1 }
             ? $"at {fault.Start}"
             : Figures.Stretch(fault.Start, fault.End ?? SimTime.Zero + run.Duration);
 
-    /// <summary>Returns the fault's kind and target.</summary>
-    public static string KindAndTarget(RunResult run, FaultOutcome fault) =>
-        $"{fault.Kind} {DescribeTarget(run, fault)}".TrimEnd();
+    /// <summary>Returns the fault's kind, such as <c>one-way partition</c>.</summary>
+    public static string KindOf(FaultOutcome fault) =>
+        fault.Direction == Direction.Both ? fault.Kind : $"one-way {fault.Kind}";
+
+    /// <summary>Returns the fault's kind and target, with the direction of the affected messages.</summary>
+    public static string KindAndTarget(RunResult run, FaultOutcome fault)
+    {
+        string target = DescribeTarget(run, fault);
+        string directed = (
+            fault.Direction,
+            target.Split(SideSeparators, StringSplitOptions.RemoveEmptyEntries)
+        ) switch
+        {
+            (Direction.From, [var near]) => $"from {near}",
+            (Direction.To, [var near]) => $"to {near}",
+            (Direction.From, [var near, var far]) => $"from {near} to {far}",
+            (Direction.To, [var near, var far]) => $"from {far} to {near}",
+            _ => target,
+        };
+        return $"{KindOf(fault)} {directed}".TrimEnd();
+    }
 
     /// <summary>Returns the fault's target, with each long list of client nodes replaced by their number.</summary>
     public static string DescribeTarget(RunResult run, FaultOutcome fault)

@@ -89,7 +89,7 @@ internal sealed class ServiceDefinition : ComponentDefinition<ServiceOptions>
             ComponentMetric.Count("attempts", MetricUnit.Count, "Call attempts, including retries."),
             ComponentMetric
                 .Count("ejections", MetricUnit.Count, "Times that a failing replica was ejected.")
-                .AsMechanism("it ejected a failing replica, and called the others"),
+                .AsMechanism("it ejected a failing replica from its load balancer"),
             ComponentMetric.Samples(
                 "cpu-wait",
                 MetricUnit.Duration,

@@ -14,7 +14,7 @@ internal sealed class DerivedMetrics(MetricRegistry metrics, string component, D
     [
         ComponentMetric
             .Count("deliveries", MetricUnit.Count, "Events that the relay delivered to the sink.")
-            .AsMechanism("the relay delivered a change after its commit, and retried until that succeeded"),
+            .AsMechanism("the relay delivered a change after its commit"),
         ComponentMetric.Count(
             "redeliveries",
             MetricUnit.Count,

@@ -149,7 +149,7 @@ internal static class CausesView
                 .GroupBy(one => CauseOutcome.FamilyOf(one.Cause), StringComparer.Ordinal)
                 .Skip(1)
                 .Select(same =>
-                    same.First() with
+                    same.MaxBy(one => one.Slow)! with
                     {
                         Slow = same.Sum(one => one.Slow),
                         Description = same.Key,
@@ -275,7 +275,7 @@ internal static class CausesView
     private static string Name(RunResult run, FaultOutcome fault)
     {
         string target = FaultText.KindAndTarget(run, fault);
-        string what = target.Length > TargetLengthMax ? fault.Kind : target;
+        string what = target.Length > TargetLengthMax ? FaultText.KindOf(fault) : target;
         what += fault.SetOffBy is { Length: <= TargetLengthMax } trigger ? $", on {trigger}" : "";
         return fault.Id.StartsWith(fault.Kind, StringComparison.Ordinal) ? what : $"{fault.Id} ({what})";
     }

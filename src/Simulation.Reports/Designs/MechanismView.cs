@@ -121,6 +121,12 @@ internal static class MechanismView
         ILookup<string, MechanismOutcome> byName = all.SelectMany(own => own)
             .ToLookup(one => one.Name, StringComparer.Ordinal);
 
+        // What occurs with any seed of another design may be absent from its first run by chance.
+        MechanismOutcome[][] possible =
+        [
+            .. report.Designs.Select(design => design.Runs.SelectMany(OfDifferences).ToArray()),
+        ];
+
         // Designs often use differently named components for one job.
         static bool IsAlike(MechanismOutcome one, MechanismOutcome other) =>
             one.Name == other.Name
@@ -130,7 +136,7 @@ internal static class MechanismView
             );
         return from pair in report.Designs.Zip(all)
             let own = pair
-                .Second.Where(one => all.Any(others => !others.Any(other => IsAlike(one, other))))
+                .Second.Where(one => possible.Any(others => !others.Any(other => IsAlike(one, other))))
                 // A latency differs only from another latency.
                 .Where(one =>
                     one is not { Count: 0, Weight: > 0 }

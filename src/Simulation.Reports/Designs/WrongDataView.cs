@@ -12,10 +12,10 @@ internal sealed record WrongDataView(Design Design, RunResult Run, WrongDataOutc
     private const int ReasonLengthMax = 200;
     private const int MinorFactor = 20;
 
-    public string Heading =>
-        (Run.Workloads.Count > 1 ? $"{Outcome.Workload}: " : "")
-        + Outcome.Summary
-        + (ReferenceEquals(Run, Design.Runs[0]) ? "" : $" (seed {Run.Seed})");
+    public string Heading => Qualify(Outcome.Summary);
+
+    /// <summary>The heading without the period in which the writes were sent.</summary>
+    public string ShortHeading => Qualify(Outcome.Summary.Split(", sent ")[0]);
 
     public string[] Lines => [.. Evidence, .. Mechanisms.Select(MechanismView.Describe)];
 
@@ -111,4 +111,9 @@ internal sealed record WrongDataView(Design Design, RunResult Run, WrongDataOutc
             ' ',
             line.Split(' ').Select(word => word.Length > WordLengthMax ? word[..WordLengthMax] + "..." : word)
         );
+
+    private string Qualify(string summary) =>
+        (Run.Workloads.Count > 1 ? $"{Outcome.Workload}: " : "")
+        + summary
+        + (ReferenceEquals(Run, Design.Runs[0]) ? "" : $" (seed {Run.Seed})");
 }

@@ -25,12 +25,13 @@ internal static class FirstScreen
     {
         var results = ResultsView.Of(report);
         CausesBlocks causes = new(report);
+        (Section? moves, Section? briefMoves) = (ReshardingBlocks.Of(report), ReshardingBlocks.Brief(report));
         IReadOnlyList<Line> Render(Layout layout) =>
             TerminalRenderer.RenderBelow(
                 [
                     ResultsBlocks.Brief(report, results, layout.Metrics),
                     ScriptBlocks.Expected(report, Formats.Brief),
-                    layout.HasMoves ? ReshardingBlocks.Of(report) : ReshardingBlocks.Brief(report),
+                    layout.HasMoves ? moves : briefMoves,
                     causes.Brief(layout.Causes, layout.FullCauses),
                 ],
                 width,

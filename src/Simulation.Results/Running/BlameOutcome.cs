@@ -33,6 +33,9 @@ internal sealed record BlameOutcome(BlameVerdict Verdict, string Text)
 {
     /// <summary>The sets of fault IDs of which the failure needs one. Empty unless a fault is needed.</summary>
     public IReadOnlyList<IReadOnlyList<string>> Needs { get; init; } = [];
+
+    /// <summary>The fault without which the failure remains but has a clearly different extent, or null.</summary>
+    public string? Contributor { get; init; }
 }
 
 /// <summary>A measured value, with an estimate of how far another seed could move it.</summary>

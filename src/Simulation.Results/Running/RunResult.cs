@@ -269,6 +269,9 @@ public sealed record FaultOutcome(
     /// <summary>Whether the fault is an action at one instant, such as a cache flush.</summary>
     internal bool IsOneOff { get; init; }
 
+    /// <summary>The affected messages, as seen from the target or its first side.</summary>
+    internal Direction Direction { get; init; } = Direction.Both;
+
     /// <summary>
     /// For each activation of a fault that destroys disk records, the names of its nodes, separated by spaces.
     /// </summary>

@@ -23,7 +23,10 @@ internal sealed class CheckBlame(FaultRepeats repeats, ExpectationOutcome check)
             return new(
                 BlameVerdict.NotNeeded,
                 $"Also happens without fault {fault}{Compare(without)}.{others}"
-            );
+            )
+            {
+                Contributor = Differs(without) ? fault : null,
+            };
         }
 
         string passes = $"Passes without fault {fault}{ValueOf(without)}, but";
@@ -53,6 +56,9 @@ internal sealed class CheckBlame(FaultRepeats repeats, ExpectationOutcome check)
         {
             return healthy.Judgement == Judgement.Failed
                 ? new(BlameVerdict.NotNeeded, $"Also happens without any fault{Compare(healthy)}.")
+                {
+                    Contributor = repeats.Faults is [var only] && Differs(healthy) ? only : null,
+                }
                 : new(
                     BlameVerdict.Inconclusive,
                     $"The repeat without faults {repeats.With([]).Problem ?? "had no verdict"}."
@@ -100,8 +106,9 @@ internal sealed class CheckBlame(FaultRepeats repeats, ExpectationOutcome check)
 
     /// <summary>Describes a failure that remains, which the removed faults can still have changed.</summary>
     private string Compare(ExpectationOutcome without) =>
-        (check.Amount?.DiffersFrom(without.Amount) == true ? ", but to a clearly different extent" : "")
-        + ValueOf(without);
+        (Differs(without) ? ", but to a clearly different extent" : "") + ValueOf(without);
+
+    private bool Differs(ExpectationOutcome without) => check.Amount?.DiffersFrom(without.Amount) == true;
 
     /// <summary>If a fault may have missed its role or trigger, a pass counts only if it holds as written.</summary>
     private ExpectationOutcome VerdictWith(string[] faults)

@@ -248,14 +248,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
 
         if (groups.Of(one).Component == call.Group.Component)
         {
-            return new(
-                "nodes cut off from each other",
-                call.Group.Members.Exists(member => member.Node == one.Node)
-                    ? $"the nodes of {call.Place} were cut off from each other"
-                    : $"the nodes of {call.Group.Component} were cut off from each other",
-                cut,
-                cut
-            );
+            return DescribeInnerCut(call, cut, one, other);
         }
 
         bool isPartial = call.Group.Members.Exists(member => !cut.Cuts(one, member));
@@ -268,6 +261,37 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         {
             IsolatedCaller = IsolatedCaller(call, cut, other),
         };
+    }
+
+    /// <summary>Describes a cut within a component by the role of the more isolated of its two ends.</summary>
+    private Condition DescribeInnerCut(GroupCall call, FaultFootprint cut, ProcessRef one, ProcessRef other)
+    {
+        ProcessRef? isolated =
+            cut.Isolates(one, other) ? one
+            : cut.Isolates(other, one) ? other
+            : null;
+        if (isolated is null || !call.Group.Members.Exists(member => member.Node == isolated.Node))
+        {
+            return new(
+                "nodes cut off from each other",
+                $"some nodes of {call.Group.Component} were cut off from each other",
+                cut,
+                cut
+            );
+        }
+
+        bool LedAt(SimTime time) =>
+            IsLeader(isolated, history.LeadershipOf(call.Group.Members[0], call.Partition, time));
+        (string article, string role) =
+            LedAt(call.Middle) ? ("the", LeaderWord(call))
+            : LedAt(cut.Start) ? ("the", $"former {LeaderWord(call)}")
+            : ("a", "replica");
+        return new(
+            $"{role} cut off",
+            $"{article} {role} of {call.Place} was cut off from other nodes",
+            cut,
+            cut
+        );
     }
 
     /// <summary>Finds a partition that leaves the serving replica without a majority.</summary>
@@ -290,7 +314,11 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
                 ? "all other"
                 : FormattableString.Invariant($"{CountCut(cut)} of the {members.Count}");
         return new(
-            "cut off without a majority",
+            // A log's partition needs its in-sync replicas, not a majority.
+            call.Partition
+                is null
+                ? "cut off without a majority"
+                : "cut off from other replicas",
             $"{who} of {call.Place} was cut off from {others} replicas",
             cut,
             cut

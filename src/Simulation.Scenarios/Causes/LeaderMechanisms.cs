@@ -108,9 +108,12 @@ internal static class LeaderMechanisms
         select new MechanismOutcome(
             terms.Key,
             "stable-leader",
-            $"{terms.Key}: {facts.Nodes[term.Node].Name} stayed the only leader during all faults, "
-                + $"and always reached {reached} of {nodes.Count} nodes"
-                + (2 * reached > nodes.Count ? ", a majority" : ""),
+            $"{terms.Key}: {facts.Nodes[term.Node].Name} stayed the only leader during all faults"
+                + (
+                    2 * reached > nodes.Count
+                        ? $", and was never cut off from a majority ({reached} of {nodes.Count} nodes)"
+                        : ""
+                ),
             start,
             start
         )

@@ -66,21 +66,21 @@ internal static class MechanismFinder
         IEnumerable<WorkloadRecord> records
     ) =>
         from check in wrongData
-        where
-            check
-                is {
-                    Mechanism: "two-holders",
-                    Examples: [_, { Function: Functions.Acquire, Completed: not null }, ..]
-                }
-        let granted = check.Examples[1].Completed!.Value
+        where check.Mechanism == "two-holders"
+        let grants = check
+            .Examples.Where(one => one is { Function: Functions.Acquire, Completed: not null })
+            .OrderBy(one => one.CompletedOrder)
+            .ToArray()
+        where grants.Length == 2
+        let granted = grants[1].Completed!.Value
         let renewed = records
             .First(one => one.History.Name == check.Workload)
             .Checked.Operations.Where(one =>
                 one is { Function: Functions.Renew, Outcome: Outcome.Succeeded }
-                && one.Key == check.Examples[1].Key
+                && one.Key == grants[1].Key
                 && one.Invoked < granted
             )
-            .Append(check.Examples[0])
+            .Append(grants[0])
             .Max(one => one.Invoked)
         select new MechanismOutcome(
             check.Component,
@@ -156,7 +156,7 @@ internal static class MechanismFinder
             $"{slo.Name}: alert {alert.Name} "
                 + (
                     fired is null
-                        ? $"did not fire, because bad requests never reached {rule} at once"
+                        ? $"did not fire, because bad requests never reached {rule} at the same time"
                         : $"fired when bad requests reached {rule}"
                 ),
             fired ?? SimTime.Zero,

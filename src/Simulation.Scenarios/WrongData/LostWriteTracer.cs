@@ -272,7 +272,10 @@ internal sealed class LostWriteTracer
 
     private string Acknowledgement(Operation write, int? responder, Applied[] copies, LeaderTerm? term)
     {
-        string what = StoreEvidence.Describe(write);
+        string what = StoreEvidence.Describe(
+            write,
+            copies is [var first, ..] && _store.Store.HasRegisters ? first.Key : write.Key
+        );
         string? who =
             term is not null ? $"{_store.Role} {_store.NameOf(term.Node)}"
             : responder is { } node ? _store.NameOf(node)

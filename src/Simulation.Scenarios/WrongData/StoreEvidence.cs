@@ -30,14 +30,15 @@ internal sealed class StoreEvidence(RunFacts facts, WorkloadRecord record, Store
     public string Role => store.Truth.PrimaryBackupCopies > 0 ? "primary" : "leader";
 
     /// <summary>Returns a phrase such as <c>a write of k1</c>.</summary>
-    public static string Describe(Operation operation) =>
+    /// <param name="key">The stored key. A script's operation has the name of its function instead.</param>
+    public static string Describe(Operation operation, string? key) =>
         operation switch
         {
             { Function: Functions.Transaction } => $"transaction {operation.Index}",
             { Function: Functions.Send or Functions.Enqueue } => "a message",
-            { Function: Functions.Write or Functions.Delete } => $"a {operation.Function} of {operation.Key}",
+            { Function: Functions.Write or Functions.Delete } => $"a {operation.Function} of {key}",
             { OnlyReads: true } => $"a write for request {operation.Index}",
-            _ => $"an update of {operation.Key}",
+            _ => $"an update of {key}",
         };
 
     /// <summary>Returns the first appearance of each write in each copy of a key, in chronological order.</summary>

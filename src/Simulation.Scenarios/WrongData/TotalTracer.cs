@@ -88,7 +88,7 @@ internal sealed class TotalTracer
         Change change = Array.Find(seen, one => one.Basis != one.Replaced) ?? seen[0];
         Applied version = change.Version;
         Operation write = _store.OperationOf(version.Write)!;
-        string name = StoreEvidence.Describe(write);
+        string name = StoreEvidence.Describe(write, version.Key);
         string? missing = StepsOf(write, Functions.StepWrite)
             .Select(step => step.Key)
             .FirstOrDefault(key => !Array.Exists(seen, one => one.Version.Key == key));

@@ -244,12 +244,11 @@ internal abstract class PrimaryElection
             if (Silence >= SlowDetection)
             {
                 Explain("failure-detection")?.Text =
-                    $"a failover could start only {Phrases.Format(Silence)} after the primary's last heartbeat, "
-                    + (
-                        Options.Arbiter.By == ArbiterKind.Lease
-                            ? "when its lease expired"
-                            : "when it had timed out"
-                    );
+                    Options.Arbiter.By == ArbiterKind.Lease
+                        ? "a failover could start only when the primary's lease expired, "
+                            + $"{Phrases.Format(Options.ArbiterTimeout)} after its last renewal"
+                        : $"a failover could start only {Phrases.Format(Silence)} after the primary's last heartbeat, "
+                            + "when it had timed out";
             }
 
             Primary = null;

@@ -111,6 +111,38 @@ public sealed class DesignContrastTests
         );
     }
 
+    /// <summary>Every call fails, and a budget of 10% allows fewer retries than one for each call.</summary>
+    [Theory]
+    [InlineData("")]
+    [InlineData(", hedge: {after: 5s}")]
+    public void Retries_and_their_budget_are_recorded_with_and_without_a_pipeline(string strategy)
+    {
+        RunResult run = Run(
+            $$$"""
+            topology: {regions: {dc: {nodes: [a, b]} }}
+            components:
+              leaf: {kind: service, runs-on: [b]}
+              web:
+                kind: service
+                runs-on: [a]
+                endpoints:
+                  page:
+                    steps: [{call: leaf, policy: {timeout: 50ms, retry: {max: 1, budget: 10%}{{{strategy}}} }}]
+            workload: [{name: app, target: web, rate: 20/s, mix: {read: 100%}}]
+            faults: [{id: cut, at: 1s, inject: crash, nodes: [b]}]
+            """
+        )[0];
+
+        Assert.Contains(run.Mechanisms, one => one.Name == "retry");
+        Assert.Contains(run.Mechanisms, one => one.Name == "retry-budget");
+    }
+
+    [SlowTheory]
+    [InlineData("idempotency-key.yaml", "design=failover", "acknowledged a write of (?!pay )")]
+    [InlineData("clouds-apart.yaml", "design=raft", "1 node cut off in part")]
+    public void A_line_names_exactly_what_was_affected(string file, string design, string pattern) =>
+        Assert.Matches(pattern, Screen(TestScenario.Run(TestScenario.LoadFile(file, design)[0])));
+
     private static RunResult[] Run(string text) =>
         [
             .. TestScenario
@@ -118,7 +150,7 @@ public sealed class DesignContrastTests
                 .Select(TestScenario.Run),
         ];
 
-    private static string Screen(RunResult[] runs)
+    internal static string Screen(params RunResult[] runs)
     {
         Report report = new(runs);
         var facts = new TerminalFacts(null, "report.html", runs.Length, null, false, report.Exit);

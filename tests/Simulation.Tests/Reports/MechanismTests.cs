@@ -225,11 +225,14 @@ public sealed class MechanismTests
     [InlineData("canary-or-not", "version v2 fails 20% .* when its analysis failed")]
     [InlineData("order-pipeline-in-two-clouds", "too few standbys in another .* confirmed")]
     [InlineData("orders-outbox-kafka", "will never reach kafka")]
-    [InlineData("clock-skew-breaks-leases", "n5 answered reads .* lease had not expired by its own clock")]
+    [InlineData(
+        "clock-skew-breaks-leases",
+        "leader answered reads .* lease had not expired by its own clock"
+    )]
     [InlineData("gateway-under-siege", @"\[defence=coalesce\] .* shared the response")]
     [InlineData("index-cost", @"\[engine=lsm .* only appended")]
     [InlineData("what-clients-cannot-see", "version order shows lost-update")]
-    [InlineData("clouds-apart", @"design=raft.* stayed the only leader .* reached 2 of 3 nodes")]
+    [InlineData("clouds-apart", @"design=raft.* stayed the only leader .* majority .2 of 3 nodes")]
     [InlineData("crash-and-recover", "to replace the leader n3")]
     [InlineData("saga-or-two-phase", "slow requests were waiting for a lock at orders")]
     [InlineData("paused-lock-holder", @"granted the lock again 10\.\ds after")]

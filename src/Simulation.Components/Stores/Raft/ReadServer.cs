@@ -221,7 +221,7 @@ internal sealed class ReadServer(RaftReplica replica, IReadOnlyList<ProcessRef> 
                 .In(leader.World)
                 ?.Add(leader.GroupName, "lease-read", Symptoms.DeposedReads, count: 0)
                 ?.Text =
-                    $"{leader.Node.Name} answered reads without a majority, because its lease had not expired "
+                    "the former leader answered reads without a majority, because its lease had not expired "
                     + "by its own clock";
         }
     }

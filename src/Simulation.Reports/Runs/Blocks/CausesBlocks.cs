@@ -70,9 +70,9 @@ internal sealed class CausesBlocks
                         .Take(explanationsMax)
                         .Any(shown => shown.Origin == Explanations.OriginOf(one.Fault))
                 )
-                .OrderBy(one => !IsNeeded(one.Run, one.Fault))
+                .OrderBy(one => TestedRole(one.Run, one.Fault) is null)
                 .Select(one =>
-                    (IsNeeded(one.Run, one.Fault) ? "a failed check needs " : label)
+                    (TestedRole(one.Run, one.Fault) ?? label)
                     + Prose.WithShortTimes(FaultBlocks.Describe(_report, one.Run, one.Fault))
                 ),
         ];
@@ -99,10 +99,15 @@ internal sealed class CausesBlocks
             };
     }
 
-    private static bool IsNeeded(RunResult run, FaultOutcome fault) =>
+    /// <summary>Returns the words for what a repeat without a fault has shown, or null.</summary>
+    private static string? TestedRole(RunResult run, FaultOutcome fault) =>
         run.Expectations.Any(check =>
             check.Blame?.Needs.Any(set => set.Contains(fault.Id, StringComparer.Ordinal)) == true
-        );
+        )
+            ? "a failed check needs "
+        : run.Expectations.Any(check => check.Blame?.Contributor == fault.Id)
+            ? "the extent of the failure depends on "
+        : null;
 
     private static bool IsInReshardingTable(RunResult run, FaultOutcome fault) =>
         run.Reshardings.Count > 0
@@ -121,7 +126,7 @@ internal sealed class CausesBlocks
                     index > 0
                     && line.Split(": ", 2) is [var subject, var rest]
                     && lines[index - 1].StartsWith($"{subject}: ", StringComparison.Ordinal)
-                        ? rest
+                        ? rest.TrimEnd('.')
                         : line.TrimEnd('.')
             )
         );

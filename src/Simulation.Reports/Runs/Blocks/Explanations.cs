@@ -165,7 +165,6 @@ internal static class Explanations
     /// <summary>Returns what sets each design apart. Designs that did the same share a line without counts.</summary>
     private static IEnumerable<Explanation> Differences(Report report) =>
         from own in MechanismView.Differences(report)
-
         group own by string.Join('\n', own.Mechanisms.Select(one => one.Text)) into same
         orderby same.First().Mechanisms[0].Weight descending, same.Count() > 2, MechanismView.IsRare(
             same.First().Design,
@@ -264,7 +263,7 @@ internal static class Explanations
             $"{first.Outcome.Kind} {first.Outcome.Mechanism} {PatternOf(first.Mechanisms.Select(one => one.Text))}"
         )
         {
-            Summary = first.Heading.Split(", sent ")[0],
+            Summary = first.ShortHeading,
             Reasons = first.Reasons,
             Views = [.. same],
             Mechanisms =

@@ -70,8 +70,9 @@ internal static class FaultBlocks
                 (one.Id, one.Target, one.Effect) == (fault.Id, fault.Target, fault.Effect)
             )
         );
+        string effect = fault.Effect.Replace(" times: ", " times, which sum to ", StringComparison.Ordinal);
         return $"{FaultText.KindAndTarget(run, fault)}, {FaultText.FormatInterval(run, fault)}"
-            + (fault.Effect.Length == 0 ? "" : $": {fault.Effect}")
+            + (effect.Length == 0 ? "" : $": {effect}")
             + (isCommon ? "" : $" ({Design.RunLabel(run)})");
     }
 

@@ -15,7 +15,7 @@ internal static class HeldChecks
     {
         bool hasSwarm = report
             .Runs.SelectMany(run => run.Faults)
-            .Any(fault => fault.Id.StartsWith("swarm-", StringComparison.Ordinal));
+            .Any(fault => fault.Id.StartsWith($"swarm-{fault.Kind}", StringComparison.Ordinal));
         if (
             report.Exit != ExitCode.Held
             || (hasWrongData && !hasSwarm)

@@ -107,7 +107,7 @@ internal sealed class MeshState
         ComponentMetric.Count("attempts", MetricUnit.Count, "Call attempts, including retries."),
         ComponentMetric
             .Count("ejections", MetricUnit.Count, "Times that a caller ejected a replica.")
-            .AsMechanism("a caller ejected a failing replica, and used the others"),
+            .AsMechanism("a caller ejected a failing replica from its load balancer"),
         ComponentMetric.Count(
             "overflows",
             MetricUnit.Count,
