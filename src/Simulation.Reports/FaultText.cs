@@ -63,4 +63,20 @@ internal static class FaultText
 
         return string.Join(' ', shown);
     }
+
+    /// <summary>Returns the fault's effect, qualified where its stored form would overstate it.</summary>
+    public static string DescribeEffect(RunResult run, FaultOutcome fault)
+    {
+        HashSet<string> names = [.. fault.Target.Split(' ')];
+
+        // A server on neither side of a partition still reaches both.
+        bool isPartial =
+            names.Contains("|")
+            && run.Nodes.Any(node =>
+                node is { IsClient: false, Processes.Count: > 0 }
+                && !names.Overlaps([node.Name, node.Place.Zone, node.Place.Region, node.Place.Cloud])
+            );
+        string effect = fault.Effect.Replace(" times: ", " times, which sum to ", StringComparison.Ordinal);
+        return isPartial ? effect.Replace(" cut off", " cut off in part", StringComparison.Ordinal) : effect;
+    }
 }

@@ -148,16 +148,7 @@ public sealed class Partition(PartitionOptions options) : Fault
             _target = PartitionShapes.Describe(context.World, sides);
         }
 
-        // A server outside all groups still reaches both sides.
-        bool isPartial =
-            options.Groups.Count > 0
-            && context.World.Topology.Nodes.Any(node =>
-                !node.IsClient && node.Processes.Count > 0 && sides[node.Index] == 0
-            );
-        string extent = isPartial ? " in part" : "";
-        context
-            .Effect.Of($"node cut off{extent}", $"nodes cut off{extent}")
-            .Add(CountMinority(context.World, sides));
+        context.Effect.Of("node cut off", "nodes cut off").Add(CountMinority(context.World, sides));
         _sides = sides;
         _rule = new PartitionRule(sides, options.Direction, context.Effect);
         context.World.Network.AddRule(_rule);

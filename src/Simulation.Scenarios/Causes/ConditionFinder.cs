@@ -313,12 +313,10 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
             CountCut(cut) == members.Count - 1
                 ? "all other"
                 : FormattableString.Invariant($"{CountCut(cut)} of the {members.Count}");
+
+        // A log's partition needs its in-sync replicas, not a majority.
         return new(
-            // A log's partition needs its in-sync replicas, not a majority.
-            call.Partition
-                is null
-                ? "cut off without a majority"
-                : "cut off from other replicas",
+            call.Partition is null ? "cut off without a majority" : "cut off from other replicas",
             $"{who} of {call.Place} was cut off from {others} replicas",
             cut,
             cut

@@ -70,9 +70,8 @@ internal static class FaultBlocks
                 (one.Id, one.Target, one.Effect) == (fault.Id, fault.Target, fault.Effect)
             )
         );
-        string effect = fault.Effect.Replace(" times: ", " times, which sum to ", StringComparison.Ordinal);
         return $"{FaultText.KindAndTarget(run, fault)}, {FaultText.FormatInterval(run, fault)}"
-            + (effect.Length == 0 ? "" : $": {effect}")
+            + (fault.Effect.Length == 0 ? "" : $": {FaultText.DescribeEffect(run, fault)}")
             + (isCommon ? "" : $" ({Design.RunLabel(run)})");
     }
 
