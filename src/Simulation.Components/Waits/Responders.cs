@@ -27,8 +27,24 @@ internal sealed class Responders
     }
 
     /// <summary>Returns the index of the process that answered each of some operations, if it is known.</summary>
-    public Dictionary<int, int> Find(IReadOnlySet<int> operations) =>
-        _log.Where(one => operations.Contains(one.Operation)).Take(operations.Count).ToDictionary();
+    public Dictionary<int, int> Find(IReadOnlySet<int> operations)
+    {
+        Dictionary<int, int> found = [];
+        foreach ((int operation, int process) in _log)
+        {
+            if (found.Count == operations.Count)
+            {
+                break;
+            }
+
+            if (operations.Contains(operation))
+            {
+                found.Add(operation, process);
+            }
+        }
+
+        return found;
+    }
 
     private sealed class Log : ArchivedList<(int Operation, int Process)>
     {

@@ -21,4 +21,4 @@ internal sealed record StoreRecord(string Name, GroundTruth Truth, IReadOnlyList
 }
 
 /// <summary>Records that the leadership of a replica group went from one node to another, by their numbers.</summary>
-internal readonly record struct LeaderMove(SimTime Time, int From, int To);
+internal sealed record LeaderMove(SimTime Time, int From, int To);

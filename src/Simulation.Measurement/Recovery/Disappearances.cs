@@ -8,7 +8,7 @@ namespace Simulation.Scenarios.Recovery;
 /// <param name="Time">When it disappeared.</param>
 /// <param name="Replica">The number of the node that held it.</param>
 /// <param name="Successor">The write that the node showed next, or null if the node was lost permanently.</param>
-internal readonly record struct Disappearance(SimTime Time, int Replica, int? Successor);
+internal sealed record Disappearance(SimTime Time, int Replica, int? Successor);
 
 /// <summary>
 /// Finds the last copy of each lost write in the ground truth. A write also lives on in the writes that replaced it.
@@ -107,7 +107,7 @@ internal sealed class Disappearances
 
         for (int index = _replacements.Count - 1; index >= 0; index--)
         {
-            if (_lastDisappearances.TryGetValue(_replacements[index].Write, out Disappearance ofReplacement))
+            if (_lastDisappearances.TryGetValue(_replacements[index].Write, out Disappearance? ofReplacement))
             {
                 KeepLater(_replacements[index].Replaced, ofReplacement);
             }
@@ -116,7 +116,7 @@ internal sealed class Disappearances
 
     private void KeepLater(int write, Disappearance candidate)
     {
-        if (!_lastDisappearances.TryGetValue(write, out Disappearance known) || candidate.Time > known.Time)
+        if (!_lastDisappearances.TryGetValue(write, out Disappearance? known) || candidate.Time > known.Time)
         {
             _lastDisappearances[write] = candidate;
         }

@@ -54,7 +54,7 @@ internal sealed class LossAttribution
         SimDuration gap = ReplicationDelay();
         foreach (Operation write in lost)
         {
-            if (!_disappearances.TryGetValue(write.Index, out Disappearance last))
+            if (!_disappearances.TryGetValue(write.Index, out Disappearance? last))
             {
                 _dropsRoutinely |= IncidentsBeforeShown(write).Length == 0;
             }
@@ -121,7 +121,7 @@ internal sealed class LossAttribution
 
     private Incident[] CausesOf(Operation write)
     {
-        if (!_disappearances.TryGetValue(write.Index, out Disappearance last))
+        if (!_disappearances.TryGetValue(write.Index, out Disappearance? last))
         {
             return CausesOfDrop(write);
         }

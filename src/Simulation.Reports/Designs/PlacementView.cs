@@ -43,9 +43,12 @@ internal sealed record PlacementView(PlacementOutcome Placement, string Designs)
             [
                 .. Merge(
                         report,
-                        placement => new[] { (placement.Component, SizeOf(placement), SpreadOf(placement)) }
+                        placement => [KeyOf(placement.Component, SizeOf(placement), SpreadOf(placement))]
                     )
-                    .GroupBy(row => (row.Placement.Component, row.Placement.Unit))
+                    .GroupBy(
+                        row => KeyOf(row.Placement.Component, row.Placement.Unit),
+                        StringComparer.Ordinal
+                    )
                     .SelectMany(rows => rows.Select(row => new PlacementView(row.Placement, row.Designs))),
             ]
             : [];
@@ -55,15 +58,14 @@ internal sealed record PlacementView(PlacementOutcome Placement, string Designs)
         Merge(
                 report,
                 placement =>
-                    new[]
-                    {
-                        (
+                    [
+                        KeyOf(
                             placement.Component,
                             placement.Unit,
                             string.Concat(placement.Domains),
                             string.Join(' ', placement.Nodes.SelectMany(nodes => nodes))
                         ),
-                    }
+                    ]
             )
             .Select(row => new PlacementView(row.Placement, row.Designs));
 
@@ -99,10 +101,12 @@ internal sealed record PlacementView(PlacementOutcome Placement, string Designs)
 
     private static IReadOnlyList<PlacementOutcome> PlacementsOf(Design design) => design.Runs[0].Placements;
 
+    private static string KeyOf(params string[] parts) => string.Join('\n', parts);
+
     /// <summary>Returns each distinct key once, with the designs in which it occurs.</summary>
-    private static IEnumerable<(T Key, PlacementOutcome Placement, string Designs)> Merge<T>(
+    private static IEnumerable<MergedRow> Merge(
         Report report,
-        Func<PlacementOutcome, IEnumerable<T>> keysOf
+        Func<PlacementOutcome, IEnumerable<string>> keysOf
     )
     {
         // A run on a real system has no placement, and is not a design that differs.
@@ -112,7 +116,7 @@ internal sealed record PlacementView(PlacementOutcome Placement, string Designs)
             from key in keysOf(placement)
             group (Label: design.Title, Placement: placement) by key into same
             let labels = same.Select(one => one.Label).Distinct(StringComparer.Ordinal).ToList()
-            select (
+            select new MergedRow(
                 same.Key,
                 same.First().Placement,
                 labels.Count >= designCount ? "" : JoinTruncated(labels, "; ")
@@ -220,6 +224,8 @@ internal sealed record PlacementView(PlacementOutcome Placement, string Designs)
             ? shown[0]
             : string.Join(separator, shown[..^1]) + (last ?? separator) + shown[^1];
     }
+
+    private sealed record MergedRow(string Key, PlacementOutcome Placement, string Designs);
 
     /// <summary>One effect of losing a domain, with the number of affected groups and the first of them.</summary>
     private sealed record DomainLossEffect(

@@ -75,7 +75,7 @@ internal sealed record Column(string Heading, IReadOnlyList<Cell> Cells)
 /// <summary>A short text with a role, such as a table cell or a list item.</summary>
 /// <param name="Text">The unescaped content.</param>
 /// <param name="Tone">The role, which determines the colour.</param>
-internal readonly record struct Cell(string Text, Tone Tone = Tone.Plain)
+internal sealed record Cell(string Text, Tone Tone = Tone.Plain)
 {
     /// <summary>Whether the text is code, such as an expectation or an id.</summary>
     public bool IsCode { get; init; }

@@ -5,12 +5,7 @@ using Simulation.Reports.Html.Parts;
 namespace Simulation.Reports.Rendering;
 
 /// <summary>A rendered section, with its anchor, heading and content.</summary>
-internal readonly record struct RenderedSection(
-    string Id,
-    string Title,
-    HtmlText Body,
-    bool IsFolded = false
-);
+internal sealed record RenderedSection(string Id, string Title, HtmlText Body, bool IsFolded = false);
 
 /// <summary>The layout of a single-file HTML page with inline styles and scripts.</summary>
 internal static class HtmlPage

@@ -107,7 +107,7 @@ internal static class SurveyGrid
             RowStatus.NotRun or RowStatus.Invalid => new Cell("not run", Tone.Doubtful),
             RowStatus.NotExercised => new Cell("not exercised", Tone.Doubtful),
             RowStatus.NoEffect => new Cell("not tested", Tone.Doubtful),
-            _ => (Cell?)null,
+            _ => null,
         };
 
     private static Cell Alarm(string text) => new(text, text == "unknown" ? Tone.Doubtful : Tone.Bad);

@@ -8,7 +8,7 @@ namespace Simulation.Reports.Topologies;
 /// <summary>The appearance of a group of shapes at one time.</summary>
 /// <param name="State">The CSS class of the state, or an empty string.</param>
 /// <param name="Text">The content of the group's text element of class <c>value</c>.</param>
-internal readonly record struct Appearance(string State, string Text = "");
+internal sealed record Appearance(string State, string Text = "");
 
 /// <summary>Builds the content of one SVG panel, and collects the groups whose appearance depends on time.</summary>
 /// <param name="overview">The state that the static picture shows.</param>

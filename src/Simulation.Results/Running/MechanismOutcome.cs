@@ -35,7 +35,7 @@ internal sealed record MechanismOutcome(
 /// One of the constants, the error of failed requests, a <see cref="WriteExplanation.Kind"/> or a
 /// <see cref="WrongDataOutcome.Mechanism"/>.
 /// </param>
-internal readonly record struct Symptom(string Component, string Kind)
+internal sealed record Symptom(string Component, string Kind)
 {
     /// <summary>Failed or slow requests.</summary>
     public const string Requests = "requests";

@@ -39,7 +39,7 @@ internal enum MemberRole
 }
 
 /// <summary>An arrow from one member to another.</summary>
-internal readonly record struct TopologyCall(int From, int To, CallRole Role);
+internal sealed record TopologyCall(int From, int To, CallRole Role);
 
 /// <summary>The meaning of an arrow between two members.</summary>
 internal enum CallRole
@@ -86,7 +86,7 @@ internal sealed record TopologyLink(IReadOnlySet<int> From, IReadOnlySet<int> To
 /// <param name="Quantity">The quantity that changed.</param>
 /// <param name="Member">The member that the value belongs to. Unused for the status of a node.</param>
 /// <param name="Value">The new value.</param>
-internal readonly record struct TopologyChange(
+internal sealed record TopologyChange(
     SimTime Time,
     TopologyQuantity Quantity,
     int Node,

@@ -108,6 +108,11 @@ internal sealed class OperationTotals(ScenarioCell cell)
     /// </summary>
     private static double PacedSeconds(IEnumerable<PlannedFault> spikes, double start, double end)
     {
+        if (!spikes.Any())
+        {
+            return end - start;
+        }
+
         // Logarithms keep the product of many factors finite.
         const double LogPaceMax = 40;
         double seconds = 0;

@@ -62,9 +62,7 @@ internal sealed class LostWriteTracer
     /// <param name="isOverwritten">Whether the write is a concurrent overwrite.</param>
     public OperationTrace? Trace(Operation write, int? responder, bool isOverwritten)
     {
-        Disappearance? last = _disappearances.TryGetValue(write.Index, out Disappearance found)
-            ? found
-            : null;
+        Disappearance? last = _disappearances.GetValueOrDefault(write.Index);
 
         // A transaction may have survived on its other shards, where it has more copies.
         Applied[] copies =
@@ -203,7 +201,7 @@ internal sealed class LostWriteTracer
             return null;
         }
 
-        NodeOutage? outage = last is null ? null : OutageAt(last.Value);
+        NodeOutage? outage = last is null ? null : OutageAt(last);
         string?[] faults = [];
         List<string> lines = [Acknowledgement(write, responder, copies, term)];
         if (next is not null)
@@ -211,7 +209,7 @@ internal sealed class LostWriteTracer
             (string takeover, faults) = Takeover(next, first.Replica, write);
             lines.AddRange([takeover, .. Exclusion(term!, next, copies, write)]);
         }
-        else if (outage is null && RestartOfLeader(terms, first.Time, last!.Value.Time) is { } restart)
+        else if (outage is null && RestartOfLeader(terms, first.Time, last!.Time) is { } restart)
         {
             faults = [restart.Fault];
             lines.Add($"{_store.Restarted(restart)}, and then was the {_store.Role}");
