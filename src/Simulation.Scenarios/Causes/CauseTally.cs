@@ -40,6 +40,9 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
     /// <summary>Whether there is a fault and it has had an effect.</summary>
     public bool HasSuspect => _fault is { IsHarmless: false };
 
+    /// <summary>Whether the state that made the requests wait is known.</summary>
+    public bool HasCondition => _firstCondition is not null;
+
     /// <summary>The time at which the fault started, or null.</summary>
     public SimTime? FaultStart => _fault?.Start;
 

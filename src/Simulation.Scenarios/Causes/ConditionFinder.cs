@@ -9,6 +9,9 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
     /// <summary>How long after its end a fault can still cause an election or a delay.</summary>
     public static readonly SimDuration Aftermath = 1.Seconds;
 
+    /// <summary>How long after the end of a cut a leader can still step down for missed heartbeats.</summary>
+    private static readonly SimDuration StepDownDelayMax = 5.Seconds;
+
     /// <summary>The findings for calls since <see cref="_cachedSince"/>, which do not depend on their times.</summary>
     private readonly Dictionary<(int Caller, int Target, int Group, int Partition), Finding> _findings = [];
     private SimTime _cachedSince;
@@ -119,9 +122,10 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         string word = LeaderWord(call);
         SimTime from = period.Start - Aftermath;
         FaultFootprint? fault =
-            FindDeposing(call, period.Start)
+            FindDeposing(call, period.Start, period.Start)
             ?? faults.Find(period.Start, period.Start, one => one.Affects(call.Group.Component))
-            ?? faults.Find(from, call.Middle, one => one.Affects(call.Group.Component));
+            ?? faults.Find(from, call.Middle, one => one.Affects(call.Group.Component))
+            ?? FindDeposing(call, period.Start - StepDownDelayMax, period.Start);
         bool isStartUp = period.Start == SimTime.Zero;
         return isStartUp && fault is null
             ? new($"no {word} yet", $"{call.Place} was electing its first {word}", period, Fault: null)
@@ -134,12 +138,12 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
     }
 
     /// <summary>Finds a fault that stopped the previous leader, or cut it off from other members.</summary>
-    private FaultFootprint? FindDeposing(GroupCall call, SimTime lostAt) =>
+    private FaultFootprint? FindDeposing(GroupCall call, SimTime since, SimTime lostAt) =>
         lostAt > SimTime.Zero
         && history.LeadershipOf(call.Group.Members[0], call.Partition, lostAt - new SimDuration(1))
             is { Leaders: [.., var former] }
             ? faults.Find(
-                lostAt,
+                since,
                 lostAt,
                 fault =>
                     call.Group.Members.Exists(member => fault.Cuts(former, member))

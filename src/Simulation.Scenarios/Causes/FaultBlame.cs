@@ -118,8 +118,21 @@ internal sealed class FaultBlame(
 
         // Slow requests need less evidence if the fault has also made requests fail.
         int slowCount = family[tally.Fault].Sum(one => one.Slow);
-        double byChance = failed > 0 ? 0 : Math.Max(1, SlowByChance * requestCount * during / loadSeconds);
+        double byChance =
+            failed > 0 || IsPartOfOutage(tally)
+                ? 0
+                : Math.Max(1, SlowByChance * requestCount * during / loadSeconds);
         double expected = Math.Max(usualSlow, byChance);
         return (failed, Excess(slowCount, usualSlow, expected, expected));
     }
+
+    /// <summary>Returns whether the requests met a state of their fault while it made other requests fail.</summary>
+    private bool IsPartOfOutage(CauseTally tally) =>
+        tally.HasCondition
+        && tallies.Exists(other =>
+            other is { IsCertain: true, Failed: > 0 }
+            && other.Fault == tally.Fault
+            && other.First <= tally.Last
+            && other.Last >= tally.First
+        );
 }

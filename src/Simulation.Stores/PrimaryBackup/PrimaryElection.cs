@@ -57,6 +57,10 @@ internal abstract class PrimaryElection
     /// <summary>The time since the replica last heard a primary, or since it started.</summary>
     protected SimDuration Silence => Context.Now - _lastHeartbeatAt;
 
+    /// <summary>Whether the monitors have timed out on a primary whose heartbeats still arrive here.</summary>
+    private bool IsStillHeard =>
+        Options.Arbiter.By == ArbiterKind.Monitors && Silence < Options.ArbiterTimeout / 2;
+
     /// <summary>The duration of a step of a failover from which the report mentions it.</summary>
     private static SimDuration SlowStep => 5.Seconds;
 
@@ -241,19 +245,25 @@ internal abstract class PrimaryElection
         if (Primary is not null)
         {
             Context.Announce(PrimaryBackupStore.Suspected, $"epoch {Self.Epoch}");
-            if (Silence >= SlowDetection)
+            if ((IsStillHeard ? Options.ArbiterTimeout : Silence) >= SlowDetection)
             {
-                Explain("failure-detection")?.Text =
-                    Options.Arbiter.By == ArbiterKind.Lease
-                        ? "a failover could start only when the primary's lease expired, "
-                            + $"{Phrases.Format(Options.ArbiterTimeout)} after its last renewal"
-                        : $"a failover could start only {Phrases.Format(Silence)} after the primary's last heartbeat, "
-                            + "when it had timed out";
+                Explain("failure-detection")?.Text = "a failover could start only " + DescribeDetection();
             }
 
             Primary = null;
         }
     }
+
+    /// <summary>Describes for the report when the primary counted as failed.</summary>
+    private string DescribeDetection() =>
+        Options.Arbiter.By switch
+        {
+            ArbiterKind.Lease =>
+                $"when the primary's lease expired, {Phrases.Format(Options.ArbiterTimeout)} after its last renewal",
+            _ when IsStillHeard =>
+                $"when the primary had not answered the monitors for {Phrases.Format(Options.ArbiterTimeout)}",
+            _ => $"{Phrases.Format(Silence)} after the primary's last heartbeat, when it had timed out",
+        };
 
     /// <summary>Draws the time from the detection of a failure to the decision to fail over.</summary>
     protected SimDuration DrawDecision()

@@ -66,6 +66,49 @@ public sealed class OneWayCauseTests
             )
         );
 
+    [Fact]
+    public void A_primary_that_cannot_hear_its_monitors_is_not_described_as_silent() =>
+        Assert.Contains(
+            "had not answered the monitors",
+            Screen(
+                Run(
+                    45,
+                    """
+                    components:
+                      db: {product: redis-sentinel, runs-on: [a, b, c]}
+                      api: {kind: service, runs-on: [c], calls: [db]}
+                    workload: [{name: app, target: api, rate: 5/s}]
+                    faults: [{id: cut, at: 3s, inject: partition, groups: [[a], [b, c]], direction: to}]
+                    """
+                )
+            )
+        );
+
+    /// <summary>The cut is the only fault, and no request fails or is slow without it.</summary>
+    [Theory]
+    [InlineData("redis-sentinel, down-after-milliseconds: 3000", "[b, c, d]], direction: from")]
+    [InlineData("mongodb", "[b, c]], direction: to")]
+    public void The_late_effects_of_a_cut_are_traced_to_it(string product, string cut)
+    {
+        RunResult run = TestScenario.Run(
+            TestScenario.Load(
+                $$$"""
+                scenario: v1
+                name: cut
+                duration: 20s
+                topology: {regions: {dc: {nodes: [a, b, c, d]}} }
+                components:
+                  db: {product: {{{product}}}, runs-on: [a, b, c]}
+                  api: {kind: service, runs-on: [d], calls: [db]}
+                workload: [{name: w, target: api, rate: 15/s, keys: {count: 300}}]
+                faults: [{id: cut, at: 3s, for: 10s, inject: partition, groups: [[a], {{{cut}}} }]
+                """
+            )[0]
+        );
+
+        Assert.Equal(["cut"], run.Causes.Select(cause => cause.Fault).Distinct());
+    }
+
     /// <summary>The service gets 44 requests per second and can serve 40.</summary>
     [Fact]
     public void A_fault_that_worsens_an_earlier_overload_is_named() =>
