@@ -92,7 +92,7 @@ public sealed record KvRequest(
     Value Argument,
     Value Expected,
     SessionToken? Token = null
-) : ICorruptible, ISized
+) : ICorruptible, ISized, IRequestMessage
 {
     /// <summary>
     /// The client's timestamp for the operation, or null if it sets none. Every attempt has the same timestamp, so

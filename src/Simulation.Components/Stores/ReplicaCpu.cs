@@ -1,5 +1,6 @@
 using Simulation.Components.Waits;
 using Simulation.Kernel.Metrics;
+using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
@@ -13,7 +14,7 @@ internal interface IExecutesOperations
 }
 
 /// <summary>A client request that one replica passes to another, and that gets a <see cref="KvReply"/>.</summary>
-internal interface IForwardedRequest : ICarriesOperations
+internal interface IForwardedRequest : ICarriesOperations, IRequestMessage
 {
     KvRequest Request { get; }
 

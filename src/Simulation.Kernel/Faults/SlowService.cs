@@ -48,7 +48,8 @@ public sealed class SlowService(SlowServiceOptions options) : Fault
             "slow-service",
             "Adds time to each request of one component. A service's worker stays busy for that time. Other "
                 + "kinds, and services with 'batch', receive each message from outside the component that much later. "
-                + "In a sharded database, a request is delayed at a selected router, or else at a selected shard.",
+                + "So do selected replicas to which a router, follower or coordinator forwards a request. "
+                + "Replication to followers is not delayed.",
             options => new SlowService(options)
         ) with
         {
@@ -117,22 +118,37 @@ public sealed class SlowService(SlowServiceOptions options) : Fault
         HashSet<string> routers = [.. component.Routers.Select(router => router.GroupName)];
         HashSet<ProcessRef> shards =
         [
-            .. _selection.Processes.Where(one =>
-                !routers.Contains(one.GroupName)
-                && (
-                    options.Shards.Count == 0
-                    || options.Shards.Contains(one.GroupName, StringComparer.Ordinal)
-                )
-            ),
+            .. _selection.Processes.Where(one => !routers.Contains(one.GroupName) && !IsExcluded(one)),
         ];
         bool isPartial = options.Shards.Count > 0 || component.Routers.Except(_selection.Processes).Any();
-        bool selectsData = options.Shards.Count > 0 || options.Roles.Count > 0;
-        return isPartial && routers.Count > 0 && shards.Count > 0
-            ? new(selectsData ? shards : [.. _selection.Processes], [.. component.All], routers, options.Add)
-            : new([.. _selection.Processes], [.. component.All], [], options.Add);
+        bool isRouted = isPartial && routers.Count > 0 && shards.Count > 0;
+
+        // The server on a selected node is slowed too, unless it also serves data that is not selected.
+        bool sparesServers = isRouted
+            ? options.Shards.Count > 0 || options.Roles.Count > 0
+            : shards.Count > 0 && _selection.Processes.Any(one => IsExcluded(one) && IsShardReplica(one));
+        return new(
+            sparesServers ? shards : [.. _selection.Processes],
+            [.. component.All],
+            isRouted ? routers : [],
+            options.Add
+        );
     }
 
-    /// <summary>Delays the messages from outside a component, and from some of its process groups.</summary>
+    /// <summary>Returns whether the fault names shards, and the process belongs to none of them.</summary>
+    private bool IsExcluded(ProcessRef process) =>
+        options.Shards.Count > 0 && !options.Shards.Contains(process.GroupName, StringComparer.Ordinal);
+
+    /// <summary>Returns whether a process is in a numbered group, such as <c>db.3</c>.</summary>
+    private bool IsShardReplica(ProcessRef process) =>
+        process.GroupName.StartsWith(options.Service + ".", StringComparison.Ordinal)
+        && char.IsAsciiDigit(process.GroupName[^1]);
+
+    /// <summary>Delays a request when it passes from any other process to a slowed one.</summary>
+    /// <param name="slowed">The selected processes.</param>
+    /// <param name="peers">All processes of the component.</param>
+    /// <param name="routers">The process groups whose messages to a shard all count as requests.</param>
+    /// <param name="delay">The added time.</param>
     private sealed class DelayRule(
         HashSet<ProcessRef> slowed,
         HashSet<ProcessRef> peers,
@@ -141,38 +157,35 @@ public sealed class SlowService(SlowServiceOptions options) : Fault
     ) : PacketRule
     {
         private bool _hasDelayed;
-        private bool _hasServedPeer;
 
         /// <summary>Whether the slowed processes are a part of the component that no request has reached.</summary>
-        public bool IsBypassed => !_hasDelayed && (_hasServedPeer || routers.Count > 0);
+        public bool IsBypassed => !_hasDelayed && !slowed.IsSupersetOf(peers);
 
         // The operating system answers handshakes and acknowledges segments without the process.
         public override PacketFate Decide(in Packet packet) =>
-            packet.Message is not ConnectionSignal && Delays(packet.Source, packet.Target)
+            packet.Message is not ConnectionSignal && Delays(packet.Source, packet.Target, packet.Message)
                 ? PacketFate.DelayBy(delay)
                 : PacketFate.Pass;
 
-        internal override SimDuration DelayWithinHost(ProcessRef source, ProcessRef target) =>
-            routers.Contains(source.GroupName) && Delays(source, target) ? delay : SimDuration.Zero;
+        internal override SimDuration DelayWithinHost(ProcessRef source, ProcessRef target, object message) =>
+            (peers.Contains(source) || routers.Contains(source.GroupName)) && Delays(source, target, message)
+                ? delay
+                : SimDuration.Zero;
 
-        private bool Delays(ProcessRef source, ProcessRef target)
+        private bool Delays(ProcessRef source, ProcessRef target, object message)
         {
-            if (!slowed.Contains(target))
-            {
-                return false;
-            }
-
-            // A slowed router has already delayed the request.
-            bool isRequest =
-                !peers.Contains(source)
-                || (
-                    routers.Contains(source.GroupName)
-                    && !routers.Contains(target.GroupName)
-                    && !slowed.Contains(source)
-                );
-            _hasDelayed |= isRequest;
-            _hasServedPeer |= !isRequest && !slowed.Contains(source);
-            return isRequest;
+            bool delays =
+                slowed.Contains(target) && (!peers.Contains(source) || IsPassedOn(source, target, message));
+            _hasDelayed |= delays;
+            return delays;
         }
+
+        /// <summary>Returns whether a peer passes on a request that it has not delayed itself.</summary>
+        private bool IsPassedOn(ProcessRef source, ProcessRef target, object message) =>
+            !slowed.Contains(source)
+            && (
+                message is IRequestMessage
+                || (routers.Contains(source.GroupName) && !routers.Contains(target.GroupName))
+            );
     }
 }

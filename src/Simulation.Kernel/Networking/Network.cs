@@ -59,7 +59,7 @@ public sealed class Network
             SimDuration delay = SimDuration.Zero;
             foreach (PacketRule rule in _rules)
             {
-                delay += rule.DelayWithinHost(source, target);
+                delay += rule.DelayWithinHost(source, target, message);
             }
 
             target.DeliverAfter(delay, message, source);

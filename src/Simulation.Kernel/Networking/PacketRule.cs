@@ -13,7 +13,8 @@ public abstract class PacketRule
     public abstract PacketFate Decide(in Packet packet);
 
     /// <summary>Returns the delay of a message between two parts of one server, which is not a packet.</summary>
-    internal virtual SimDuration DelayWithinHost(ProcessRef source, ProcessRef target) => SimDuration.Zero;
+    internal virtual SimDuration DelayWithinHost(ProcessRef source, ProcessRef target, object message) =>
+        SimDuration.Zero;
 
     /// <summary>
     /// Returns whether the rule currently stops all traffic from the packet's source to its target, as a partition

@@ -60,7 +60,10 @@ internal abstract record ChainMessage(long Epoch)
     public sealed record Acknowledge(long Epoch, long Durable, long Committed) : ChainMessage(Epoch);
 
     /// <summary>A CRAQ request to the tail for the last committed sequence number.</summary>
-    public sealed record VersionQuery(long Epoch, long Number) : ChainMessage(Epoch), ICarriesOperations
+    public sealed record VersionQuery(long Epoch, long Number)
+        : ChainMessage(Epoch),
+            ICarriesOperations,
+            IRequestMessage
     {
         void ICarriesOperations.Count(OperationCounter counter) => counter.SetDelegated(isWrite: false);
     }

@@ -52,7 +52,10 @@ internal sealed record PaxosState(
 }
 
 /// <summary>Requests a promise to reject earlier ballots.</summary>
-internal sealed record PaxosPrepare(long Id, string Key, Ballot Ballot) : ISized, ICarriesOperations
+internal sealed record PaxosPrepare(long Id, string Key, Ballot Ballot)
+    : ISized,
+        ICarriesOperations,
+        IRequestMessage
 {
     /// <inheritdoc/>
     public long PayloadBytes => Key.Length + Payload.Mark;
@@ -61,7 +64,10 @@ internal sealed record PaxosPrepare(long Id, string Key, Ballot Ballot) : ISized
 }
 
 /// <summary>Requests that a replica accept a proposal.</summary>
-internal sealed record PaxosPropose(long Id, string Key, PaxosProposal Proposal) : ISized, ICarriesOperations
+internal sealed record PaxosPropose(long Id, string Key, PaxosProposal Proposal)
+    : ISized,
+        ICarriesOperations,
+        IRequestMessage
 {
     /// <inheritdoc/>
     public long PayloadBytes => Key.Length + Proposal.SizeBytes;

@@ -9,7 +9,10 @@ namespace Simulation.Components.Stores.Quorum;
 /// <param name="Id">The request ID, or 0 if no reply is expected.</param>
 /// <param name="HintFor">The index of the owner that the receiver is a fallback for, or -1 if the receiver is
 /// an owner.</param>
-internal sealed record Put(long Id, StoredVersion Stored, int HintFor) : ISized, ICarriesOperations
+internal sealed record Put(long Id, StoredVersion Stored, int HintFor)
+    : ISized,
+        ICarriesOperations,
+        IRequestMessage
 {
     /// <summary>Whether a blocking read repair sends the version, as opposed to the write's coordinator.</summary>
     internal bool IsRepair { get; init; }
@@ -29,7 +32,10 @@ internal sealed record Put(long Id, StoredVersion Stored, int HintFor) : ISized,
 /// <summary>Carries a write to another region once. Each replica there replies to the coordinator.</summary>
 /// <param name="Coordinator">The coordinator's index.</param>
 /// <param name="ForwardTo">The indexes of the replicas to which the receiver forwards the write.</param>
-internal sealed record RelayedPut(Put Put, int Coordinator, int[] ForwardTo) : ISized, ICarriesOperations
+internal sealed record RelayedPut(Put Put, int Coordinator, int[] ForwardTo)
+    : ISized,
+        ICarriesOperations,
+        IRequestMessage
 {
     /// <inheritdoc/>
     public long PayloadBytes => Put.PayloadBytes + (Payload.Number * ForwardTo.Length);
@@ -41,7 +47,7 @@ internal sealed record RelayedPut(Put Put, int Coordinator, int[] ForwardTo) : I
 internal sealed record PutDone(long Id);
 
 /// <summary>Carries an increment to the replica that applies it to its own shard of the counter.</summary>
-internal sealed record CounterWrite(long Id, KvRequest Request) : ISized, ICarriesOperations
+internal sealed record CounterWrite(long Id, KvRequest Request) : ISized, ICarriesOperations, IRequestMessage
 {
     /// <inheritdoc/>
     public long PayloadBytes => Request.PayloadBytes;
@@ -53,7 +59,7 @@ internal sealed record CounterWrite(long Id, KvRequest Request) : ISized, ICarri
 internal sealed record CounterWritten(long Id, KvReply Reply);
 
 /// <summary>Requests a replica's versions of a key.</summary>
-internal sealed record Get(long Id, string Key) : ISized, ICallMessage, ICarriesOperations
+internal sealed record Get(long Id, string Key) : ISized, ICallMessage, ICarriesOperations, IRequestMessage
 {
     /// <summary>Whether a digest of the versions is enough.</summary>
     internal bool WantsDigest { get; init; }

@@ -6,6 +6,8 @@ namespace Simulation.Tests.Composition;
 /// <summary>One of four shards has about a quarter of the keys, so it delays about a quarter of the reads.</summary>
 public sealed class SlowShardTests
 {
+    private const string ThreeNodes = "topology: {regions: {dc: {nodes: [a, b, c]}}}";
+
     public static MatrixTheoryData<string, int> Shards { get; } =
         new(
             [
@@ -44,6 +46,59 @@ public sealed class SlowShardTests
             )
         );
 
+    [Theory]
+    [InlineData("kind: database, routing: client")]
+    [InlineData("kind: database, routing: any-node")]
+    [InlineData("product: redis-cluster")]
+    public void A_slow_shard_spares_the_other_shards_on_its_nodes(string store) =>
+        TestScenario.AssertHeld(
+            RunOnThreeNodes(
+                $"{store}, shards: 4",
+                "shards: [db.1]",
+                """{that: "p50(latency) < 20ms", during: slow}, {that: "p90(latency) > 100ms", during: slow}"""
+            )
+        );
+
+    /// <summary>The client uses the router on node a, and nodes b and c lead at least one of the four shards.</summary>
+    [Theory]
+    [InlineData("kind: database")]
+    [InlineData("product: mongodb")]
+    [InlineData("product: vitess")]
+    [InlineData("product: citus")]
+    [InlineData("product: cockroachdb")]
+    public void A_slow_node_delays_the_requests_from_another_node_s_router_once(string store) =>
+        TestScenario.AssertHeld(
+            RunOnThreeNodes(
+                $"{store}, shards: 4",
+                "nodes: [b, c]",
+                """{that: "p90(latency) > 100ms", during: slow}, {that: "max(latency) < 200ms", during: slow}"""
+            )
+        );
+
+    /// <summary>A linearizable read needs the leader, and a read at ALL needs every replica.</summary>
+    [Theory]
+    [InlineData("product: etcd", "roles: [leader]")]
+    [InlineData("product: cassandra, consistency_level: ALL", "nodes: [b]")]
+    public void A_replica_that_every_request_needs_delays_the_clients_of_all_replicas_once(
+        string store,
+        string selection
+    ) =>
+        TestScenario.AssertHeld(
+            RunOnThreeNodes(
+                store,
+                selection,
+                """{that: "mean(latency) > 99ms", during: slow}, {that: "max(latency) < 200ms", during: slow}""",
+                clients: 3
+            )
+        );
+
+    [Fact]
+    public void A_replica_that_receives_no_message_is_no_evidence() =>
+        Assert.NotEqual(
+            FaultStatus.Applied,
+            RunOnThreeNodes("product: cassandra, consistency_level: ONE", "nodes: [b]", "").Faults[0].Status
+        );
+
     [Fact]
     public void A_replica_that_only_replication_reaches_is_no_evidence() =>
         Assert.NotEqual(
@@ -59,16 +114,36 @@ public sealed class SlowShardTests
             Run($"{store}, shards: 4", "shards: [db.1]", "{that: db.reads >= 40, during: 2s..4s}")
         );
 
-    private static RunResult Run(string store, string selection, string expectations) =>
+    private static RunResult RunOnThreeNodes(
+        string store,
+        string selection,
+        string expectations,
+        int clients = 1
+    ) => Run($"{store}, runs-on: [a, b, c]", selection, expectations, ThreeNodes, clients);
+
+    private static RunResult Run(
+        string store,
+        string selection,
+        string expectations,
+        string topology = "",
+        int clients = 1
+    ) =>
         TestScenario.Run(
             TestScenario.Load(
                 $$$"""
                 scenario: v1
                 name: slow-shard
                 duration: 9s
+                {{{topology}}}
                 components: {db: { {{{store}}} }}
                 workload:
-                  - {name: app, target: db, rate: 25/s, arrival: constant, mix: {read: 100%}, keys: {count: 1000}}
+                  - name: app
+                    target: db
+                    clients: {{{clients}}}
+                    rate: 25/s
+                    arrival: constant
+                    mix: {read: 100%}
+                    keys: {count: 1000}
                 faults: [{id: slow, at: 4s, inject: slow-service, service: db, {{{selection}}}, add: 100ms}]
                 expect: [{{{expectations}}}]
                 """

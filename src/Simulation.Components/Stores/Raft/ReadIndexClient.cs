@@ -1,10 +1,11 @@
+using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Stores.Raft;
 
 /// <summary>A follower's request for the index that it must apply before it serves a linearizable read.</summary>
-internal sealed record ReadIndexRequest(long Term, long Id);
+internal sealed record ReadIndexRequest(long Term, long Id) : IRequestMessage;
 
 /// <summary>The leader's read index and commit index.</summary>
 internal sealed record ReadIndexReply(long Term, long Id, long Index, long Commit);
