@@ -45,6 +45,9 @@ internal static class Cassandra
                         + "respond."
                 ),
                 Approximation("A replica is considered down after a request to it times out, not by gossip."),
+                Approximation(
+                    "There is no dynamic snitch, so reads keep going to a replica that stays slow."
+                ),
                 Conditional(
                     "A read replaces every replica that is slower than usual. Cassandra adds one, and none at "
                         + "EACH_QUORUM, so more of its reads time out until gossip detects a failure.",
