@@ -9,7 +9,10 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
     /// <summary>How long after its end a fault can still cause an election or a delay.</summary>
     public static readonly SimDuration Aftermath = 1.Seconds;
 
-    /// <summary>How long after the end of a cut a leader can still step down for missed heartbeats.</summary>
+    /// <summary>
+    /// How long after the end of a cut a leader can still step down for missed heartbeats. This covers two of
+    /// MongoDB's heartbeat intervals, and applies only if no other fault is suspected.
+    /// </summary>
     private static readonly SimDuration StepDownDelayMax = 5.Seconds;
 
     /// <summary>The findings for calls since <see cref="_cachedSince"/>, which do not depend on their times.</summary>

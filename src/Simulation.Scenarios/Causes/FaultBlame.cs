@@ -126,7 +126,7 @@ internal sealed class FaultBlame(
         return (failed, Excess(slowCount, usualSlow, expected, expected));
     }
 
-    /// <summary>Returns whether the requests met a state of their fault while it made other requests fail.</summary>
+    /// <summary>Returns whether the requests waited on a known condition while their fault made others fail.</summary>
     private bool IsPartOfOutage(CauseTally tally) =>
         tally.HasCondition
         && tallies.Exists(other =>

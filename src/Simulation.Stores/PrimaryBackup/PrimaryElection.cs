@@ -57,7 +57,10 @@ internal abstract class PrimaryElection
     /// <summary>The time since the replica last heard a primary, or since it started.</summary>
     protected SimDuration Silence => Context.Now - _lastHeartbeatAt;
 
-    /// <summary>Whether the monitors have timed out on a primary whose heartbeats still arrive here.</summary>
+    /// <summary>
+    /// Whether the monitors have timed out on a primary whose heartbeats still arrive here. A primary that has
+    /// stopped would have been silent for about the whole timeout.
+    /// </summary>
     private bool IsStillHeard =>
         Options.Arbiter.By == ArbiterKind.Monitors && Silence < Options.ArbiterTimeout / 2;
 
