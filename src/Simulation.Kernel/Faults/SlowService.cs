@@ -48,8 +48,9 @@ public sealed class SlowService(SlowServiceOptions options) : Fault
             "slow-service",
             "Adds time to each request of one component. A service's worker stays busy for that time. Other "
                 + "kinds, and services with 'batch', receive each message from outside the component that much later. "
-                + "So do selected replicas to which a router, follower or coordinator forwards a request. "
-                + "Replication to followers is not delayed.",
+                + "If only some replicas are selected, each request that a router, follower or coordinator "
+                + "sends them is delayed too, including each Paxos round. "
+                + "Replication to followers is not delayed: inject 'latency' for that.",
             options => new SlowService(options)
         ) with
         {
@@ -112,7 +113,7 @@ public sealed class SlowService(SlowServiceOptions options) : Fault
         }
     }
 
-    /// <summary>If only a part of a database is selected, the delay applies behind its routers.</summary>
+    /// <summary>Creates the rule for the selected processes, or only for the shard replicas among them.</summary>
     private DelayRule CreateRule(ComponentProcesses component)
     {
         HashSet<string> routers = [.. component.Routers.Select(router => router.GroupName)];
@@ -123,12 +124,12 @@ public sealed class SlowService(SlowServiceOptions options) : Fault
         bool isPartial = options.Shards.Count > 0 || component.Routers.Except(_selection.Processes).Any();
         bool isRouted = isPartial && routers.Count > 0 && shards.Count > 0;
 
-        // The server on a selected node is slowed too, unless it also serves data that is not selected.
-        bool sparesServers = isRouted
-            ? options.Shards.Count > 0 || options.Roles.Count > 0
-            : shards.Count > 0 && _selection.Processes.Any(one => IsExcluded(one) && IsShardReplica(one));
+        // The process that receives a node's requests must stay fast if it also serves data that is not selected.
+        bool routesToOtherData = isRouted && (options.Shards.Count > 0 || options.Roles.Count > 0);
+        bool hostsOtherShards =
+            shards.Count > 0 && _selection.Processes.Any(one => IsExcluded(one) && IsShardReplica(one));
         return new(
-            sparesServers ? shards : [.. _selection.Processes],
+            routesToOtherData || hostsOtherShards ? shards : [.. _selection.Processes],
             [.. component.All],
             isRouted ? routers : [],
             options.Add

@@ -1,7 +1,7 @@
 namespace Simulation.Kernel.Networking;
 
 /// <summary>
-/// A message that makes its receiver serve a client's request, also if a router, follower or coordinator sends it.
-/// Replication and control messages do not implement it.
+/// A client's request, or a step of one that a router, follower or coordinator sends to a replica. Log replication
+/// and control messages do not implement it.
 /// </summary>
 internal interface IRequestMessage;

@@ -92,6 +92,33 @@ public sealed class SlowShardTests
             )
         );
 
+    /// <summary>A write at ALL needs every replica, and the other writes need the leader.</summary>
+    [Theory]
+    [InlineData("product: etcd", "mix: {write: 100%}", "roles: [leader]")]
+    [InlineData("product: cassandra, consistency_level: ALL", "mix: {write: 100%}", "nodes: [b]")]
+    [InlineData("kind: message-broker, mode: quorum-queue", "kind: messages", "roles: [leader]")]
+    public void A_replica_that_every_write_needs_delays_all_writes(
+        string store,
+        string load,
+        string selection
+    ) =>
+        TestScenario.AssertHeld(
+            TestScenario.Run(
+                TestScenario.Load(
+                    $$$"""
+                    scenario: v1
+                    name: slow-writes
+                    duration: 9s
+                    {{{ThreeNodes}}}
+                    components: {db: { {{{store}}}, runs-on: [a, b, c]}}
+                    workload: [{name: app, target: db, clients: 3, rate: 25/s, {{{load}}} }]
+                    faults: [{id: slow, at: 4s, inject: slow-service, service: db, {{{selection}}}, add: 100ms}]
+                    expect: [{that: "mean(latency) > 99ms", during: slow}]
+                    """
+                )[0]
+            )
+        );
+
     [Fact]
     public void A_replica_that_receives_no_message_is_no_evidence() =>
         Assert.NotEqual(

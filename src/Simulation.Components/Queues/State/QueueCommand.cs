@@ -97,7 +97,7 @@ internal abstract record QueueCommand : ISized
 /// <summary>
 /// A log entry: a command and the time at which the leader received it, by the leader's clock.
 /// </summary>
-internal sealed record QueueEntry(SimTime At, QueueCommand Command) : ISized
+internal sealed record QueueEntry(SimTime At, QueueCommand Command) : ISized, IRequestMessage
 {
     /// <summary>The broker index of the leader's own commands, which have no sequence number.</summary>
     public const int NoBroker = -1;
