@@ -49,7 +49,7 @@ internal static class FaultText
     }
 
     /// <summary>Returns the fault's target, with each long list of client nodes replaced by their number.</summary>
-    public static string DescribeTarget(RunResult run, FaultOutcome fault)
+    private static string DescribeTarget(RunResult run, FaultOutcome fault)
     {
         HashSet<string> clients = [.. run.Nodes.Where(node => node.IsClient).Select(node => node.Name)];
         string[] names = fault.Target.Split(' ');

@@ -69,10 +69,15 @@ public sealed record ShadedWindow(string Label, double Start, double End)
         [
             .. report.Runs.SelectMany(run => run.Faults).Where(other => other.Id == fault.Id),
         ];
-        string kind = all.TrueForAll(other => other.Kind == fault.Kind) ? ": " + fault.Kind : "";
-        bool isSameTarget = kind.Length > 0 && all.TrueForAll(other => other.Target == fault.Target);
-        string target = isSameTarget ? FaultText.DescribeTarget(report.Runs[0], fault) : "";
-        return $"{fault.Id}{kind} {target}".TrimEnd();
+        if (all.Exists(other => other.Kind != fault.Kind))
+        {
+            return fault.Id;
+        }
+
+        bool isSame = all.TrueForAll(other =>
+            other.Target == fault.Target && other.Direction == fault.Direction
+        );
+        return $"{fault.Id}: {(isSame ? FaultText.KindAndTarget(report.Runs[0], fault) : fault.Kind)}";
     }
 
     private static List<(double Start, double End)> CommonIntervals(Report report, string fault) =>

@@ -1,3 +1,4 @@
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Charts;
 using Simulation.Reports.Designs;
@@ -14,6 +15,26 @@ public sealed class ShadedWindowTests
 
         Assert.Equal([new ShadedWindow("cut: partition eu | us", 20, 40)], ShadedWindow.Of(report));
         Assert.False(ShadedWindow.HasOthers(report));
+    }
+
+    [Theory]
+    [InlineData(Direction.To, "cut: one-way partition from us to eu")]
+    [InlineData(Direction.From, "cut: partition")]
+    public void A_label_gives_the_direction_if_all_runs_share_it(Direction second, string label)
+    {
+        RunResult run = RunWithFault("cut", (20, 40));
+        Report report = new([
+            run with
+            {
+                Faults = [run.Faults[0] with { Direction = Direction.To }],
+            },
+            run with
+            {
+                Faults = [run.Faults[0] with { Direction = second }],
+            },
+        ]);
+
+        Assert.Equal(label, Assert.Single(ShadedWindow.Of(report)).Label);
     }
 
     [Fact]
