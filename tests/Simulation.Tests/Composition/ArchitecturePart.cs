@@ -94,8 +94,6 @@ internal sealed record ArchitecturePart(string Name, Func<ArchitectureBuilder, s
         },
         Sink("classic-queue", "kind: message-broker, mode: classic-queue") with
         {
-            // RabbitMQ confirms a classic queue's messages before it syncs them.
-            IsLossy = true,
             Accepts = PartOperations.OnlyWrites,
         },
         new("stateless-service", builder => builder.AddStatelessService()),

@@ -112,7 +112,9 @@ public sealed class RandomArchitectureTests
     {
         RunResult run = Run(architecture.Faulty);
         bool mayLose =
-            architecture.Graph.IsLossy || run.Faults.Any(fault => DataLossFaults.Contains(fault.Kind));
+            architecture.Graph.IsLossy
+            || run.Faults.Any(fault => DataLossFaults.Contains(fault.Kind))
+            || run.Writes.SelectMany(row => row.Explanations).Any(IsUnsyncedInClassicQueue);
 
         // The audit ends at a pipeline's input, so it cannot count the results that a store loses.
         bool IsUnexplained(string? unknown) =>
@@ -129,6 +131,10 @@ public sealed class RandomArchitectureTests
         // Durable components keep every write through crashes and partitions, although they may repeat it.
         return mayLose ? null : FindUnmet(run.Expectations.Where(IsAboutLosses), mayBeUnknown: true);
     }
+
+    /// <summary>RabbitMQ confirms a classic queue's messages before it syncs them.</summary>
+    private static bool IsUnsyncedInClassicQueue(WriteExplanation loss) =>
+        loss.Because.Contains("had not synced them when the power failed", StringComparison.Ordinal);
 
     private static bool IsAboutLosses(ExpectationOutcome expectation) =>
         expectation.That is "lost_writes == 0" or "history(w) is at-least-once"
