@@ -176,7 +176,9 @@ public sealed class SlowService(SlowServiceOptions options) : Fault
         private bool Delays(ProcessRef source, ProcessRef target, object message)
         {
             bool delays =
-                slowed.Contains(target) && (!peers.Contains(source) || IsPassedOn(source, target, message));
+                slowed.Contains(target)
+                && message is not IReplicationAck
+                && (!peers.Contains(source) || IsPassedOn(source, target, message));
             _hasDelayed |= delays;
             return delays;
         }

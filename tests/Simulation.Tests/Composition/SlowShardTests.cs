@@ -94,10 +94,12 @@ public sealed class SlowShardTests
 
     /// <summary>A write at ALL needs every replica, and the other writes need the leader.</summary>
     [Theory]
+    [InlineData("product: aurora", "mix: {write: 100%}, keys: {count: 1000}", "roles: [leader]")]
+    [InlineData("product: aurora", "mix: {write: 100%}, keys: {count: 1000}", "nodes: [a, b, c]")]
     [InlineData("product: etcd", "mix: {write: 100%}", "roles: [leader]")]
     [InlineData("product: cassandra, consistency_level: ALL", "mix: {write: 100%}", "nodes: [b]")]
     [InlineData("kind: message-broker, mode: quorum-queue", "kind: messages", "roles: [leader]")]
-    public void A_replica_that_every_write_needs_delays_all_writes(
+    public void A_replica_that_every_write_needs_delays_all_writes_once(
         string store,
         string load,
         string selection
@@ -113,7 +115,7 @@ public sealed class SlowShardTests
                     components: {db: { {{{store}}}, runs-on: [a, b, c]}}
                     workload: [{name: app, target: db, clients: 3, rate: 25/s, {{{load}}} }]
                     faults: [{id: slow, at: 4s, inject: slow-service, service: db, {{{selection}}}, add: 100ms}]
-                    expect: [{that: "mean(latency) > 99ms", during: slow}]
+                    expect: [{that: "mean(latency) > 99ms", during: slow}, {that: "p50(latency) < 150ms", during: slow}]
                     """
                 )[0]
             )
