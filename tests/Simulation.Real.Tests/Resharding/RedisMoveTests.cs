@@ -119,7 +119,6 @@ public sealed class RedisMoveTests : IAsyncDisposable
                 "cluster-enabled=yes",
                 $"cluster-port={busPort}",
                 $"cluster-node-timeout={nodeTimeout}",
-                "cluster-allow-replica-migration=no",
                 "repl-diskless-sync-delay=0",
                 "appendonly=yes",
             ];
