@@ -5,6 +5,7 @@ using Simulation.Cli.Commands;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Cli.Runs;
 using Simulation.Cli.Serving;
 using Simulation.Components.Extensions;
 using Simulation.Reports;
@@ -18,6 +19,8 @@ public static class CommandLine
 {
     private const string Description =
         "A deterministic simulator for distributed systems, with fault injection and consistency checking.";
+
+    private static readonly Lock ExitLock = new();
 
     /// <summary>
     /// Returns whether the command runs simulations, which need the determinism layer from process start.
@@ -56,47 +59,72 @@ public static class CommandLine
     public static int Run(IReadOnlyList<string> words, Shell shell, ILaboratory laboratory)
     {
         Redaction.RegisterArguments(words);
-        int exit = Execute(words, shell, laboratory);
+        shell.ExitWithoutStuckThread = failure => ExitWithoutStuckThread(failure, words, shell);
+        int exit = ReportFailures(() => Execute(words, shell, laboratory), words, shell);
         return shell.IsInterrupted ? (int)ExitCode.Interrupted : exit;
     }
 
     private static int Execute(IReadOnlyList<string> words, Shell shell, ILaboratory laboratory)
     {
+        if (words is [] or ["--help" or "-h" or "-?" or "help"])
+        {
+            (words.Count == 0 ? shell.Error : shell.Out).Write(
+                LineWrapper.Wrap(Overview.Format(), shell.Width)
+            );
+            return (int)(words.Count == 0 ? ExitCode.WrongCommand : ExitCode.Held);
+        }
+
+        ParseResult parsed = CreateRootCommand(shell, laboratory, words[0]).Parse(FollowLatest(words));
+        if (parsed.Action is ParseErrorAction || (parsed.Action is null && parsed.Errors.Count > 0))
+        {
+            shell.Say(UsageErrors.Explain(parsed));
+            return (int)ExitCode.WrongCommand;
+        }
+
+        if (parsed.Action is HelpAction help)
+        {
+            return HelpPrinter.Print(parsed, help, shell);
+        }
+
+        if (parsed.Action == parsed.CommandResult.Command.Action)
+        {
+            IgnoredOptions.Check(parsed, shell);
+        }
+
+        return parsed.Invoke(
+            new InvocationConfiguration
+            {
+                EnableDefaultExceptionHandler = false,
+                Output = shell.Out,
+                Error = shell.Error,
+            }
+        );
+    }
+
+    private static void ExitWithoutStuckThread(
+        CommandFailure failure,
+        IReadOnlyList<string> words,
+        Shell shell
+    )
+    {
+        StuckRunRecovery? recovery = shell.Stop.Recovery;
+        recovery?.AbandonRun();
+
+        // If several threads are stuck, only the first is reported.
+        lock (ExitLock)
+        {
+            int exit = ReportFailures(() => (int)(recovery?.Report() ?? failure.Exit), words, shell);
+            shell.Say("simlab: " + failure.Message);
+            Environment.Exit(shell.IsInterrupted ? (int)ExitCode.Interrupted : exit);
+        }
+    }
+
+    /// <summary>Calls a command, and turns its exception into a message and an exit code.</summary>
+    private static int ReportFailures(Func<int> command, IReadOnlyList<string> words, Shell shell)
+    {
         try
         {
-            if (words is [] or ["--help" or "-h" or "-?" or "help"])
-            {
-                (words.Count == 0 ? shell.Error : shell.Out).Write(
-                    LineWrapper.Wrap(Overview.Format(), shell.Width)
-                );
-                return (int)(words.Count == 0 ? ExitCode.WrongCommand : ExitCode.Held);
-            }
-
-            ParseResult parsed = CreateRootCommand(shell, laboratory, words[0]).Parse(FollowLatest(words));
-            if (parsed.Action is ParseErrorAction || (parsed.Action is null && parsed.Errors.Count > 0))
-            {
-                shell.Say(UsageErrors.Explain(parsed));
-                return (int)ExitCode.WrongCommand;
-            }
-
-            if (parsed.Action is HelpAction help)
-            {
-                return HelpPrinter.Print(parsed, help, shell);
-            }
-
-            if (parsed.Action == parsed.CommandResult.Command.Action)
-            {
-                IgnoredOptions.Check(parsed, shell);
-            }
-
-            return parsed.Invoke(
-                new InvocationConfiguration
-                {
-                    EnableDefaultExceptionHandler = false,
-                    Output = shell.Out,
-                    Error = shell.Error,
-                }
-            );
+            return command();
         }
         catch (CommandFailure failure)
         {

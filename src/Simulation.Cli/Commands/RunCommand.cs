@@ -144,6 +144,18 @@ internal sealed class RunCommand : Command
                 (source, one) => _surveyFault.Apply(parsed, _laboratory, source, one, runner.Stop)
             ),
         ];
+        return Execute(parsed, sources, scenarios, runner, printer);
+    }
+
+    private ExitCode Execute(
+        ParseResult parsed,
+        List<ScenarioSource> sources,
+        List<LoadedScenario> scenarios,
+        BatchRunner runner,
+        RunPrinter printer
+    )
+    {
+        string[] files = parsed.GetValue(_files)!;
         RunSettings settings = ReadSettings(parsed);
         foreach (
             (string file, LoadedScenario scenario) in settings.ResultsRoot is null ? [] : files.Zip(scenarios)
@@ -156,23 +168,27 @@ internal sealed class RunCommand : Command
         List<StoredResult?> stored = sources.ConvertAll(source =>
             _surveyFault.IsGiven(parsed) ? null : StoredResult.Of(source)
         );
-        IReadOnlyList<CompletedScenario> completed = new ScenarioRuns(runner, settings).Execute(scenarios);
-        DeterminismLayer.Release();
-        List<ExitCode> exits = [.. completed.Select((one, index) => Finish(one, sources[index], parsed))];
-        printer.Print([
-            .. completed.Select(
-                (one, index) => (files[index], one.Report, one.ToTerminalFacts(exits[index]))
-            ),
-        ]);
-        RunOutput.WarnOfChanges(_shell, completed, stored);
-        RunOutput.PrintStorageNotes(_shell, completed, scenarios, settings.Storage);
-        if (parsed.GetValue(_summaryFile) is { } summaries)
-        {
-            Summarize(completed, sources, summaries, parsed);
-        }
+        return new ScenarioRuns(runner, settings).Execute(scenarios, PrintResults);
 
-        ReportErrors(completed, files);
-        return WorstExitCode(exits);
+        ExitCode PrintResults(IReadOnlyList<CompletedScenario> completed)
+        {
+            DeterminismLayer.Release();
+            List<ExitCode> exits = [.. completed.Select((one, index) => Finish(one, sources[index], parsed))];
+            printer.Print([
+                .. completed.Select(
+                    (one, index) => (files[index], one.Report, one.ToTerminalFacts(exits[index]))
+                ),
+            ]);
+            RunOutput.WarnOfChanges(_shell, completed, stored);
+            RunOutput.PrintStorageNotes(_shell, completed, scenarios, settings.Storage);
+            if (parsed.GetValue(_summaryFile) is { } summaries)
+            {
+                Summarize(completed, sources, summaries, parsed);
+            }
+
+            ReportErrors(completed, files);
+            return WorstExitCode(exits);
+        }
     }
 
     private RunSettings ReadSettings(ParseResult parsed) =>
@@ -217,6 +233,12 @@ internal sealed class RunCommand : Command
             || completed.Exit is ExitCode.Interrupted or ExitCode.CannotWrite
         )
         {
+            return completed.Exit;
+        }
+
+        if (_shell.Stop.IsStopped && completed.Report?.Runs.Count < completed.Planned)
+        {
+            _shell.Say($"simlab: {source.Path} did not finish, so determinism was not verified");
             return completed.Exit;
         }
 

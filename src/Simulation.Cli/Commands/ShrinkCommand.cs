@@ -71,7 +71,10 @@ internal sealed class ShrinkCommand : Command
         _shell.Say($"shrinking: {signature}");
         _shell.Stop.DelayExit();
         _batch.Apply(parsed, _shell, DefaultTimeLimit);
-        FailureShrinker shrinker = new(_laboratory, _batch.JobsOf(parsed), () => _shell.Stop.IsStopped);
+        FailureShrinker shrinker = new(_laboratory, _batch.JobsOf(parsed), () => _shell.Stop.IsStopped)
+        {
+            HasUserCode = run.Scenario is { HasPrograms: false, UserCode.Assemblies.IsEmpty: false },
+        };
         (string smallest, Tried outcome, int trials) = shrinker.Shrink(
             applications is { SwitchedPlaces: [_, ..] places }
                 ? ScenarioShrinker.WithSwitchesAt(run.Resolved, places)

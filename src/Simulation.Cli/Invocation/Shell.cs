@@ -68,6 +68,10 @@ public sealed class Shell : IDisposable
     /// <summary>The rule that stops the command's runs and aborts its user code.</summary>
     internal StopRule Stop { get; }
 
+    /// <summary>Ends the command and the process on behalf of a thread that cannot be stopped.</summary>
+    internal Action<CommandFailure> ExitWithoutStuckThread { get; set; } =
+        failure => Environment.Exit((int)failure.Exit);
+
     /// <summary>Cancelled when the user interrupts the command.</summary>
     internal CancellationToken Cancellation => _interrupt.Token;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Reflection;
-using System.Runtime;
 using System.Runtime.ExceptionServices;
 using Simulation.Cli.Invocation;
 using Simulation.Components.Extensions;
@@ -12,8 +11,9 @@ namespace Simulation.Cli.Lab;
 /// Supervises one load or run of a scenario, and aborts it if user code ignores Ctrl+C, SIGTERM or the time limit.
 /// </summary>
 /// <remarks>
-/// .NET cannot read the stack of another thread, but the exception that aborts a thread shows where it was. Code
-/// that cannot be aborted, such as a blocking system call, ends the process instead.
+/// The watchdog cancels the event loop and then interrupts the thread, whose exception shows where it was waiting.
+/// Neither stops code that spins or is in a system call, so the watchdog then abandons the thread and ends the
+/// command in its place. It never aborts a thread: on Linux, .NET 10 often crashes if that thread is computing.
 /// </remarks>
 internal sealed class UserCodeWatchdog
 {
@@ -25,8 +25,8 @@ internal sealed class UserCodeWatchdog
     private readonly Simulator? _simulator;
     private readonly Thread _workerThread = Thread.CurrentThread;
     private readonly TaskCompletionSource _workFinished = new();
-    private Action? _abortSource;
     private UserCodeGate? _gate;
+    private volatile string? _stuckCode;
     private volatile string? _stuckProcess;
     private volatile bool _isAborting;
     private volatile Phase _phase;
@@ -41,38 +41,39 @@ internal sealed class UserCodeWatchdog
         Working,
         Interrupting,
         Interrupted,
+        Abandoned,
         Finished,
     }
 
     /// <summary>How long the work may continue after a stop is requested.</summary>
     private TimeSpan GracePeriod => TimeSpan.FromSeconds(_shell.IsInterrupted ? 0.4 : 2);
 
-    /// <summary>How long the work may continue after it is aborted.</summary>
+    /// <summary>How long the work may continue after its thread is interrupted.</summary>
     private TimeSpan AbortTimeout => TimeSpan.FromSeconds(_shell.IsInterrupted ? 1 : 2);
 
-    private string StopMessage =>
-        _stuckProcess is { } culprit
-            ? $"aborted user code that did not stop when asked to: {culprit}"
-            : "aborted a scenario that did not stop when asked to; it uses this user code: "
-                + string.Join(", ", _gate!.Classes.Concat(_gate.Files.Select(file => file.Path)));
+    private CommandFailure Failure =>
+        new(
+            _shell.Stop.Exit,
+            _stuckCode is { } culprit
+                ? $"aborted user code that did not stop when asked to: {culprit}"
+                : "aborted a scenario that did not stop when asked to"
+                    + (_stuckProcess is null ? "" : $", in process {_stuckProcess}")
+                    + "; it uses this user code: "
+                    + string.Join(", ", _gate!.Classes.Concat(_gate.Files.Select(file => file.Path)))
+        );
 
     /// <summary>Calls the work on this thread. Nothing is aborted unless it calls <see cref="Watch"/>.</summary>
     /// <exception cref="CommandFailure">The work was aborted. The message names the user code.</exception>
     public T Run<T>(Func<T> work)
     {
-        using CancellationTokenSource abort = new();
-        _abortSource = abort.Cancel;
-        T result = default!;
         try
         {
-#pragma warning disable SYSLIB0046 // After an abort, the command only writes its results and exits.
-            ControlledExecution.Run(() => result = work(), abort.Token);
-#pragma warning restore SYSLIB0046
+            T result = work();
             return _isAborting ? throw new OperationCanceledException() : result;
         }
         catch (Exception) when (_isAborting)
         {
-            throw new CommandFailure(_shell.Stop.Exit, StopMessage);
+            throw Failure;
         }
         finally
         {
@@ -108,66 +109,60 @@ internal sealed class UserCodeWatchdog
             return;
         }
 
-        _stuckProcess = SampleRunningProcess();
+        _stuckCode = SampleRunningProcess();
+        _stuckProcess = _simulator?.RunningProcessName;
         _isAborting = true;
         AppDomain.CurrentDomain.FirstChanceException += OnException;
         _simulator?.CallOff();
-
-        // Cancel blocks until the abort is delivered, which may never happen.
-        new Thread(Abort) { IsBackground = true, Name = "abort" }.Start();
         _workFinished.Task.Wait(PollInterval);
         InterruptWait();
-        if (!_workFinished.Task.Wait(AbortTimeout))
-        {
-            _shell.Say("simlab: " + StopMessage);
-            Environment.Exit((int)_shell.Stop.Exit);
-        }
-
+        _workFinished.Task.Wait(AbortTimeout);
         AppDomain.CurrentDomain.FirstChanceException -= OnException;
+        if (TryAdvance(Phase.Interrupted, Phase.Abandoned))
+        {
+            _shell.ExitWithoutStuckThread(Failure);
+        }
     }
 
-    /// <summary>Wakes the worker if it sleeps or waits for a lock or task, which an abort alone does not do.</summary>
+    private bool TryAdvance(Phase from, Phase to) =>
+        Interlocked.CompareExchange(ref _phase, to, from) == from;
+
+    /// <summary>Wakes the worker if it sleeps or waits for a lock or task.</summary>
     private void InterruptWait()
     {
-        if (Interlocked.CompareExchange(ref _phase, Phase.Interrupting, Phase.Working) == Phase.Working)
+        if (TryAdvance(Phase.Working, Phase.Interrupting))
         {
             _workerThread.Interrupt();
-            Interlocked.Exchange(ref _phase, Phase.Interrupted);
+            _phase = Phase.Interrupted;
         }
     }
 
+    /// <summary>Ends the supervision. Never returns on an abandoned thread, whose command is already ending.</summary>
     private void Finish()
     {
-        if (Interlocked.CompareExchange(ref _phase, Phase.Finished, Phase.Working) != Phase.Working)
+        if (!TryAdvance(Phase.Working, Phase.Finished))
         {
-            // An interrupt that the work did not receive must not hit the command's next wait.
-            while (_phase != Phase.Interrupted)
+            while (!TryAdvance(Phase.Interrupted, Phase.Finished))
             {
-                Thread.Yield();
+                SleepAndClearInterrupt();
             }
 
-            try
-            {
-                Thread.Sleep(1);
-            }
-            catch (ThreadInterruptedException)
-            {
-                // The interrupt is now cleared.
-            }
+            // An interrupt that the work did not receive must not hit the command's next wait.
+            SleepAndClearInterrupt();
         }
 
         _workFinished.SetResult();
     }
 
-    private void Abort()
+    private static void SleepAndClearInterrupt()
     {
         try
         {
-            _abortSource!();
+            Thread.Sleep(1);
         }
-        catch (ObjectDisposedException)
+        catch (ThreadInterruptedException)
         {
-            // The work has ended meanwhile.
+            // The interrupt is now cleared.
         }
     }
 
@@ -187,13 +182,10 @@ internal sealed class UserCodeWatchdog
         return null;
     }
 
-    /// <summary>Runs on the aborted thread, before its stack is unwound.</summary>
+    /// <summary>Runs on the interrupted thread, before its stack is unwound.</summary>
     private void OnException(object? sender, FirstChanceExceptionEventArgs thrown)
     {
-        if (
-            Thread.CurrentThread != _workerThread
-            || thrown.Exception is not (ThreadAbortException or ThreadInterruptedException)
-        )
+        if (Thread.CurrentThread != _workerThread || thrown.Exception is not ThreadInterruptedException)
         {
             return;
         }
@@ -203,7 +195,7 @@ internal sealed class UserCodeWatchdog
             .GetFrames()
             .Select(frame => frame.GetMethod())
             .FirstOrDefault(method => method?.DeclaringType is { } type && IsUserCode(type));
-        _stuckProcess = method is null ? _stuckProcess : NameOf(method);
+        _stuckCode = method is null ? _stuckCode : NameOf(method);
     }
 
     private bool IsUserCode(Type type) => _gate!.Assemblies.Contains(type.Assembly);

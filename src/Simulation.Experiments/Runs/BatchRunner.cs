@@ -19,6 +19,7 @@ internal sealed class BatchRunner(StopRule stop)
     private readonly SortedDictionary<int, double> _fractionByRun = [];
     private int _plannedCount;
     private int _doneCount;
+    private int _activeCount;
     private string? _lastVerdict;
 
     /// <summary>The number of cores, or fewer if there is not enough memory for that many runs.</summary>
@@ -81,6 +82,7 @@ internal sealed class BatchRunner(StopRule stop)
                 return;
             }
 
+            Interlocked.Increment(ref _activeCount);
             RunWishes options = new()
             {
                 Progress = fraction => ReportFraction(index, fraction, items[index].Run.Label),
@@ -96,14 +98,32 @@ internal sealed class BatchRunner(StopRule stop)
                 failures[index] = ExceptionDispatchInfo.Capture(failure);
                 cutoff.StopAfter(index);
             }
+
+            Interlocked.Decrement(ref _activeCount);
         }
 
         new ParallelRunner([.. items.Select(item => item.Run.Isolation)], ExecuteOne).Run(
             CanUseThreads ? Jobs : 1
         );
-        _fractionByRun.Clear();
-        Progress?.Report(new BatchProgress(_doneCount, 0, _plannedCount, Label: null));
+        EndProgress();
         return Array.Find(failures, failure => failure is not null);
+    }
+
+    /// <summary>Gives up one stuck run of a stopped batch, and waits until all others end or are given up.</summary>
+    public void AbandonRun()
+    {
+        Interlocked.Decrement(ref _activeCount);
+        SpinWait.SpinUntil(() => Volatile.Read(ref _activeCount) == 0);
+        EndProgress();
+    }
+
+    private void EndProgress()
+    {
+        lock (_progressLock)
+        {
+            _fractionByRun.Clear();
+            Progress?.Report(new BatchProgress(_doneCount, 0, _plannedCount, Label: null));
+        }
     }
 
     private void ReportFraction(int index, double fraction, string label)

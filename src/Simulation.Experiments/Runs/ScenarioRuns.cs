@@ -1,6 +1,7 @@
 using System.Runtime.ExceptionServices;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Reports;
 
 namespace Simulation.Cli.Runs;
 
@@ -8,11 +9,20 @@ namespace Simulation.Cli.Runs;
 internal sealed class ScenarioRuns(BatchRunner runner, RunSettings settings)
 {
     /// <summary>Executes runs until all have finished, the user interrupts or a limit is reached.</summary>
-    /// <returns>The outcome of each scenario, in order, which includes any exception of its runs.</returns>
+    /// <param name="scenarios">The scenarios to run.</param>
+    /// <param name="report">
+    /// Receives the outcome of each scenario, in order, which includes any exception of its runs. It returns the exit
+    /// code. If a run is stuck in user code, another thread calls it, and this method never returns.
+    /// </param>
     /// <exception cref="CommandFailure">The results cannot be written.</exception>
-    public IReadOnlyList<CompletedScenario> Execute(IReadOnlyList<LoadedScenario> scenarios)
+    public ExitCode Execute(
+        IReadOnlyList<LoadedScenario> scenarios,
+        Func<IReadOnlyList<CompletedScenario>, ExitCode> report
+    )
     {
         List<ScenarioWork> works = [];
+        runner.Stop.Recovery = new(runner.AbandonRun, () => report(Complete(works, bug: null)));
+        ExceptionDispatchInfo? bug;
         try
         {
             foreach (LoadedScenario scenario in scenarios)
@@ -20,7 +30,25 @@ internal sealed class ScenarioRuns(BatchRunner runner, RunSettings settings)
                 works.Add(new ScenarioWork(runner.Stop, settings, scenario, works.Count));
             }
 
-            ExceptionDispatchInfo? bug = runner.Execute([.. works.SelectMany(work => work.Items)]);
+            bug = runner.Execute([.. works.SelectMany(work => work.Items)]);
+        }
+        catch
+        {
+            works.ForEach(work => work.Discard());
+            throw;
+        }
+        finally
+        {
+            runner.Stop.Recovery = null;
+        }
+
+        return report(Complete(works, bug));
+    }
+
+    private static List<CompletedScenario> Complete(List<ScenarioWork> works, ExceptionDispatchInfo? bug)
+    {
+        try
+        {
             List<CompletedScenario> completed = works.ConvertAll(work => work.Complete());
 
             // The caller reports the bug of a run after the results, but no other bug may be lost.

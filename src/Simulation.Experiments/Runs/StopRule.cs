@@ -18,6 +18,9 @@ internal sealed class StopRule(CancellationToken interrupt)
     /// <summary>How long after an interrupt the process is ended, if it has not exited by itself.</summary>
     public TimeSpan ExitTimeout { get; set; } = TimeSpan.FromSeconds(1);
 
+    /// <summary>How another thread finishes the command if a run is stuck, or null if nothing can be saved.</summary>
+    public StuckRunRecovery? Recovery { get; set; }
+
     /// <summary>Whether the user interrupted the command.</summary>
     public bool IsInterrupted => interrupt.IsCancellationRequested;
 

@@ -19,7 +19,7 @@ internal sealed class TrialSlot : ITrialRunner
         _thread =
             laboratory is null || spec.ExtensionHashes is not null
                 ? null
-                : new TrialThread(new SlotTrials(laboratory, spec), spec);
+                : new TrialThread(new SlotTrials(laboratory, spec), spec, warn);
         _process = new TrialProcess(spec, warn);
     }
 

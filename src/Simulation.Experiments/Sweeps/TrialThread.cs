@@ -1,10 +1,8 @@
-using System.Runtime;
 using Simulation.Campaigns;
 using Simulation.Cli.Lab;
 using Simulation.Components;
 using Simulation.Kernel;
 using Simulation.Kernel.Determinism;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Sweeps;
 
@@ -12,16 +10,16 @@ namespace Simulation.Cli.Sweeps;
 /// Runs trials on a thread with its own simulator, sharing JIT-compiled code with other threads. It returns a
 /// result only if a separate process would give the same one, and leaves other trials to such a process.
 /// </summary>
-internal sealed class TrialThread(SlotTrials trials, SweepBrief spec) : IDisposable
+internal sealed class TrialThread(SlotTrials trials, SweepBrief spec, Action<string> warn) : IDisposable
 {
     /// <summary>Twice the main thread's stack size, because checkers recurse deeply.</summary>
     private const int StackBytes = 16 << 20;
 
     private const long PollMilliseconds = 250;
 
-    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(10);
 
-    private static volatile bool _hasAborted;
+    private static volatile bool _hasAbandoned;
 
     private readonly object _monitor = new();
     private readonly int _pollMilliseconds = (int)Math.Clamp(spec.TrialMilliseconds, 1, PollMilliseconds);
@@ -31,19 +29,18 @@ internal sealed class TrialThread(SlotTrials trials, SweepBrief spec) : IDisposa
     private bool _isClosed;
 
     /// <summary>
-    /// Whether runs on threads are deterministic. That requires fixed hash seeds and no earlier aborted
-    /// trial, which could have corrupted shared state.
+    /// Whether runs on threads are deterministic. That requires fixed hash seeds and no abandoned
+    /// trial, which could still be using shared state.
     /// </summary>
     public static bool IsDeterministic =>
-        DeterminismLayer.IsInstalled && DeterminismLayer.Problems.Count == 0 && !_hasAborted;
+        DeterminismLayer.IsInstalled && DeterminismLayer.Problems.Count == 0 && !_hasAbandoned;
 
     /// <summary>Runs trials in sequence.</summary>
     /// <returns>The outcome of each trial.</returns>
     /// <exception cref="OperationCanceledException">The slot was closed.</exception>
     public ThreadTrial[] Run(IReadOnlyList<int> trialNumbers)
     {
-        using CancellationTokenSource abort = new();
-        var batch = new Batch(trialNumbers, abort);
+        var batch = new Batch(trialNumbers);
         lock (_monitor)
         {
             _batch = batch;
@@ -76,7 +73,7 @@ internal sealed class TrialThread(SlotTrials trials, SweepBrief spec) : IDisposa
     }
 
     /// <summary>
-    /// Cancels a trial that exceeds its limits, then aborts it, and finally abandons its thread. The memory
+    /// Cancels a trial that exceeds its limits, and abandons its thread if it does not stop. The memory
     /// limit applies to the whole heap. A rerun in a child process shows which trial exceeded it.
     /// </summary>
     private void EnforceLimits(Batch batch)
@@ -89,19 +86,20 @@ internal sealed class TrialThread(SlotTrials trials, SweepBrief spec) : IDisposa
             return;
         }
 
-        if (batch.StopAttempts == 0)
+        if (!batch.IsStopping)
         {
             batch.Simulator?.CallOff();
             batch.Outcomes[batch.Index] = new ThreadTrial(null, isTooLong);
-            (batch.StopAttempts, batch.StopRequestedAt) = (1, now);
+            (batch.IsStopping, batch.StopRequestedAt) = (true, now);
         }
         else if (now - batch.StopRequestedAt > GracePeriod.TotalMilliseconds)
         {
-            _hasAborted = true;
-            batch.IsOver = batch.StopAttempts > 1;
-            batch.Abort.CancelAfter(TimeSpan.Zero);
-            (batch.StopAttempts, batch.StopRequestedAt) = (batch.StopAttempts + 1, now);
-            _thread = batch.IsOver ? null : _thread;
+            _hasAbandoned = true;
+            batch.IsOver = true;
+            _thread = null;
+            warn(
+                "simlab: a trial did not stop when asked to, and may use a core and memory until this process exits"
+            );
         }
     }
 
@@ -111,10 +109,10 @@ internal sealed class TrialThread(SlotTrials trials, SweepBrief spec) : IDisposa
         {
             for (int index = 0; TryBeginTrial(batch, index); index++)
             {
-                ThreadTrial end = TryRunTrial(batch.Trials[index], batch.Abort.Token);
+                ThreadTrial end = TryRunTrial(batch.Trials[index], () => batch.IsStopping);
                 lock (_monitor)
                 {
-                    if (batch.StopAttempts == 0)
+                    if (!batch.IsStopping)
                     {
                         batch.Outcomes[index] = end;
                     }
@@ -144,7 +142,7 @@ internal sealed class TrialThread(SlotTrials trials, SweepBrief spec) : IDisposa
         Simulator simulator = Simulator.Current;
         lock (_monitor)
         {
-            if (_isClosed || _hasAborted || index == batch.Trials.Count)
+            if (_isClosed || _hasAbandoned || index == batch.Trials.Count)
             {
                 batch.IsOver = true;
                 Monitor.PulseAll(_monitor);
@@ -154,20 +152,16 @@ internal sealed class TrialThread(SlotTrials trials, SweepBrief spec) : IDisposa
             batch.Index = index;
             batch.BeganAt = Environment.TickCount64;
             batch.Simulator = simulator;
-            batch.StopAttempts = 0;
+            batch.IsStopping = false;
             return true;
         }
     }
 
-    private ThreadTrial TryRunTrial(int trial, CancellationToken abort)
+    private ThreadTrial TryRunTrial(int trial, Func<bool> isCancelled)
     {
-        ThreadTrial end = default;
         try
         {
-#pragma warning disable SYSLIB0046 // After an abort, this process runs no more trials on threads.
-            ControlledExecution.Run(() => end = RunOnThisThread(trial), abort);
-#pragma warning restore SYSLIB0046
-            return end;
+            return RunOnThisThread(trial, isCancelled);
         }
 #pragma warning disable CA1031 // The trial is rerun in a child process, which reports the exception.
         catch (Exception)
@@ -177,7 +171,7 @@ internal sealed class TrialThread(SlotTrials trials, SweepBrief spec) : IDisposa
         }
     }
 
-    private ThreadTrial RunOnThisThread(int trial)
+    private ThreadTrial RunOnThisThread(int trial, Func<bool> isCancelled)
     {
         int cell = trials.CellOf(trial);
         if (_cellsNeedingProcess.Contains(cell))
@@ -192,20 +186,23 @@ internal sealed class TrialThread(SlotTrials trials, SweepBrief spec) : IDisposa
             return default;
         }
 
-        RunResult result = run.Run(new RunWishes { RecordsCauses = false, RecordsStates = true })!;
-        return result.Offences.Count > 0
-            ? default
-            : new ThreadTrial(TrialResults.Of(trial, result, spec.IsGuided), false);
+        RunWishes options = new()
+        {
+            IsCancelled = isCancelled,
+            RecordsCauses = false,
+            RecordsStates = true,
+        };
+        return run.Run(options) is { Offences.Count: 0 } result
+            ? new ThreadTrial(TrialResults.Of(trial, result, spec.IsGuided), false)
+            : default;
     }
 
     /// <summary>A batch of trials and its progress. Access it only under the lock.</summary>
-    private sealed class Batch(IReadOnlyList<int> trials, CancellationTokenSource abort)
+    private sealed class Batch(IReadOnlyList<int> trials)
     {
         public IReadOnlyList<int> Trials { get; } = trials;
 
         public ThreadTrial[] Outcomes { get; } = new ThreadTrial[trials.Count];
-
-        public CancellationTokenSource Abort { get; } = abort;
 
         public int Index { get; set; }
 
@@ -213,7 +210,12 @@ internal sealed class TrialThread(SlotTrials trials, SweepBrief spec) : IDisposa
 
         public Simulator? Simulator { get; set; }
 
-        public int StopAttempts { get; set; }
+        /// <summary>Whether the current trial is cancelled. The trial reads it without the lock.</summary>
+        public bool IsStopping
+        {
+            get => Volatile.Read(ref field);
+            set => Volatile.Write(ref field, value);
+        }
 
         public long StopRequestedAt { get; set; }
 

@@ -66,8 +66,18 @@ public sealed class EventsJsonl : ITraceSink, IDisposable
 
     /// <summary>Creates the file. The gzip header has no timestamp, so the output is deterministic.</summary>
     /// <exception cref="IOException">The file cannot be created.</exception>
-    public EventsJsonl(string path) =>
-        _gzip = new GZipStream(File.Create(path, FlushThresholdBytes), CompressionLevel.Fastest);
+    public EventsJsonl(string path)
+    {
+        // The log of an abandoned run is deleted while it is open.
+        FileStream file = new(
+            path,
+            FileMode.Create,
+            FileAccess.ReadWrite,
+            FileShare.Delete,
+            FlushThresholdBytes
+        );
+        _gzip = new GZipStream(file, CompressionLevel.Fastest);
+    }
 
     /// <summary>The size of the file so far, without the records that are still buffered.</summary>
     internal long CompressedBytes => _gzip.BaseStream.Position;

@@ -3,6 +3,7 @@ using System.Xml.Linq;
 using Simulation.Checkers;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Cli.Sweeps;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
@@ -104,6 +105,61 @@ public sealed class InterruptTests : IDisposable
         Assert.Equal(expected, exit);
         Assert.Contains(message, error, StringComparison.Ordinal);
         Assert.Contains(XElement.Parse(output).Descendants("error"), one => one.Value == message);
+    }
+
+    [Fact]
+    public void A_result_that_the_time_limit_cut_short_is_not_reported_as_nondeterministic()
+    {
+        (int exit, _, string error) = InProcessCli.Run(
+            Scenario,
+            shell => new ObservedLaboratory
+            {
+                BeforeRun = (run, options) =>
+                {
+                    shell.Stop.TimeLimit = run.Label == "work=2ms seed=1" ? TimeSpan.Zero : null;
+                    return options;
+                },
+            },
+            ["run", "-", "--jobs", "1", "--verify-determinism", "--out", _folder]
+        );
+
+        Assert.Equal(2, exit);
+        Assert.Contains("determinism was not verified", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_trial_limit_cancels_work_outside_the_event_loop()
+    {
+        bool wasCancelled = false;
+        ObservedLaboratory laboratory = new()
+        {
+            BeforeRun = (_, options) =>
+            {
+                wasCancelled = SpinWait.SpinUntil(options.IsCancelled!, TimeSpan.FromMinutes(1));
+                throw new OperationCanceledException();
+            },
+        };
+        SweepBrief brief = new(
+            "",
+            "it.yaml",
+            [],
+            null,
+            new() { ["it.yaml"] = "scenario: v1\nname: it\n" + Scenario },
+            1,
+            2
+        )
+        {
+            TrialMilliseconds = 1,
+            TrialMebibytes = 1 << 20,
+        };
+        SlotTrials trials = new(laboratory, brief);
+
+        // Loading cannot be cancelled, so it must not count towards the grace period.
+        trials.PlanTrial(0);
+        using TrialThread thread = new(trials, brief, Assert.Fail);
+
+        Assert.Equal([new ThreadTrial(null, HasOverrun: true)], thread.Run([0]));
+        Assert.True(wasCancelled);
     }
 
     [SlowTheory]

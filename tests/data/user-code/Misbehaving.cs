@@ -75,6 +75,46 @@ public sealed class SpinningReconciler : IReconciler
     }
 }
 
+/// <summary>Keeps calling and returning, which makes a thread abort crash the runtime.</summary>
+public sealed class ComputingPolicy : Policy
+{
+    public override void Build(ResiliencePipelineBuilder<KvReply> pipeline, CallPolicyTools tools)
+    {
+        Marker.Stuck();
+        Fibonacci(100);
+    }
+
+    private static long Fibonacci(int n) => n < 2 ? n : Fibonacci(n - 1) + Fibonacci(n - 2);
+}
+
+/// <summary>Throws in the first run, and spins in all later ones, such as the candidates of shrink.</summary>
+public sealed class ThrowingThenSpinningPolicy : Policy
+{
+    public override void Build(ResiliencePipelineBuilder<KvReply> pipeline, CallPolicyTools tools)
+    {
+        while (File.Exists("stuck")) { }
+
+        Marker.Stuck();
+        throw new InvalidOperationException("no pipeline");
+    }
+}
+
+public sealed class CatchingPolicy : Policy
+{
+    public override void Build(ResiliencePipelineBuilder<KvReply> pipeline, CallPolicyTools tools)
+    {
+        Marker.Stuck();
+        while (true)
+        {
+            try
+            {
+                Thread.Sleep(Timeout.Infinite);
+            }
+            catch (Exception) { }
+        }
+    }
+}
+
 /// <summary>Returns from every handler, but never lets simulated time advance.</summary>
 public sealed class Restless : Process
 {
