@@ -126,28 +126,35 @@ public static class CommandLine
         {
             return command();
         }
-        catch (CommandFailure failure)
-        {
-            shell.Say("simlab: " + failure.Message);
-            return (int)failure.Exit;
-        }
-        catch (ScriptMistake mistake)
-        {
-            return ReportMistake(mistake, words, shell);
-        }
         catch (OperationCanceledException) when (shell.IsInterrupted)
         {
             return (int)ExitCode.Interrupted;
         }
-        catch (Exception failure) when (Failures.IsOutOfMemory(failure))
+        catch (Exception failure)
+        {
+            PrintFailure(failure, words, shell);
+            return (int)FailureExitCode.Of(failure);
+        }
+    }
+
+    private static void PrintFailure(Exception failure, IReadOnlyList<string> words, Shell shell)
+    {
+        if (failure is CommandFailure)
+        {
+            shell.Say("simlab: " + failure.Message);
+        }
+        else if (failure is ScriptMistake mistake)
+        {
+            ReportMistake(mistake, words, shell);
+        }
+        else if (Failures.IsOutOfMemory(failure))
         {
             shell.Say("simlab: not enough memory, so the result is unknown");
             shell.Say("reduce the duration, rate, clients, keys or --jobs, or give simlab more memory");
-            return (int)ExitCode.Unknown;
         }
-        catch (Exception bug)
+        else
         {
-            return ReportBug(bug, words, shell);
+            ReportBug(failure, words, shell);
         }
     }
 
@@ -164,7 +171,7 @@ public static class CommandLine
             ),
         ];
 
-    private static int ReportMistake(ScriptMistake mistake, IReadOnlyList<string> words, Shell shell)
+    private static void ReportMistake(ScriptMistake mistake, IReadOnlyList<string> words, Shell shell)
     {
         shell.Say(mistake.Report);
         shell.Say(
@@ -172,11 +179,10 @@ public static class CommandLine
                 ? "to see what led to it: " + PrintedCommand.Of(["replay", .. arguments])
                 : "to reproduce: " + PrintedCommand.Of(words)
         );
-        return (int)ExitCode.WrongInput;
     }
 
     /// <summary>Prints the command that reproduces a bug, and the stack trace with <c>--verbose</c>.</summary>
-    private static int ReportBug(Exception bug, IReadOnlyList<string> words, Shell shell)
+    private static void ReportBug(Exception bug, IReadOnlyList<string> words, Shell shell)
     {
         string place = UserAssembly.FileOfDefect(bug) ?? "simlab";
         shell.Say($"simlab: a bug in {place}: {bug.Message.ReplaceLineEndings(" ")}");
@@ -185,8 +191,6 @@ public static class CommandLine
         {
             shell.Error.Write(VisibleText.Of(bug.ToString()) + "\n");
         }
-
-        return (int)ExitCode.LabBug;
     }
 
     /// <summary>

@@ -140,7 +140,7 @@ internal sealed class RealCommand : Command
             }
         }
 
-        printer.Print([(report.Scenario, report, facts)]);
+        printer.Print([(report.Scenario, report, facts)], exit);
         return exit;
     }
 }

@@ -174,11 +174,18 @@ internal sealed class RunCommand : Command
         {
             DeterminismLayer.Release();
             List<ExitCode> exits = [.. completed.Select((one, index) => Finish(one, sources[index], parsed))];
-            printer.Print([
-                .. completed.Select(
-                    (one, index) => (files[index], one.Report, one.ToTerminalFacts(exits[index]))
-                ),
-            ]);
+            ExitCode exit =
+                _shell.IsInterrupted ? ExitCode.Interrupted
+                : FirstDefect(completed) is { } defect ? FailureExitCode.Of(defect)
+                : WorstExitCode(exits);
+            printer.Print(
+                [
+                    .. completed.Select(
+                        (one, index) => (files[index], one.Report, one.ToTerminalFacts(exits[index]))
+                    ),
+                ],
+                exit
+            );
             RunOutput.WarnOfChanges(_shell, completed, stored);
             RunOutput.PrintStorageNotes(_shell, completed, scenarios, settings.Storage);
             if (parsed.GetValue(_summaryFile) is { } summaries)
@@ -187,7 +194,7 @@ internal sealed class RunCommand : Command
             }
 
             ReportErrors(completed, files);
-            return WorstExitCode(exits);
+            return exit;
         }
     }
 
@@ -213,14 +220,19 @@ internal sealed class RunCommand : Command
             }
         }
 
-        List<Exception> failures = [.. completed.Select(one => one.Failure).OfType<Exception>()];
-        if (failures.Find(failure => failure is not CommandFailure) is { } defect)
+        if (FirstDefect(completed) is { } defect)
         {
             ExceptionDispatchInfo.Throw(defect);
         }
 
-        failures.ForEach(failure => _shell.Say("simlab: " + failure.Message));
+        foreach (Exception failure in completed.Select(one => one.Failure).OfType<Exception>())
+        {
+            _shell.Say("simlab: " + failure.Message);
+        }
     }
+
+    private static Exception? FirstDefect(IReadOnlyList<CompletedScenario> completed) =>
+        completed.FirstOrDefault(one => one.Failure is not (null or CommandFailure))?.Failure;
 
     private ScenarioSource CreateSource(ScenarioInput input, string file, ParseResult parsed) =>
         _swarm.Apply(parsed, _scenario.SourceOf(parsed, file, input) with { Seed = parsed.GetValue(_seed) });
@@ -344,6 +356,6 @@ internal sealed class RunCommand : Command
             ExitCode.Failed,
             ExitCode.Unknown,
         ];
-        return order.FirstOrDefault(exits.Contains, ExitCode.Held);
+        return order.FirstOrDefault(exits.Contains, exits.Find(exit => exit != ExitCode.Held));
     }
 }

@@ -8,6 +8,7 @@ using Simulation.Reports.Html;
 using Simulation.Reports.Json;
 using Simulation.Reports.Rendering;
 using Simulation.Reports.Terminal;
+using Simulation.Scenarios.Problems;
 
 namespace Simulation.Cli.Output;
 
@@ -45,8 +46,13 @@ internal sealed class RunPrinter
     public bool IsBrief { get; init; }
 
     /// <summary>Prints each scenario's report, if it has one. JSON and JUnit output is a single document.</summary>
-    /// <remarks>The formats for CI also record the runs that did not finish, which are not a pass.</remarks>
-    public void Print(IReadOnlyList<(string Name, Report? Report, TerminalFacts Facts)> scenarios)
+    /// <remarks>The output also records the runs that did not finish, which are not a pass.</remarks>
+    /// <param name="scenarios">The scenarios, in the order of the command line.</param>
+    /// <param name="exit">The exit code of the whole command.</param>
+    public void Print(
+        IReadOnlyList<(string Name, Report? Report, TerminalFacts Facts)> scenarios,
+        ExitCode exit
+    )
     {
         scenarios = [.. scenarios.Select(one => one with { Report = one.Report?.WithRoot(Root) })];
         bool showsPasses = !IsQuiet || Format is OutputFormat.Json or OutputFormat.JUnit;
@@ -57,17 +63,22 @@ internal sealed class RunPrinter
             select (one.Report!, one.Facts),
         ];
         IEnumerable<Report> reports = shown.Select(one => one.Report);
+        IEnumerable<string> withoutReport = scenarios
+            .Where(one => one.Report is null)
+            .Select(one => one.Name);
         if (Format == OutputFormat.Json && scenarios.Count > 1)
         {
-            _shell.Out.Write(JsonText.Write(new JsonMap().With("reports", reports.Select(ReportJson.Of))));
+            JsonMap batch = new JsonMap()
+                .With("exit", (int)exit)
+                .With("missing_reports", withoutReport)
+                .With("reports", reports.Select(ReportJson.Of));
+            _shell.Out.Write(JsonText.Write(batch));
             return;
         }
 
         if (Format == OutputFormat.JUnit && scenarios is not [{ Report: not null }])
         {
-            _shell.Out.Write(
-                JUnitXml.WriteAll(reports, scenarios.Where(one => one.Report is null).Select(one => one.Name))
-            );
+            _shell.Out.Write(JUnitXml.WriteAll(reports, withoutReport));
             return;
         }
 
@@ -88,10 +99,33 @@ internal sealed class RunPrinter
             _shell.Out.Flush();
         }
 
+        PrintOverallVerdict(scenarios, exit);
         if (scenarios is [(_, { } only, _)])
         {
             _printer.WritePage(() => HtmlReport.Write(only), isPartial: only.MissingRuns > 0);
         }
+    }
+
+    /// <summary>Ends text with the command's verdict, because the last report may be a pass.</summary>
+    private void PrintOverallVerdict(
+        IReadOnlyList<(string Name, Report? Report, TerminalFacts Facts)> scenarios,
+        ExitCode exit
+    )
+    {
+        bool isText = Format is OutputFormat.Human or OutputFormat.Plain or OutputFormat.Markdown;
+        bool isRedundant = scenarios is [var only] && (only.Report is null || only.Facts.Exit == exit);
+        if (!isText || isRedundant || exit == ExitCode.Held)
+        {
+            return;
+        }
+
+        IEnumerable<string> lines =
+            from one in scenarios
+            where one.Facts.Exit != ExitCode.Held
+            let missing = one.Report is null ? "no run finished" : StoppedRuns.DescribeMissing(one.Report)
+            select $"- {one.Name}: {missing ?? $"exit {(int)one.Facts.Exit}"}\n";
+        string text = $"\nOverall: not passed, exit {(int)exit}\n{string.Concat(lines)}";
+        _shell.Out.Write(LineWrapper.Wrap(VisibleText.Of(text), _shell.Width));
     }
 
     private void Print(Report report, TerminalFacts facts)
