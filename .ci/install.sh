@@ -55,6 +55,7 @@ stage_prerequisites() {
     local missing=()
     command -v cc >/dev/null || missing+=(gcc libc6-dev)
     command -v python3 >/dev/null || missing+=(python3)
+    command -v npm >/dev/null || is_allowed_missing node || missing+=(nodejs npm)
     install_packages "${missing[@]}"
 }
 
@@ -72,7 +73,6 @@ stage_install() {
     command -v etcd >/dev/null || is_allowed_missing etcd || missing+=(etcd-server)
     command -v rabbitmq-server >/dev/null || is_allowed_missing rabbitmq || missing+=(rabbitmq-server)
     command -v promtool >/dev/null || is_allowed_missing prometheus || missing+=(prometheus)
-    command -v node >/dev/null || is_allowed_missing node || missing+=(nodejs)
     command -v tsc >/dev/null || is_allowed_missing typescript || missing+=(node-typescript)
     command -v nft >/dev/null || missing+=(nftables)
     command -v ip >/dev/null || missing+=(iproute2)

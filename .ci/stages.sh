@@ -39,6 +39,14 @@ stage_format() {
     done
 }
 
+stage_javascript() {
+    if ! command -v npm >/dev/null && is_allowed_missing node; then
+        note_skipped "the JavaScript checks, because Node.js is not installed"
+    else
+        .ci/javascript/check
+    fi
+}
+
 stage_readme() {
     build_in_checkout run -c Release --project src/Simulation.Cli -- run scenarios/consistency-under-partition.yaml
     expect_exit 1 simlab compare scenarios/hello-partition.yaml --by protocol --fail-on 'lost-writes worse' --html "$scratch/compared.html"

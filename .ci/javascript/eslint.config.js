@@ -1,0 +1,26 @@
+import js from "@eslint/js";
+import globals from "globals";
+
+export default [
+  js.configs.recommended,
+  {
+    languageOptions: { globals: globals.browser },
+    rules: {
+      eqeqeq: ["error", "smart"],
+      "max-lines": ["error", { max: 400, skipBlankLines: true, skipComments: true }],
+      "no-eval": "error",
+      "no-var": "error",
+      "prefer-const": "error",
+    },
+  },
+  {
+    // A report is one file, so its scripts share a scope. They list their shared names in /* exported */.
+    files: ["src/Simulation.Reports/**"],
+    languageOptions: { sourceType: "script" },
+  },
+  {
+    // TypeScript resolves the names in the product's source, and simlab those in a scenario's script.
+    files: ["src/**", "scenarios/**", "tests/data/**"],
+    rules: { "no-undef": "off" },
+  },
+];
