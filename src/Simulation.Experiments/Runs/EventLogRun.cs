@@ -1,6 +1,7 @@
 using Simulation.Cli.Lab;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
+using Simulation.Reports.Designs;
 using Simulation.Reports.Files;
 using Simulation.Reports.SpaceTime;
 using Simulation.Scenarios.Running;
@@ -11,7 +12,8 @@ namespace Simulation.Cli.Runs;
 /// <summary>Executes one run and writes its event log. The log is omitted if it cannot be written.</summary>
 /// <param name="getPath">Returns the path of the log, and creates its folder.</param>
 /// <param name="hasIdleCore">Returns whether a core is currently idle.</param>
-internal sealed class EventLogRun(PlannedRun run, Func<string> getPath, Func<bool> hasIdleCore)
+/// <param name="defects">Receives a bug that prevents the diagrams.</param>
+internal sealed class EventLogRun(PlannedRun run, Func<string> getPath, Func<bool> hasIdleCore, ReportDefects defects)
 {
     /// <summary>The number of events that may always be repeated for diagrams, which takes a few seconds.</summary>
     private const long RepeatedEventsMax = 5_000_000;
@@ -83,7 +85,7 @@ internal sealed class EventLogRun(PlannedRun run, Func<string> getPath, Func<boo
 
         if (recorder is not null)
         {
-            Diagrams = recorder.Diagrams(result);
+            Diagrams = defects.Contain(() => recorder.Diagrams(result), []);
             TryWrite(estimatedBytes: 0, recorder.CopyTo);
         }
 

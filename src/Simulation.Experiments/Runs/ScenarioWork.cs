@@ -111,7 +111,8 @@ internal sealed class ScenarioWork
         {
             return new ResultsFolder(root, _scenario.Name, name)
             {
-                IsInterrupted = () => _stop.IsInterrupted,
+                DefersDefects = true,
+IsInterrupted = () => _stop.IsInterrupted,
                 IsLean = index => _settings.Storage.IsLean(Runs[index]),
                 DiagramsOf = index => _outcomes[index]?.EventLog?.Diagrams,
                 StatesOf = index => _outcomes[index]?.EventLog?.States,
@@ -142,7 +143,7 @@ internal sealed class ScenarioWork
         EventLogRun logged = outcome.EventLog = new(
             run,
             () => _folder.EventsPath(index, events),
-            context.HasIdleCore
+            context.HasIdleCore, _folder.Defects
         );
         RunResult? result =
             events == EventsKept.All
@@ -227,6 +228,12 @@ internal sealed class ScenarioWork
         {
             // This error takes precedence over an omitted event log.
             failure = failure is null or CommandFailure ? wrong : failure;
+        }
+
+        if (_folder?.Defects.First is { } bug && failure is null or CommandFailure)
+        {
+            // The terminal has some of the same sections.
+            (failure, report.Defects) = (bug, _folder.Defects);
         }
 
         failure ??= _refusal ?? (_folder?.Refusal is { } full ? DiskFullFailure(full) : null);

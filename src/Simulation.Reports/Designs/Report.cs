@@ -54,6 +54,9 @@ public sealed class Report
     /// <summary>The number of planned runs that did not finish, as after Ctrl+C or the time limit.</summary>
     internal int MissingRuns { get; init; }
 
+    /// <summary>Receives the bugs of single sections. If null, such a bug is thrown.</summary>
+    internal ReportDefects? Defects { get; set; }
+
     /// <summary>Whether any run has an expectation.</summary>
     internal bool HasExpectations => Runs.Any(run => run.Expectations.Count > 0);
 

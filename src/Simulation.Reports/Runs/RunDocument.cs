@@ -27,8 +27,8 @@ internal static class RunDocument
     public static Document Of(Report report, Formats format, IReadOnlyList<ImageFile>? charts = null)
     {
         Block? In(Formats formats, Func<Report, Block?> build) =>
-            formats.HasFlag(format) ? build(report) : null;
-        Figure Draw(Action<HtmlText, Report> write) => new(html => write(html, report));
+            formats.HasFlag(format) ? ContainedBlocks.Build(report, build) : null;
+        Figure Draw(Action<HtmlText, Report> write) => ContainedBlocks.Draw(report, write);
         Section Drawn(string id, string title, Action<HtmlText, Report> write) =>
             new(title, [Draw(write)]) { Id = id };
         ILookup<bool, ImageFile> isLead = (charts ?? []).ToLookup(one =>
@@ -64,7 +64,7 @@ internal static class RunDocument
             Drawn("anomalies", "Anomalies", AnomaliesSection.Write),
             Drawn("space-time", "Space-time", SpaceTimeSection.Write),
             Drawn("logs", "Application logs", LogsSection.Write),
-            .. TablesSection.Of(report),
+            .. ContainedBlocks.BuildAll(report, TablesSection.Of),
             Drawn("trade-off", "Trade-off", TradeOffSection.Write),
             In(Formats.Full, PlacementBlocks.Of),
             In(Formats.Full, FaultBlocks.Of),

@@ -36,7 +36,7 @@ public sealed class EventLogRunTests : IDisposable
             return result;
         }
 
-        EventLogRun logged = new(new PlannedRun("", 42, "", Run), () => _path, () => false);
+        EventLogRun logged = new(new PlannedRun("", 42, "", Run), () => _path, () => false, new());
 
         logged.WriteScenes(new RunWishes(), new StopRule(CancellationToken.None), isRequested);
 

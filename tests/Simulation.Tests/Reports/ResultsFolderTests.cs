@@ -6,7 +6,9 @@ using Simulation.Reports;
 using Simulation.Reports.Charts;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Files;
+using Simulation.Reports.SpaceTime;
 using Simulation.Reports.Traces;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Reports;
 
@@ -67,6 +69,23 @@ public sealed class ResultsFolderTests : IDisposable
         string complete = Publish(isInterrupted: false);
 
         Assert.Equal(complete + "-2", Publish(isInterrupted: true));
+    }
+
+    [Fact]
+    public void A_bug_in_one_section_is_thrown_after_the_result_and_the_other_sections_are_stored()
+    {
+        RunResult run = SampleRuns.Run("eventual", 42);
+        SpaceTimeDiagram broken = new(run, Scene.Of(run)[0], [], Marks: null!, SimTime.Zero, SimTime.Zero, 0, 0);
+        ResultsFolder folder = new(_root, "broken", "1") { DiagramsOf = _ => [broken] };
+
+        Assert.Throws<ArgumentNullException>(() => folder.Complete(new Report([run]), new JsonMap()));
+
+        string path = Path.Combine(_root, "broken", run.Id);
+        string page = File.ReadAllText(Path.Combine(path, "report.html"));
+        Assert.Contains("result.json", Files(path));
+        Assert.Contains("missing because of a bug in simlab", page);
+        Assert.Contains("id=\"reproduce\"", page);
+        Assert.DoesNotContain("<details class=\"diagram\">", page);
     }
 
     [Fact]
