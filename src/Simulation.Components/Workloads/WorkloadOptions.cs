@@ -232,6 +232,9 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
     )]
     public Transport Transport { get; init; }
 
+    /// <summary>Whether the workload is a one-off job, whose function runs once at <see cref="Starts"/>.</summary>
+    internal bool RunsOnce => this is { Run: not null, Rate: null, Think: null };
+
     /// <summary>The calls that the function in <see cref="Run"/> can make.</summary>
     internal IReadOnlyList<EndpointCall> ScriptCalls { get; private set; } = [];
 

@@ -17,6 +17,9 @@ public sealed record WorkloadPlan
     /// <summary>The script's function that runs for each arrival, or null.</summary>
     internal string? Function { get; init; }
 
+    /// <inheritdoc cref="WorkloadOptions.RunsOnce"/>
+    internal bool RunsOnce { get; init; }
+
     /// <summary>The settings for transaction workloads.</summary>
     public TransactionShape Shape { get; init; } = new();
 

@@ -13,7 +13,12 @@ namespace Simulation.Cli.Runs;
 /// <param name="getPath">Returns the path of the log, and creates its folder.</param>
 /// <param name="hasIdleCore">Returns whether a core is currently idle.</param>
 /// <param name="defects">Receives a bug that prevents the diagrams.</param>
-internal sealed class EventLogRun(PlannedRun run, Func<string> getPath, Func<bool> hasIdleCore, ReportDefects defects)
+internal sealed class EventLogRun(
+    PlannedRun run,
+    Func<string> getPath,
+    Func<bool> hasIdleCore,
+    ReportDefects defects
+)
 {
     /// <summary>The number of events that may always be repeated for diagrams, which takes a few seconds.</summary>
     private const long RepeatedEventsMax = 5_000_000;

@@ -112,7 +112,7 @@ internal sealed class ScenarioWork
             return new ResultsFolder(root, _scenario.Name, name)
             {
                 DefersDefects = true,
-IsInterrupted = () => _stop.IsInterrupted,
+                IsInterrupted = () => _stop.IsInterrupted,
                 IsLean = index => _settings.Storage.IsLean(Runs[index]),
                 DiagramsOf = index => _outcomes[index]?.EventLog?.Diagrams,
                 StatesOf = index => _outcomes[index]?.EventLog?.States,
@@ -143,7 +143,8 @@ IsInterrupted = () => _stop.IsInterrupted,
         EventLogRun logged = outcome.EventLog = new(
             run,
             () => _folder.EventsPath(index, events),
-            context.HasIdleCore, _folder.Defects
+            context.HasIdleCore,
+            _folder.Defects
         );
         RunResult? result =
             events == EventsKept.All

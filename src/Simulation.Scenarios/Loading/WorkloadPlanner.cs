@@ -22,6 +22,7 @@ internal static class WorkloadPlanner
         WorkloadPlan plan = new()
         {
             Name = options.Name,
+            RunsOnce = options.RunsOnce,
             Kind = kind,
             Shape = TransactionShapeOf(options),
             Records = new RecordShape

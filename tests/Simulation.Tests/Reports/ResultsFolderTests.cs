@@ -75,7 +75,16 @@ public sealed class ResultsFolderTests : IDisposable
     public void A_bug_in_one_section_is_thrown_after_the_result_and_the_other_sections_are_stored()
     {
         RunResult run = SampleRuns.Run("eventual", 42);
-        SpaceTimeDiagram broken = new(run, Scene.Of(run)[0], [], Marks: null!, SimTime.Zero, SimTime.Zero, 0, 0);
+        SpaceTimeDiagram broken = new(
+            run,
+            Scene.Of(run)[0],
+            [],
+            Marks: null!,
+            SimTime.Zero,
+            SimTime.Zero,
+            0,
+            0
+        );
         ResultsFolder folder = new(_root, "broken", "1") { DiagramsOf = _ => [broken] };
 
         Assert.Throws<ArgumentNullException>(() => folder.Complete(new Report([run]), new JsonMap()));
