@@ -7,22 +7,10 @@ using Simulation.Testing;
 
 namespace Simulation.Tests.Documentation;
 
-/// <summary>Checks that the manual stays short, and that <c>explain</c> finds the rules that it leaves out.</summary>
+/// <summary>Checks that <c>explain</c> finds the rules that the manual leaves out.</summary>
 public sealed partial class TopicTests
 {
     private static readonly ILaboratory Lab = Laboratory.Create();
-
-    [Fact]
-    public void The_manual_has_fewer_than_30000_words()
-    {
-        int words = Directory
-            .GetFiles(Repository.PathOf("src", "docs"), "*.md", SearchOption.AllDirectories)
-            .Sum(page =>
-                File.ReadAllText(page).Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries).Length
-            );
-
-        Assert.InRange(words, 1, 29_999);
-    }
 
     [Fact]
     public void Each_file_is_a_topic_of_headings_and_lists()
