@@ -18,8 +18,6 @@ internal static class FaultText
 
     private const int ClientNamesMax = 2;
 
-    private static readonly string[] SideSeparators = [" | ", " - "];
-
     /// <summary>Returns the interval in which the fault was active. An open interval ends with the run.</summary>
     public static string FormatInterval(RunResult run, FaultOutcome fault) =>
         fault is { IsOneOff: true, Activations.Count: 1 }
@@ -33,50 +31,27 @@ internal static class FaultText
     /// <summary>Returns the fault's kind and target, with the direction of the affected messages.</summary>
     public static string KindAndTarget(RunResult run, FaultOutcome fault)
     {
-        string target = DescribeTarget(run, fault);
-        string directed = (
-            fault.Direction,
-            target.Split(SideSeparators, StringSplitOptions.RemoveEmptyEntries)
-        ) switch
+        IReadOnlyList<IReadOnlyList<string>> sides = fault.Hits is [.., var last] ? last.Sides : [];
+        HashSet<string> clients = [.. run.Nodes.Where(node => node.IsClient).Select(node => node.Name)];
+        string[] labels = [.. sides.Where(side => side.Count > 0).Select(side => Describe(side, clients))];
+        string directed = (fault.Direction, labels) switch
         {
             (Direction.From, [var near]) => $"from {near}",
             (Direction.To, [var near]) => $"to {near}",
             (Direction.From, [var near, var far]) => $"from {near} to {far}",
             (Direction.To, [var near, var far]) => $"from {far} to {near}",
-            _ => target,
+            _ when sides.Any(side => side.Count > ClientNamesMax) => string.Join(" | ", labels),
+            _ => fault.Target,
         };
         return $"{KindOf(fault)} {directed}".TrimEnd();
     }
 
-    /// <summary>Returns the fault's target, with each long list of client nodes replaced by their number.</summary>
-    private static string DescribeTarget(RunResult run, FaultOutcome fault)
-    {
-        HashSet<string> clients = [.. run.Nodes.Where(node => node.IsClient).Select(node => node.Name)];
-        string[] names = fault.Target.Split(' ');
-        List<string> shown = [];
-        for (int index = 0; index < names.Length; )
-        {
-            int count = names.Skip(index).TakeWhile(clients.Contains).Count();
-            shown.Add(count > ClientNamesMax ? $"({Figures.Some(count, "client")})" : names[index]);
-            index += count > ClientNamesMax ? count : 1;
-        }
-
-        return string.Join(' ', shown);
-    }
-
-    /// <summary>Returns the fault's effect, qualified where its stored form would overstate it.</summary>
-    public static string DescribeEffect(RunResult run, FaultOutcome fault)
-    {
-        HashSet<string> names = [.. fault.Target.Split(' ')];
-
-        // A server on neither side of a partition still reaches both.
-        bool isPartial =
-            names.Contains("|")
-            && run.Nodes.Any(node =>
-                node is { IsClient: false, Processes.Count: > 0 }
-                && !names.Overlaps([node.Name, node.Place.Zone, node.Place.Region, node.Place.Cloud])
-            );
-        string effect = fault.Effect.Replace(" times: ", " times, which sum to ", StringComparison.Ordinal);
-        return isPartial ? effect.Replace(" cut off", " cut off in part", StringComparison.Ordinal) : effect;
-    }
+    /// <summary>Lists the names of one side, with many client nodes replaced by their number.</summary>
+    private static string Describe(IReadOnlyList<string> side, HashSet<string> clients) =>
+        string.Join(
+            ' ',
+            side.Count(clients.Contains) is > ClientNamesMax and int count
+                ? side.Where(name => !clients.Contains(name)).Append($"({Figures.Some(count, "client")})")
+                : side
+        );
 }

@@ -7,7 +7,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: duplicate-request</c>.</summary>
-public sealed record DuplicateRequestOptions
+public sealed record DuplicateRequestOptions : IWorkloadTarget
 {
     [Option("The workload whose clients send duplicates. Transaction workloads are not supported.")]
     public required string Workload { get; init; }

@@ -6,7 +6,7 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: hot-key</c>.</summary>
-public sealed record HotKeyOptions
+public sealed record HotKeyOptions : IWorkloadTarget
 {
     [Option("The workload whose traffic shifts to one key.")]
     public required string Workload { get; init; }

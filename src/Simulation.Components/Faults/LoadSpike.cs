@@ -5,7 +5,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: load-spike</c>.</summary>
-public sealed record LoadSpikeOptions
+public sealed record LoadSpikeOptions : IWorkloadTarget
 {
     [Option("The workload whose rate increases. It must be an open-loop workload, which has a 'rate'.")]
     public required string Workload { get; init; }

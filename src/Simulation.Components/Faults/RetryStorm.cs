@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: retry-storm</c>.</summary>
-public sealed record RetryStormOptions
+public sealed record RetryStormOptions : IWorkloadTarget
 {
     [Option("The workload whose clients retry aggressively.")]
     public required string Workload { get; init; }

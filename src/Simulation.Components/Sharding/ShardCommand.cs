@@ -1,3 +1,5 @@
+using Simulation.Kernel.Faults;
+
 namespace Simulation.Components.Sharding;
 
 /// <summary>The ways in which an operator changes the number of shards.</summary>
@@ -13,9 +15,7 @@ internal enum ShardOperation
 internal readonly record struct ShardCommand(ShardOperation Operation, int? Shard = null);
 
 /// <summary>The options of a fault that changes the number of shards.</summary>
-internal interface IReshardingOptions
+internal interface IReshardingOptions : IComponentTarget
 {
-    string Component { get; }
-
     ShardCommand Command { get; }
 }

@@ -36,11 +36,7 @@ internal sealed record PreloadedKeys(
 /// shared description, so the number of keys costs nothing.
 /// </summary>
 /// <param name="workloads">The preloaded keys of each workload.</param>
-/// <param name="componentOf">Returns the name of a process's component.</param>
-internal sealed class PreloadedData(
-    IReadOnlyList<PreloadedKeys> workloads,
-    Func<ProcessRef, string?> componentOf
-)
+internal sealed class PreloadedData(IReadOnlyList<PreloadedKeys> workloads)
 {
     private const string PartName = "preloaded data";
 
@@ -126,7 +122,7 @@ internal sealed class PreloadedData(
 
     private Value Find(ProcessRef replica, string key)
     {
-        string component = componentOf(replica) ?? "";
+        string component = replica.Owner?.Component ?? "";
         for (int index = 0; index < workloads.Count; index++)
         {
             if (

@@ -6,7 +6,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: cache-expire</c>.</summary>
-public sealed record CacheExpireOptions
+public sealed record CacheExpireOptions : IComponentTarget
 {
     [Option(
         "The cache whose entries expire. May be omitted if the scenario has exactly one cache.",

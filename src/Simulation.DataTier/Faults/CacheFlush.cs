@@ -6,7 +6,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: cache-flush</c>.</summary>
-public sealed record CacheFlushOptions
+public sealed record CacheFlushOptions : IComponentTarget
 {
     [Option("The cache to empty.", Names = NameKind.Component)]
     public required string Component { get; init; }

@@ -6,7 +6,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: fail-back</c>.</summary>
-public sealed record FailBackFaultOptions
+public sealed record FailBackFaultOptions : IComponentTarget
 {
     [Option(
         "The primary-backup store whose primary moves back to the location in its 'primary' option.",

@@ -8,7 +8,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: move-replica</c>.</summary>
-public sealed record MoveReplicaOptions
+public sealed record MoveReplicaOptions : IComponentTarget
 {
     [Option("The sharded database.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -87,6 +87,7 @@ public sealed class MoveReplica(MoveReplicaOptions options) : Fault
             return;
         }
 
+        context.Activation.HitNodes([store.Servers[leaves].Node, store.Servers[joins].Node]);
         store.MoveReplica(shard, leaves, joins, options.Move.Rate);
         _targetLabel = string.Create(
             CultureInfo.InvariantCulture,

@@ -22,7 +22,9 @@ internal sealed class SurveyCells(SurveyPlan plan)
             .. plan.Cell.Workloads.Select(workload =>
                 WorkloadReach
                     .Of(plan.Cell, workload)
-                    .SelectMany(one => new[] { one.Component, one.Component.Split('.')[0] })
+                    .SelectMany(one =>
+                        new[] { one.Component, ComponentGraph.RootOf(plan.Cell.Components, one.Component) }
+                    )
                     .ToHashSet(StringComparer.Ordinal)
             ),
         ];

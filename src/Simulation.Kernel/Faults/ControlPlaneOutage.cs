@@ -32,6 +32,7 @@ public sealed class ControlPlaneOutage : Fault
     /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
+        context.Activation.HitNodes([]);
         _initialDeferredCount = context.World.ControlPlane.DeferredCount;
         context.World.ControlPlane.GoOut();
         context.Effect.Of("outage", "outages").Add();

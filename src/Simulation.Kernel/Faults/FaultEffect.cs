@@ -17,10 +17,7 @@ public sealed class FaultEffect
     public long Count => _tallies.Sum(tally => tally.Count);
 
     /// <summary>The effect summary, such as <c>1,284 messages dropped, 2 nodes crashed</c>.</summary>
-    public string Line =>
-        IsEmpty
-            ? EmptyLine
-            : string.Join(", ", _tallies.Where(tally => tally.Count > 0).Select(tally => tally.ToString()));
+    public string Line => Describe(isQualified: false);
 
     /// <summary>Whether the fault was applied to nodes of which none runs a process.</summary>
     internal bool HasHitIdleNodes { get; private set; }
@@ -37,6 +34,17 @@ public sealed class FaultEffect
     /// <param name="one">The singular label, such as <c>disk affected</c>.</param>
     /// <param name="many">The plural label.</param>
     public Tally InWaitFor(string one, string many) => Of(one, many, countsAsEffect: false);
+
+    /// <summary>Returns <see cref="Line"/>, optionally with the qualification of each counter.</summary>
+    internal string Describe(bool isQualified) =>
+        IsEmpty
+            ? EmptyLine
+            : string.Join(
+                ", ",
+                _tallies
+                    .Where(tally => tally.Count > 0)
+                    .Select(tally => tally + (isQualified && tally.IsPartial ? " in part" : ""))
+            );
 
     /// <summary>Adds affected nodes to a counter, unless none of them runs a process.</summary>
     internal void AddNodes(Tally tally, IReadOnlyList<Node> nodes)
@@ -82,6 +90,9 @@ public sealed class FaultEffect
         internal bool CountsAsEffect { get; }
 
         internal long Count { get; private set; }
+
+        /// <summary>Whether the label overstates the effect.</summary>
+        internal bool IsPartial { get; set; }
 
         /// <summary>Increases the counter.</summary>
         public void Add(long count = 1) => Count += count;

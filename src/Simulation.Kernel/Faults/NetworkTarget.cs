@@ -78,6 +78,9 @@ public abstract record NetworkTarget : NodeTarget
                 : IsUsed(new PacketFilter(isTarget, Direction, links)) ? FaultShortfall.ByChance
                 : new("no process runs at one end of the link", "select a link between components or clients")
             );
+            context.Activation.HitSides([
+                .. selected.Links.SelectMany(ends => ends).Select(end => new[] { end }),
+            ]);
             return selected;
         }
 

@@ -140,15 +140,22 @@ public sealed class Partition(PartitionOptions options) : Fault
         if (options.Groups.Count > 0)
         {
             DivideByGroups(context.World, sides);
-            _target = string.Join(" | ", options.Groups.Select(group => string.Join(" ", group)));
+            context.Activation.HitSides(options.Groups);
         }
         else
         {
             DivideByShapeOrSelection(context, sides);
-            _target = PartitionShapes.Describe(context.World, sides);
+            context.Activation.HitSides(PartitionShapes.NamesBySide(context.World, sides));
         }
 
-        context.Effect.Of("node cut off", "nodes cut off").Add(CountMinority(context.World, sides));
+        _target = string.Join(" | ", context.Activation.Sides.Select(side => string.Join(" ", side)));
+        FaultEffect.Tally cutOff = context.Effect.Of("node cut off", "nodes cut off");
+        cutOff.Add(CountMinority(context.World, sides));
+
+        // A server on neither side still reaches both.
+        cutOff.IsPartial = context.World.Topology.Nodes.Any(node =>
+            node is { IsClient: false, Processes.Count: > 0 } && sides[node.Index] == 0
+        );
         _sides = sides;
         _rule = new PartitionRule(sides, options.Direction, context.Effect);
         context.World.Network.AddRule(_rule);

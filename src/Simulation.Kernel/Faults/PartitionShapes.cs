@@ -53,17 +53,17 @@ internal static class PartitionShapes
         }
     }
 
-    /// <summary>Formats the sides as lists of node names, such as <c>n1 n3 | n2</c>.</summary>
-    public static string Describe(World world, ulong[] sides) =>
-        string.Join(
-            " | ",
-            sides
+    /// <summary>Returns the names of the nodes on each side.</summary>
+    /// <summary>Returns the names of the nodes on each side.</summary>
+    public static string[][] NamesBySide(World world, ulong[] sides) =>
+        [
+            .. sides
                 .Select((side, index) => (Side: side, world.Topology.Nodes[index].Name))
                 .Where(entry => entry.Side != 0)
                 .GroupBy(entry => entry.Side)
                 .OrderBy(group => group.Key)
-                .Select(group => string.Join(" ", group.Select(entry => entry.Name)))
-        );
+                .Select(group => group.Select(entry => entry.Name).ToArray()),
+        ];
 
     private static int[] Shuffle(FaultContext context)
     {

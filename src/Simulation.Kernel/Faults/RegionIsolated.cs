@@ -41,6 +41,9 @@ public sealed class RegionIsolated(RegionIsolatedOptions options) : Fault
     /// <inheritdoc/>
     public override void Inject(FaultContext context)
     {
+        context.Activation.HitSides([
+            [options.Region],
+        ]);
         _rule = new IsolationRule(options, context);
         context.World.Network.AddRule(_rule);
         context.Activation.Require(() =>

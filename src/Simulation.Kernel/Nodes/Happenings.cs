@@ -35,11 +35,19 @@ public sealed class Happenings
         Report(name, process, detail, succession: default);
 
     /// <summary>Reports an event that may be an election, with the circumstances that decide its synonyms.</summary>
-    internal void Report(string name, ProcessRef process, string detail, Succession succession)
+    /// <param name="subject">The process that the event is about, if another process reports it.</param>
+    internal void Report(
+        string name,
+        ProcessRef process,
+        string detail,
+        Succession succession,
+        ProcessRef? subject = null
+    )
     {
         var happening = new Happening(_world.Loop.Now, name, process.Node.Name, detail)
         {
             Process = process.Name,
+            Owner = (subject ?? process).Owner,
         };
         _events.Add(happening);
         _world.RecordProcessEvent(
@@ -77,4 +85,10 @@ public readonly record struct Happening(SimTime Time, string Name, string Node, 
         get => field ?? "";
         init;
     }
+
+    /// <summary>The component that the event is about, or null for an event of a client.</summary>
+    internal ProcessOwner? Owner { get; init; }
+
+    /// <summary>Returns whether the event is about a component or one of its parts.</summary>
+    internal bool IsFrom(string component) => Owner?.IsIn(component) == true;
 }

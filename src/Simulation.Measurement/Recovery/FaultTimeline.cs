@@ -80,7 +80,7 @@ internal sealed class FaultTimeline(IReadOnlyList<FaultOutcome> faults, Workload
             .OrderBy(incident => incident.Start),
     ];
 
-    private readonly bool _damagesDisks = faults.Any(fault => fault.DamagedDisks.Count > 0);
+    private readonly bool _damagesDisks = faults.Any(fault => fault.DamagesDisks);
 
     /// <summary>When the first incident began, or <see cref="SimTime.MaxValue"/>.</summary>
     public SimTime Start => _incidents.Length == 0 ? SimTime.MaxValue : _incidents[0].Start;
@@ -134,7 +134,7 @@ internal sealed class FaultTimeline(IReadOnlyList<FaultOutcome> faults, Workload
                     return new Incident(fault.Id, active.Start, active.End ?? SimTime.MaxValue, impact)
                     {
                         Paths = affected,
-                        DamagedDisks = fault.DamagedDisks.ElementAtOrDefault(index)?.Split(' ') ?? [],
+                        DamagedDisks = fault.DamagesDisks ? fault.Hits[index].Nodes : [],
                     };
                 }
             );

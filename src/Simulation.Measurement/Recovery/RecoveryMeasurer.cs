@@ -54,10 +54,7 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
     public string[] MainCausesOf(IEnumerable<(string Workload, Operation Write)> lost)
     {
         HashSet<(string, int)> wanted = [.. lost.Select(one => (one.Workload, one.Write.Index))];
-        HashSet<string> damaging =
-        [
-            .. facts.Faults.Where(one => one.DamagedDisks.Count > 0).Select(one => one.Id),
-        ];
+        HashSet<string> damaging = [.. facts.Faults.Where(one => one.DamagesDisks).Select(one => one.Id)];
         return
         [
             .. (
@@ -148,7 +145,7 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
             Phases =
                 restored is { } known && facts.Happenings is { } happenings
                     ? RecoveryPhases.Of(
-                        happenings.From(facts.ReachableFrom(workload.Target)),
+                        [.. happenings.Where(facts.IsEventBehind(workload.Target))],
                         facts.Recovery,
                         struck,
                         known

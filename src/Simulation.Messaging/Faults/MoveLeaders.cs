@@ -11,7 +11,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: move-leaders</c>.</summary>
-public sealed record MoveLeadersOptions
+public sealed record MoveLeadersOptions : IComponentTarget
 {
     [Option(
         "The message-broker (log mode), kv-store or database whose leaders are moved.",

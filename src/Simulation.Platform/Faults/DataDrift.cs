@@ -6,7 +6,7 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of the <c>data-drift</c> fault.</summary>
-public sealed record DataDriftOptions
+public sealed record DataDriftOptions : IComponentTarget
 {
     [Option("The model registry whose model receives the shifted inputs.", Names = NameKind.Component)]
     public required string Component { get; init; }

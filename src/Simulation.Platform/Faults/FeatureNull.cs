@@ -6,7 +6,7 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of the <c>feature-null</c> fault.</summary>
-public sealed record FeatureNullOptions
+public sealed record FeatureNullOptions : IComponentTarget
 {
     [Option("The model registry whose model receives null inputs.", Names = NameKind.Component)]
     public required string Component { get; init; }

@@ -5,7 +5,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of the <c>image-missing</c> fault.</summary>
-public sealed record ImageMissingOptions
+public sealed record ImageMissingOptions : IComponentTarget
 {
     [Option("The deployment whose image is missing, such as shop.web.", Names = NameKind.Component)]
     public required string Component { get; init; }

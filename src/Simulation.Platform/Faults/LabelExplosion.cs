@@ -5,7 +5,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of the <c>label-explosion</c> fault.</summary>
-public sealed record LabelExplosionOptions
+public sealed record LabelExplosionOptions : IComponentTarget
 {
     [Option("The monitoring component whose targets expose the label.", Names = NameKind.Component)]
     public required string Component { get; init; }

@@ -8,7 +8,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of the <c>manual-edit</c> fault.</summary>
-public sealed record ManualEditOptions : IValidatedOptions, IVersionSource
+public sealed record ManualEditOptions : IValidatedOptions, IVersionSource, IComponentTarget
 {
     [Option("The gitops component whose cluster is edited without a commit.", Names = NameKind.Component)]
     public required string Component { get; init; }

@@ -11,7 +11,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of the <c>node-drain</c> fault.</summary>
-public record NodeDrainOptions : NodeTarget
+public record NodeDrainOptions : NodeTarget, IComponentTarget
 {
     [Option("The cluster that the nodes belong to.", Names = NameKind.Component, Evident = Cluster.PartName)]
     public required string Component { get; init; }
@@ -102,6 +102,7 @@ public sealed class NodeDrain : Fault
             "select a worker node of the cluster"
         );
         IReadOnlyList<Node> nodes = [.. _options.SelectNodes(context, isWorker).Where(workers.Contains)];
+        context.Activation.HitNodes(nodes);
         int firstDrain = _drains.Count;
         _target = string.Join(" ", nodes.Select(node => node.Name));
         foreach (Node node in nodes)

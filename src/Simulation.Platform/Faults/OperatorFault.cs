@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of the <c>operator-fault</c> fault.</summary>
-public sealed record OperatorFaultOptions
+public sealed record OperatorFaultOptions : IComponentTarget
 {
     [Option("The operator to inject the fault into.", Names = NameKind.Component)]
     public required string Component { get; init; }

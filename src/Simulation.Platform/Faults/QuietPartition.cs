@@ -7,7 +7,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of the <c>quiet-partition</c> fault.</summary>
-public sealed record QuietPartitionOptions
+public sealed record QuietPartitionOptions : IComponentTarget
 {
     [Option("The streaming pipeline. It must use its built-in source.", Names = NameKind.Component)]
     public required string Component { get; init; }

@@ -11,7 +11,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of the <c>rollout</c> fault.</summary>
-public sealed record RolloutFaultOptions : IVersionSource
+public sealed record RolloutFaultOptions : IVersionSource, IComponentTarget
 {
     [Option("The deployment to update, such as shop.web.", Names = NameKind.Component)]
     public required string Component { get; init; }

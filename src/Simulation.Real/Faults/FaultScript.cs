@@ -301,10 +301,8 @@ internal sealed class FaultScript
             isMissed ? $"{FaultEffect.EmptyLine}: {shortfall!.Reason}" : "injected into the real system",
             TouchedNothing: isMissed
         )
-        {
-            Activations = [.. fault.Activations],
-            Class = fault.Plan.Kind.Class,
-        }.WithStatus(shortfall);
+            .WithActivations(fault)
+            .WithStatus(shortfall);
     }
 
     /// <summary>An idle process that serves as the target of faults.</summary>

@@ -43,7 +43,8 @@ internal sealed class RealFaultReach(
         }
 
         return fault
-            .Paths.OfType<FaultedPaths>()
+            .Hits.Select(hit => hit.Paths)
+            .OfType<FaultedPaths>()
             .Any(paths =>
                 links.Any(link =>
                     paths.Includes(link.One, link.Other) || paths.Includes(link.Other, link.One)
@@ -63,12 +64,8 @@ internal sealed class RealFaultReach(
                 .Any()
         );
 
-    /// <summary>Returns whether a fault stops no member. The target of a repeated fault may have varied.</summary>
+    /// <summary>Returns whether a fault stops no member.</summary>
     private bool StopsOnlyClients(ScheduledFault fault) =>
         fault.Plan.Options is not OutageTarget
-        && (
-            fault.Activations.Count > 1
-                ? members.All(node => node.Outages.Count == 0)
-                : !members.Any(node => fault.Target.Split(' ').Contains(node.Name, StringComparer.Ordinal))
-        );
+        && !fault.Hits.SelectMany(hit => hit.Nodes).Intersect(members).Any();
 }

@@ -32,19 +32,25 @@ internal static class CauseMechanisms
                 .OfType<string>()
                 .Distinct(StringComparer.Ordinal),
         ];
-        Happening[] events =
-        [
-            .. run.Happened.Where(one =>
-                one.Name is "transaction-in-doubt" or "liveness-probe-failed"
-                && one.Time >= first
-                && one.Time <= last
-            ),
-        ];
+        Happening[] EventsOf(string component, string name) =>
+            [
+                .. run.Happened.Where(
+                    (one, index) =>
+                        one.Name == name
+                        && one.Time >= first
+                        && one.Time <= last
+                        && run.EventComponents[index] == component
+                ),
+            ];
         string?[] lines =
         [
             OverloadOf(causes) is { } overload ? Describe(overload) : null,
-            .. components.Select(component => DescribeBlocked(component, events)),
-            .. components.Select(component => DescribeRestarts(component, events)),
+            .. components.Select(component =>
+                DescribeBlocked(component, EventsOf(component, "transaction-in-doubt"))
+            ),
+            .. components.Select(component =>
+                DescribeRestarts(component, EventsOf(component, "liveness-probe-failed"))
+            ),
             causes[0].HealthCheck,
         ];
         return lines.OfType<string>();
@@ -88,28 +94,18 @@ internal static class CauseMechanisms
 
     /// <summary>A shard emits the event each time that it asks for an overdue decision.</summary>
     private static string? DescribeBlocked(string component, Happening[] events) =>
-        Array.FindAll(events, one => one.Name == "transaction-in-doubt" && OwnerOf(one) == component)
-            is [.., var last] all
+        events is [.., var last]
             ? $"{component} had "
                 + Figures.Some(
-                    all.DistinctBy(one => one.Detail, StringComparer.Ordinal).Count(),
+                    events.DistinctBy(one => one.Detail, StringComparer.Ordinal).Count(),
                     "prepared transaction"
                 )
                 + $" blocked with locks held, waiting for a commit decision until at least {CausesView.Time(last.Time)}"
             : null;
 
-    /// <summary>The event's detail is the pod's name, which starts with that of its deployment.</summary>
     private static string? DescribeRestarts(string component, Happening[] events) =>
-        Array.FindAll(
-            events,
-            one =>
-                one.Name == "liveness-probe-failed"
-                && $"{OwnerOf(one)}.{one.Detail}".StartsWith(component + "-", StringComparison.Ordinal)
-        )
-            is [var first, ..] all
-            ? $"failed liveness probes caused {Figures.Some(all.Length, "restart")} of {component}, "
+        events is [var first, ..]
+            ? $"failed liveness probes caused {Figures.Some(events.Length, "restart")} of {component}, "
                 + $"from {CausesView.Time(first.Time)}"
             : null;
-
-    private static string OwnerOf(Happening happening) => happening.Process.Split('.', '@')[0];
 }

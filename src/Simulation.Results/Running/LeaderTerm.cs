@@ -16,6 +16,9 @@ internal sealed record LeaderTerm(
     SimTime End
 )
 {
+    /// <summary>The number of the shard, or null if the group is not one.</summary>
+    public int? Shard { get; init; }
+
     /// <summary>The name of the replica group in reports.</summary>
     public string Title => Partition is null ? Group : $"{Group} partition {Partition}";
 

@@ -35,15 +35,13 @@ internal sealed class CauseRecorder
         World world,
         IReadOnlyList<Component> components,
         IEnumerable<Workload> workloads,
-        IReadOnlyList<ScheduledFault> faults,
-        Func<ProcessRef, string?> deployerOf
+        IReadOnlyList<ScheduledFault> faults
     )
     {
         (_cell, _world) = (cell, world);
         _groups = new ProcessGroups(
             world,
             cell.Components,
-            deployerOf,
             name => components.Any(component => component.Name == name && component.IsSharded)
         );
         _history = new RunHistory(world);

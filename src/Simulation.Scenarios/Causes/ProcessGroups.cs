@@ -49,12 +49,10 @@ internal sealed class ProcessGroup(string component, string place, bool holdsDat
 
 /// <summary>Finds the group and the component of a process, including processes that start during the run.</summary>
 /// <param name="components">The scenario's components.</param>
-/// <param name="deployerOf">Returns the component that deployed a process, or null for a client.</param>
 /// <param name="isSharded">Returns whether a component has several shards.</param>
 internal sealed class ProcessGroups(
     World world,
     IReadOnlyList<PlannedComponent> components,
-    Func<ProcessRef, string?> deployerOf,
     Func<string, bool> isSharded
 )
 {
@@ -93,7 +91,8 @@ internal sealed class ProcessGroups(
     public IEnumerable<ProcessGroup> GroupsOf(string component) =>
         _groups.Where(group => group.Component == component);
 
-    public bool IsComponent(string name) => ComponentGraph.Find(components, name) is not null;
+    /// <inheritdoc cref="ComponentGraph.RootOf"/>
+    public string RootOf(string component) => ComponentGraph.RootOf(components, component);
 
     /// <summary>Returns a component and all components that it uses, directly or not.</summary>
     public IReadOnlyList<string> ReachableFrom(string component)
@@ -108,18 +107,10 @@ internal sealed class ProcessGroups(
 
     private ProcessGroup Create(ProcessRef first)
     {
-        string name = first.GroupName;
-        string owner = name[..Math.Max(0, name.LastIndexOf('.'))];
-        string component =
-            first.Node.IsClient && name == "client" ? ""
-            : IsComponent(name) ? name
-            : IsComponent(owner) ? owner
-            : deployerOf(first) ?? name;
-        string part = component == owner ? name[(owner.Length + 1)..] : "";
-        bool isShard = part.Length > 0 && part.All(char.IsAsciiDigit);
+        string component = (first.SidecarOf ?? first).Owner?.Component ?? "";
         string place =
-            part == "sidecar" ? $"the sidecar of {component}"
-            : isShard && isSharded(component) ? $"{component} shard {part}"
+            first.SidecarOf is not null ? $"the sidecar of {component}"
+            : first.Shard is { } shard && isSharded(component) ? $"{component} shard {shard}"
             : component;
         return new ProcessGroup(
             component,
@@ -128,7 +119,7 @@ internal sealed class ProcessGroups(
                 && Links.ApplicationOf(first) is null
         )
         {
-            IsShard = isShard,
+            IsShard = first.Shard is not null,
         };
     }
 }

@@ -75,7 +75,10 @@ internal sealed class ComponentBinder(BindContext context)
     /// <summary>Returns a component followed by its subcomponents.</summary>
     private static IEnumerable<PlannedComponent> WithParts(PlannedComponent whole) =>
         (whole.Kind.Parts?.Of(whole.Options) ?? [])
-            .Select(part => new PlannedComponent($"{whole.Name}.{part.Name}", part.Kind, part.Options))
+            .Select(part => new PlannedComponent($"{whole.Name}.{part.Name}", part.Kind, part.Options)
+            {
+                Parent = whole.Name,
+            })
             .Prepend(whole);
 
     /// <summary>Returns a component's source position. A subcomponent has the position of its parent.</summary>

@@ -249,6 +249,10 @@ internal static class ComponentGraph
             ? own.Forwarded
             : PassOn(component, endpoint).LastOrDefault();
 
+    /// <summary>Returns the parent of a component, such as a deployment's cluster, or else its own name.</summary>
+    public static string RootOf(IReadOnlyList<PlannedComponent> components, string name) =>
+        Find(components, name)?.Parent ?? name;
+
     /// <summary>Returns the component with a name, or null.</summary>
     public static PlannedComponent? Find(IReadOnlyList<PlannedComponent> components, string name) =>
         Indexes

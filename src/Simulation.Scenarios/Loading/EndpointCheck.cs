@@ -381,10 +381,10 @@ internal sealed class EndpointCheck(
         PlannedComponent part
     )
     {
-        int dot = part.Name.LastIndexOf('.');
-        string parent = part.Name[..dot];
+        string parent = part.Parent!;
         string key = ComponentGraph.Find(components, parent)!.Kind.Parts!.Key;
-        var written = ((block[parent] as YamlMap)?[key] as YamlMap)?[part.Name[(dot + 1)..]] as YamlMap;
+        var written =
+            ((block[parent] as YamlMap)?[key] as YamlMap)?[part.Name[(parent.Length + 1)..]] as YamlMap;
         return written
             ?.Entries.Select(entry => entry.Value)
             .FirstOrDefault(value => (value as YamlMap)?["endpoints"] is not null);

@@ -158,6 +158,9 @@ public sealed record PlannedComponent(string Name, ComponentKind Kind, object Op
     /// <summary>The names of the components that this one calls.</summary>
     public IReadOnlyList<string> Uses => Kind.UsesOf(Options);
 
+    /// <summary>The component that contains this one, such as the cluster of a deployment, or null.</summary>
+    internal string? Parent { get; init; }
+
     /// <summary>The roles that the component's processes can have with its options.</summary>
     internal IEnumerable<string> Roles =>
         Kind.Roles.Except(Kind.AbsentNamesOf(Options), StringComparer.Ordinal);

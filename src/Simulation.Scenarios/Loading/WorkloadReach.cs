@@ -95,7 +95,10 @@ internal static class WorkloadReach
     /// <summary>Returns whether a request can reach a component or one of its parts, such as a deployment.</summary>
     public static bool Includes(ScenarioCell cell, WorkloadOptions workload, string component) =>
         Of(cell, workload)
-            .Any(one => $"{one.Component}.".StartsWith($"{component}.", StringComparison.Ordinal));
+            .Any(one =>
+                one.Component == component
+                || ComponentGraph.RootOf(cell.Components, one.Component) == component
+            );
 
     /// <summary>Returns whether a component that a workload calls is a store or depends on one.</summary>
     public static bool HasStore(ScenarioCell cell, WorkloadOptions workload) =>

@@ -60,7 +60,7 @@ internal sealed class ComponentTraffic(ScenarioCell cell, DataPaths paths) : Tra
         store.Relays.Exists(relay => relay.Owner == follower);
 
     private FlowNode? OwnerOf(ProcessRef process) =>
-        !process.Node.IsClient && paths.ComponentOf(process) is { } name ? paths.Flows.Find(name) : null;
+        !process.Node.IsClient && process.Owner?.Component is { } name ? paths.Flows.Find(name) : null;
 
     private bool Calls(FlowNode from, FlowNode to)
     {

@@ -11,34 +11,8 @@ internal sealed class DataPaths(World world, ScenarioCell cell)
 {
     private readonly Dictionary<string, HashSet<int>> _nodesOutside = new(StringComparer.Ordinal);
 
-    /// <summary>The component that deployed each process, or null for a client.</summary>
-    private readonly Dictionary<ProcessRef, string?> _componentByProcess = new(
-        ReferenceEqualityComparer.Instance
-    );
-
     /// <summary>The deployed components and the flows of writes between them.</summary>
     public FlowGraph Flows { get; } = new();
-
-    /// <summary>Assigns the processes deployed since the last call to a component, or with null to clients.</summary>
-    public void AssignNewProcesses(string? component)
-    {
-        for (int index = _componentByProcess.Count; index < world.Processes.Count; index++)
-        {
-            _componentByProcess.Add(world.Processes[index], component);
-        }
-    }
-
-    /// <summary>
-    /// Returns the component that deployed a process, or null for a client. A process that was added during the run
-    /// belongs to the component with the longest name that starts the name of the process.
-    /// </summary>
-    public string? ComponentOf(ProcessRef process) =>
-        _componentByProcess.TryGetValue(process, out string? component)
-            ? component
-            : cell
-                .Components.Select(one => one.Name)
-                .Where(name => process.Name.StartsWith(name, StringComparison.Ordinal))
-                .MaxBy(name => name.Length);
 
     /// <summary>Returns the nodes that host neither the target nor any component that it depends on.</summary>
     /// <param name="target">The workload's target.</param>
@@ -56,8 +30,7 @@ internal sealed class DataPaths(World world, ScenarioCell cell)
                 _nodesOutside[key] = world
                     .Topology.Nodes.Where(node =>
                         node.Processes.All(process =>
-                            _componentByProcess.TryGetValue(process, out string? owner)
-                            && (owner is null || !path.Contains(owner))
+                            process.Owner is not { } owner || !path.Contains(owner.Component)
                         )
                     )
                     .Select(node => node.Index)
@@ -76,14 +49,14 @@ internal sealed class DataPaths(World world, ScenarioCell cell)
             int leader = change.Process.Node.Index;
             if (leaders.TryGetValue(group, out int former) && former != leader)
             {
-                moves.Add((ComponentOf(change.Process), new LeaderMove(change.Time, former, leader)));
+                moves.Add((change.Process.Owner?.Component, new LeaderMove(change.Time, former, leader)));
             }
 
             leaders[group] = leader;
         }
 
         ILookup<string?, LeaderChange> changes = world.Roles.LeaderChanges.ToLookup(
-            change => ComponentOf(change.Process),
+            change => change.Process.Owner?.Component,
             StringComparer.Ordinal
         );
         return

@@ -2,9 +2,30 @@ using Simulation.Kernel.Faults;
 
 namespace Simulation.Scenarios.Running;
 
-/// <summary>Converts what the target of a fault has reported to the status in a result.</summary>
+/// <summary>Copies what a fault has recorded into its outcome.</summary>
 internal static class FaultStatuses
 {
+    /// <summary>Returns the outcome with the periods and the targets of a fault's activations.</summary>
+    public static FaultOutcome WithActivations(this FaultOutcome outcome, ScheduledFault fault) =>
+        outcome with
+        {
+            Activations = [.. fault.Activations],
+            Hits =
+            [
+                .. fault.Hits.Select(hit => new FaultHit(
+                    [.. hit.Nodes.Select(node => node.Name)],
+                    hit.Sides,
+                    hit.Component,
+                    hit.Workload
+                )),
+            ],
+            Class = fault.Plan.Kind.Class,
+            Direction =
+                (fault.Plan.Options as PartitionOptions)?.Direction
+                ?? (fault.Plan.Options as NetworkTarget)?.Direction
+                ?? Direction.Both,
+        };
+
     /// <summary>Returns the outcome with the status of a shortfall. Null means that the fault was applied.</summary>
     public static FaultOutcome WithStatus(this FaultOutcome outcome, FaultShortfall? shortfall) =>
         outcome with

@@ -43,7 +43,7 @@ internal sealed class InstanceCounter(LiveRun live, TopologyMembers members)
 
     /// <summary>Returns the member that a process belongs to, or null if it is not part of a component.</summary>
     public int? MemberOf(ProcessRef process) =>
-        !process.Node.IsClient && live.ComponentOf(process) is { } name ? members.FindComponent(name) : null;
+        !process.Node.IsClient && process.Owner?.Component is { } name ? members.FindComponent(name) : null;
 
     private static string TypeOf(ProcessRef process) =>
         string.Concat(process.GroupName.Where(letter => !char.IsAsciiDigit(letter)));

@@ -7,10 +7,7 @@ namespace Simulation.Scenarios.Running;
 internal static class LeaderTerms
 {
     /// <summary>Returns the terms in the order of their start.</summary>
-    public static List<LeaderTerm> Of(
-        IEnumerable<LeaderChange> changes,
-        Func<ProcessRef, string?> componentOf
-    )
+    public static List<LeaderTerm> Of(IEnumerable<LeaderChange> changes)
     {
         List<LeaderTerm> terms = [];
         Dictionary<(int Process, int? Partition), int> open = [];
@@ -22,13 +19,16 @@ internal static class LeaderTerms
                 open[(process.Index, change.Partition)] = terms.Count;
                 terms.Add(
                     new(
-                        componentOf(process) ?? "",
+                        process.Owner?.Component ?? "",
                         process.GroupName,
                         change.Partition,
                         process.Node.Index,
                         time,
                         SimTime.MaxValue
                     )
+                    {
+                        Shard = process.Shard,
+                    }
                 );
             }
             else if (open.Remove((process.Index, change.Partition), out int index))

@@ -45,7 +45,7 @@ internal sealed class LiveRun : IDisposable
         _script = cell.Script is { } script ? new ScriptRun(World, script, _components) : null;
         _dataPaths = new DataPaths(World, cell);
         new ComponentTraffic(cell, _dataPaths).Install(World);
-        Resources = cell.MeasuresLoad ? new ResourceMonitor(World, cell, _dataPaths) : null;
+        Resources = cell.MeasuresLoad ? new ResourceMonitor(World, cell) : null;
         try
         {
             Faults = Build();
@@ -76,7 +76,7 @@ internal sealed class LiveRun : IDisposable
     public IReadOnlyList<ScheduledFault> Faults { get; }
 
     /// <summary>Finds the components that a fault can affect.</summary>
-    public FaultScope FaultScope => new(World, _cell, _dataPaths, Workloads);
+    public FaultScope FaultScope => new(World, _cell, Workloads);
 
     /// <summary>The stop condition that ended the run early, or null.</summary>
     public EarlyStop? EarlyStop { get; private set; }
@@ -203,9 +203,6 @@ internal sealed class LiveRun : IDisposable
             slos: []
         );
 
-    /// <summary>Returns the name of the component that a process belongs to, or null for a client.</summary>
-    public string? ComponentOf(ProcessRef process) => _dataPaths.ComponentOf(process);
-
     /// <summary>Returns the traffic between locations since the warm-up.</summary>
     public IEnumerable<PlaceTraffic> Traffic() =>
         World
@@ -299,7 +296,7 @@ internal sealed class LiveRun : IDisposable
                 preloaded,
                 one => WorkloadPlanner.PreloadedKeysOf(_cell, one)
             );
-            new PreloadedData(keys, _dataPaths.ComponentOf).Install(World);
+            new PreloadedData(keys).Install(World);
         }
 
         _script?.Install();
@@ -310,7 +307,6 @@ internal sealed class LiveRun : IDisposable
             ScriptPhase.DeploySetup(_script, FindScriptPlace(), Workloads);
         }
 
-        _dataPaths.AssignNewProcesses(component: null);
         SimTime? healAt = _cell.Options.Liveness is { } liveness ? SimTime.Zero + liveness.HealAt : null;
         return
         [
@@ -352,6 +348,7 @@ internal sealed class LiveRun : IDisposable
             (planned.Options as IKeyStoreOptions)?.KeyRules.Install(World, planned.Name);
             StoreCpu.Install(World, planned.Name, planned.Options);
             int firstProcess = World.Processes.Count;
+            World.DeployingOwner = new ProcessOwner(planned.Name, planned.Parent);
             _components.Add(planned.Kind.Deploy(deployment, planned.Options));
             FaultTargets.Register(World, _components[^1], firstProcess);
             DeclareRoles(planned, firstProcess);
@@ -361,7 +358,7 @@ internal sealed class LiveRun : IDisposable
                 deployment.Truth,
                 ComponentGraph.DataSourcesOf(_cell.Components, planned)
             );
-            _dataPaths.AssignNewProcesses(planned.Name);
+            World.DeployingOwner = null;
         }
     }
 

@@ -11,14 +11,13 @@ internal sealed class ResourceMonitor
     private const int SamplesPerThird = 16;
 
     private readonly World _world;
-    private readonly DataPaths _paths;
     private readonly List<Usage> _usages = [];
     private int _sampleCount;
 
     /// <summary>Makes the world record its resources. Call this before any component is deployed.</summary>
-    public ResourceMonitor(World world, ScenarioCell cell, DataPaths paths)
+    public ResourceMonitor(World world, ScenarioCell cell)
     {
-        (_world, _paths) = (world, paths);
+        _world = world;
         world.Resources = [];
         SimDuration measured = cell.Options.Duration - cell.Options.Warmup;
         Times =
@@ -92,13 +91,13 @@ internal sealed class ResourceMonitor
 
     private string? OwnerOf(Resource resource) =>
         resource.Component
-        ?? (resource.Process is { } process ? _paths.ComponentOf(process) ?? process.GroupName : null);
+        ?? (resource.Process is { } process ? process.Owner?.Component ?? process.GroupName : null);
 
     private List<string> TenantsOf(Node node) =>
         [
             .. from process in node.Processes
             where process.IsAlive
-            group process by _paths.ComponentOf(process) into component
+            group process by process.Owner?.Component into component
             where component.Key is not null
             let leader = component.FirstOrDefault(_world.Roles.IsLeading)
             select leader is null ? component.Key : $"{component.Key} {_world.Roles.Of(leader)}",

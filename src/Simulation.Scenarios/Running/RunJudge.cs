@@ -106,6 +106,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             Tables = TablesOf(facts.Metrics),
             Happenings = facts.HappeningCounts(),
             Happened = facts.Happenings ?? [],
+            EventComponents = [.. (facts.Happenings ?? []).Select(one => one.Owner?.Component)],
             Takeovers = facts is { Faults.Count: > 0, Happenings: { } happenings }
                 ? Takeovers.Of(happenings, facts.Recovery, facts.Faults.Min(fault => fault.Start))
                 : [],

@@ -62,7 +62,7 @@ internal sealed class WriteSettlement
         ];
         IReadOnlyList<StoreRecord> stores = paths.StoreRecords();
         ILookup<string, FaultedPaths?> faultedPaths = faults
-            .SelectMany(fault => fault.Paths, (fault, affected) => (fault.Plan.Id, Paths: affected))
+            .SelectMany(fault => fault.Hits, (fault, hit) => (fault.Plan.Id, hit.Paths))
             .ToLookup(one => one.Id, one => one.Paths, StringComparer.Ordinal);
         foreach (WorkloadRecord record in records)
         {

@@ -5,7 +5,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>Options for faults that affect name servers.</summary>
-public record NameServiceFaultOptions
+public record NameServiceFaultOptions : IComponentTarget
 {
     [Option("The traffic-router whose name servers are affected.", Names = NameKind.Component)]
     public required string Component { get; init; }

@@ -6,7 +6,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>Options for <c>inject: sidecar-crash</c>.</summary>
-public sealed record SidecarCrashOptions
+public sealed record SidecarCrashOptions : IComponentTarget
 {
     [Option("The mesh, which must have 'sidecars: processes'.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -74,6 +74,7 @@ public sealed class SidecarCrash(SidecarCrashOptions options) : Fault
             _crashedSidecars.RemoveAt(context.Random.NextBelow(_crashedSidecars.Count));
         }
 
+        context.Activation.HitNodes([.. _crashedSidecars.Select(sidecar => sidecar.Proxy.Node).Distinct()]);
         _crashedSidecars.ForEach(sidecar => sidecar.Crash());
         context.Effect.Of("sidecar crashed", "sidecars crashed").Add(_crashedSidecars.Count);
     }

@@ -6,7 +6,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>Options for faults that affect a service mesh.</summary>
-public record MeshFaultOptions
+public record MeshFaultOptions : IComponentTarget
 {
     [Option("The mesh whose control plane is affected.", Names = NameKind.Component)]
     public required string Component { get; init; }

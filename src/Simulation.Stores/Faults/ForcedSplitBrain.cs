@@ -70,6 +70,7 @@ public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
             )
         );
         ProcessRef[] leaders = [.. replicated.Where(process => nodes.Contains(process.Node))];
+        context.Activation.HitNodes([]);
         _rule = null;
         _links = [];
         if (leaders.Length == 0)
@@ -81,8 +82,13 @@ public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
         ProcessRef[] others = OtherReplicas(world, leader);
         ProcessRef second = others[context.Random.NextBelow(others.Length)];
         _targetLabel = $"{leader.Name} | {second.Name}";
+        context.Activation.HitNodes([leader.Node, second.Node]);
         second.Tell(new TakeOver(), ActorRefs.NoSender);
-        context.Effect.Of("leader cut off", "leaders cut off").Add();
+
+        // Clients still reach the leader.
+        FaultEffect.Tally cutOff = context.Effect.Of("leader cut off", "leaders cut off");
+        cutOff.IsPartial = true;
+        cutOff.Add();
         TrackPromotion(context, second);
         ProcessRef[] cut =
         [

@@ -10,7 +10,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>Options for <c>inject: membership-change</c>.</summary>
-public sealed record MembershipChangeOptions
+public sealed record MembershipChangeOptions : IComponentTarget
 {
     [Option("The Raft-based store whose membership changes.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -103,6 +103,7 @@ public sealed class MembershipChange(MembershipChangeOptions options) : Fault
             CultureInfo.InvariantCulture,
             $"{options.Component}: {leaver.Name} leaves, {joiner.Name} joins"
         );
+        context.Activation.HitNodes(leaver == joiner ? [leaver] : [leaver, joiner]);
         context.Effect.Of("change requested", "changes requested").Add();
         group.Change(joiner, plan);
         context.Activation.TrackAction(_ =>

@@ -9,7 +9,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>Options for <c>inject: repair</c>.</summary>
-public sealed record RepairOptions
+public sealed record RepairOptions : IComponentTarget
 {
     [Option("The quorum store to repair.", Names = NameKind.Component)]
     public required string Component { get; init; }

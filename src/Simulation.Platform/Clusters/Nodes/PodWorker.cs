@@ -198,7 +198,13 @@ internal sealed class PodWorker
     {
         if (_slot!.Slot.IsOccupied)
         {
-            _host.Announce(failure, _pod.Name);
+            _host.Address.World.Happenings.Report(
+                failure,
+                _host.Address,
+                _pod.Name,
+                succession: default,
+                subject: _slot.Slot.Address
+            );
             KillContainer();
         }
     }

@@ -90,7 +90,7 @@ internal sealed class PodAutoscaler(
             && plan.Options is { Memory: null, RequestRate: null, InFlight: null }
         )
         {
-            string component = $"{host.Address.GroupName.Split('.')[0]}.{plan.Deployment}";
+            string component = $"{host.Address.Owner?.Root}.{plan.Deployment}";
             MechanismLog
                 .In(host.World)
                 ?.Add(component, "scaling-step", Symptoms.OverloadBehind, count: 0)

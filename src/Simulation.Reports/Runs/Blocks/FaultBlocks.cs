@@ -71,7 +71,7 @@ internal static class FaultBlocks
             )
         );
         return $"{FaultText.KindAndTarget(run, fault)}, {FaultText.FormatInterval(run, fault)}"
-            + (fault.Effect.Length == 0 ? "" : $": {FaultText.DescribeEffect(run, fault)}")
+            + (fault.Effect.Length == 0 ? "" : $": {fault.QualifiedEffect ?? fault.Effect}")
             + (isCommon ? "" : $" ({Design.RunLabel(run)})");
     }
 

@@ -26,11 +26,8 @@ internal sealed class SidecarSlot : SimEvent
         _world = world;
         _hopLatency = hop;
         Replica = replica;
-        _slot = world.AddSlot(
-            replica.Node,
-            replica.Name.Replace("@", ".sidecar@", StringComparison.Ordinal),
-            Reset
-        );
+        _slot = world.AddSlot(replica.Node, replica.Name.Insert(replica.GroupName.Length, ".sidecar"), Reset);
+        _slot.Address.SidecarOf = replica;
     }
 
     /// <summary>The replica that it serves.</summary>

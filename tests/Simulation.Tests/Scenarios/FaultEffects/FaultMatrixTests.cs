@@ -1,6 +1,8 @@
 using Simulation.Cli.Lab;
 using Simulation.Components;
 using Simulation.Kernel.Faults;
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Tests.Applications;
 
@@ -56,6 +58,17 @@ public sealed class FaultMatrixTests
         AssertNoErrors();
     }
 
+    private static string? FindUnrecordedFact(ScenarioCell cell)
+    {
+        using var run = new LiveRun(cell, new RunOptions());
+        run.World.RunUntil(SimTime.Zero + 3500.Milliseconds);
+        return run.Faults[^1].HasDescribedTarget ? "only describes its target"
+            : run.World.Processes.FirstOrDefault(one => one.Owner is null && one.GroupName != "client")
+                is { } orphan
+                ? $"leaves {orphan.Name} without an owner"
+            : null;
+    }
+
     private void AssertNoErrors()
     {
         Assert.True(_errors.Count == 0, string.Join('\n', _errors));
@@ -99,6 +112,9 @@ public sealed class FaultMatrixTests
             string cell =
                 $"{fault.Name} on {host.Name}: {outcome.Status} ({outcome.Effect}; {outcome.Reason})";
             TestContext.Current.TestOutputHelper?.WriteLine(cell);
+            error ??= loaded.Runs[0].Scenario is { HasPrograms: false } model
+                ? FindUnrecordedFact(model)
+                : null;
             if (error is not null)
             {
                 _errors.Add($"{cell}, but it {error}");

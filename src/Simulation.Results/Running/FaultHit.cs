@@ -1,0 +1,20 @@
+namespace Simulation.Scenarios.Running;
+
+/// <summary>What one activation of a fault hit.</summary>
+/// <param name="Nodes">The names of the selected nodes. Empty for links, groups or a whole component.</param>
+/// <param name="Sides">
+/// The names of the places or nodes on each side of a partition, or at each end of the selected links. A selection of
+/// whole nodes is a single side.
+/// </param>
+/// <param name="Component">The component that the fault acts on, or null.</param>
+/// <param name="Workload">The workload that the fault acts on, or null.</param>
+internal sealed record FaultHit(
+    IReadOnlyList<string> Nodes,
+    IReadOnlyList<IReadOnlyList<string>> Sides,
+    string? Component,
+    string? Workload
+)
+{
+    /// <summary>Returns whether the activation selected the named node.</summary>
+    public bool Includes(string node) => Nodes.Contains(node, StringComparer.Ordinal);
+}
