@@ -79,7 +79,7 @@ public sealed record PartitionOptions : NodeTarget
         {
             yield return (
                 "groups",
-                "a partition requires exactly one of 'groups', a 'shape', or a selection of nodes to isolate"
+                "a partition requires exactly one of 'groups', a 'shape', or a selection of 'nodes' to isolate"
             );
         }
 

@@ -29,6 +29,9 @@ public sealed record BindContext
     /// <summary>Returns the declared names of a kind. If null, names are not validated.</summary>
     public Func<NameKind, IReadOnlyList<string>>? NamesOf { get; init; }
 
+    /// <summary>The nodes that a fault may select besides those of the topology.</summary>
+    internal IReadOnlyList<string> DeployedNodes { get; init; } = [];
+
     /// <summary>
     /// Reads a file beside the scenario, such as an empirical table; null when there is none.
     /// </summary>

@@ -1,4 +1,5 @@
 using Simulation.Kernel.Faults;
+using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Names;
@@ -122,8 +123,19 @@ internal sealed class FaultBinder(BindContext context, SimDuration? duration)
                 IgnoredKeys = commonKeys,
                 Owner = "fault " + kind.Name,
                 Topic = kind.Name,
+                NamesOf = NamesFor(kind),
             }
         );
+
+    /// <summary>Returns the valid names. A fault that selects nodes can also name those that components add.</summary>
+    private Func<NameKind, IReadOnlyList<string>>? NamesFor(FaultKind kind) =>
+        context is { NamesOf: { } declared, DeployedNodes: [_, ..] deployed }
+        && kind.OptionsType.IsAssignableTo(typeof(NodeTarget))
+            ? names =>
+                names is NameKind.Node or NameKind.Place
+                    ? [.. declared(names).Union(deployed, StringComparer.Ordinal)]
+                    : declared(names)
+            : context.NamesOf;
 
     /// <summary>Adds <c>at: 0s</c> to a triggered fault that has no start time.</summary>
     private static YamlMap WithDefaultStart(YamlMap map) =>
