@@ -33,7 +33,8 @@ public sealed class DeployedNodesTests
     [InlineData("crash, nodes: [db-1, db-15]")]
     [InlineData("partition, groups: [[db-13], [db-14]]")]
     [InlineData("latency, add: 5ms, link: [db-1, db-13]")]
-    public void Every_selection_accepts_a_deployed_node(string fault) => Assert.Empty(TestScenario.Problems(With(fault)));
+    public void Every_selection_accepts_a_deployed_node(string fault) =>
+        Assert.Empty(TestScenario.Problems(With(fault)));
 
     [Fact]
     public void A_node_that_is_never_deployed_is_the_only_error() =>
