@@ -23,6 +23,7 @@ public sealed partial record KvStoreOptions
         IProductOptions,
         IFencingOptions,
         IKeyStoreOptions,
+        IReplicatedOptions,
         ICpuOptions,
         IPrimaryBackupSettings,
         IConditionalOptions
@@ -132,6 +133,9 @@ public sealed partial record KvStoreOptions
 
     /// <inheritdoc/>
     ChosenProduct? IKeyStoreOptions.Product => Product;
+
+    /// <inheritdoc/>
+    GroupSettings IReplicatedOptions.GroupSettings => StorePlan.Resolve(this).GroupSettings;
 
     /// <inheritdoc/>
     bool IKeyStoreOptions.MergesCounters => StorePlan.Resolve(this).Protocol.Name is "quorum" or "crdt";

@@ -1,5 +1,6 @@
 using Simulation.Components.Stores.Failover;
 using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Components.Stores.Products;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
@@ -27,6 +28,9 @@ internal sealed record StorePlan(
     /// <summary>Whether each region has its own log.</summary>
     public bool HasRegionalLogs =>
         Settings.MultiLeader.Regional is not null && Protocol.Sections.Contains("multi-leader");
+
+    /// <inheritdoc cref="IReplicatedOptions.GroupSettings"/>
+    public GroupSettings GroupSettings => new(Protocol.Name, Settings.PrimaryBackup, Settings.Quorum);
 
     /// <summary>What one replica group can do.</summary>
     public StoreAbilities Abilities => Protocol.AbilitiesOf(Settings);

@@ -1,3 +1,4 @@
+using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -39,8 +40,11 @@ internal enum GapClaims
 /// <summary>What happened to one component in a run. The sequences are computed on demand.</summary>
 internal sealed record ComponentRun
 {
-    /// <summary>Returns the value at a dotted path of the component's keys, or null if there is none.</summary>
-    public required Func<string, string?> Setting { get; init; }
+    /// <summary>The options record with which the component ran.</summary>
+    public required object Options { get; init; }
+
+    /// <summary>The vendor's settings, or null if the component names no product.</summary>
+    public required ProductValues? Product { get; init; }
 
     /// <summary>The workloads that reach the component.</summary>
     public required IEnumerable<WorkloadRun> Workloads { get; init; }
@@ -61,7 +65,7 @@ internal sealed record ComponentRun
 /// <summary>What a workload asked of a component.</summary>
 /// <param name="ReadLevel">Its own consistency level for reads, or null.</param>
 /// <param name="WriteAck">Its own acknowledgement level for writes, or null.</param>
-internal sealed record WorkloadRun(string? ReadLevel, string? WriteAck, bool HasWrites);
+internal sealed record WorkloadRun(OperationLevel? ReadLevel, OperationLevel? WriteAck, bool HasWrites);
 
 /// <summary>A period in which a replica was down or paused.</summary>
 /// <param name="End">When it ran again, or null if it did not.</param>

@@ -33,6 +33,9 @@ internal sealed record ProductModel(string Name, string Title, string Summary)
     /// <summary>How the product runs operations on single keys.</summary>
     public KeyRules KeyRules { get; init; } = new();
 
+    /// <summary>What is known about the CPU time of the product's requests.</summary>
+    public required ProductCpu Cpu { get; init; }
+
     /// <summary>The optional features that the product has.</summary>
     public ProductFeatures Features { get; init; } = ProductFeatures.All;
 

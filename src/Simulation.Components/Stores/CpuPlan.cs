@@ -1,27 +1,8 @@
-using Simulation.Components.Stores.Levels;
+using Simulation.Components.Products;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Stores;
-
-/// <summary>What is known about a product's CPU.</summary>
-internal sealed record ProductCpu
-{
-    /// <summary>The measured times and what they were measured on, or null if there is no measurement.</summary>
-    public (SimDuration Read, SimDuration Write, string Source)? Typical { get; init; }
-
-    /// <summary>The number of threads that execute operations, or null if the product uses all cores.</summary>
-    public int? Threads { get; init; }
-
-    /// <summary>Whether concurrent writers of one key cost the real server more than writers of many keys.</summary>
-    public bool HasRowContention { get; init; }
-
-    /// <summary>Describes what a write (true) or read (false) costs beyond the model, or returns null.</summary>
-    public Func<RequestConsistency, bool, string?> DescribeExtraCost { get; init; } = (_, _) => null;
-
-    /// <summary>Why <c>cpu</c> does not apply to the product, or null if it does.</summary>
-    public string? Refusal { get; init; }
-}
 
 /// <summary>A component's <c>cpu</c> with its defaults. Validation, deployment and reports read the plan.</summary>
 /// <param name="Written">The options as the user gave them.</param>

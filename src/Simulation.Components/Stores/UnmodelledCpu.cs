@@ -1,3 +1,4 @@
+using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Time;
 

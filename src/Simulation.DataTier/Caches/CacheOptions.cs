@@ -1,5 +1,6 @@
 using Simulation.Components.Caches.Eviction;
 using Simulation.Components.Placement;
+using Simulation.Components.Products;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;

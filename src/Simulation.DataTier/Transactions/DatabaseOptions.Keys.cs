@@ -1,11 +1,14 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores;
+using Simulation.Components.Stores.Products;
 
 namespace Simulation.Components.Transactions;
 
 /// <content>The rules for operations on single keys.</content>
-public sealed partial record DatabaseOptions : IKeyStoreOptions
+public sealed partial record DatabaseOptions : IKeyStoreOptions, IReplicatedOptions
 {
+    GroupSettings IReplicatedOptions.GroupSettings => DatabasePlan.Resolve(this).Store.GroupSettings;
+
     KeyRules IKeyStoreOptions.KeyRules => KeyRules.Of(Product);
 
     ChosenProduct? IKeyStoreOptions.Product => Product;

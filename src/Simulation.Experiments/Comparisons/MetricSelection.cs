@@ -21,6 +21,9 @@ internal sealed class MetricSelection
     /// <summary>The metrics that the user named, as opposed to the standard ones that are shown by default.</summary>
     private readonly HashSet<MetricRequest> _named;
     private readonly Dictionary<MetricRequest, Measure> _measures = [];
+
+    /// <summary>The parsed form of each valid request. Empty before <see cref="Validate"/>.</summary>
+    private readonly Dictionary<MetricRequest, Expectation.Compare> _parsed = [];
     private readonly bool _showsDefaults;
 
     /// <summary>Combines the options.</summary>
@@ -65,12 +68,15 @@ internal sealed class MetricSelection
     /// <summary>Whether the selection needs only the standard metrics of whole runs.</summary>
     public bool IsStandard => _selected.TrueForAll(IsStandardOfWholeRun);
 
-    /// <summary>Returns the expressions to measure in runs that have the given workloads.</summary>
+    /// <summary>
+    /// Returns the expressions to measure in runs that have the given workloads. After <see cref="Validate"/>, they
+    /// include the counts behind percentiles.
+    /// </summary>
     public List<MetricRequest> RequestsFor(IEnumerable<string> workloads) =>
         [
             .. _selected
                 .SelectMany(selected => Expand(selected, [.. workloads]))
-                .SelectMany(one => PercentileSamples.RequestsFor(one.Request).Prepend(one.Request))
+                .SelectMany(one => SampleRequestsFor(one.Request).Prepend(one.Request))
                 .Distinct(),
         ];
 
@@ -78,6 +84,11 @@ internal sealed class MetricSelection
     /// <exception cref="CommandFailure">A metric or window is valid in no run, or a rule has no direction.</exception>
     public void Validate(IReadOnlyList<string> workloads, IReadOnlyList<PlannedMetric> planned)
     {
+        foreach (PlannedMetric one in planned.Where(one => one.Planned is not null))
+        {
+            _parsed[one.Request] = (Expectation.Compare)one.Planned!.Expectation;
+        }
+
         ILookup<MetricRequest, PlannedMetric> plans = planned.ToLookup(one => one.Request);
         foreach (MetricRequest selected in _selected)
         {
@@ -131,6 +142,7 @@ internal sealed class MetricSelection
     {
         List<(string Workload, Measure Measure, double Value)> values = [];
         List<(string Workload, Measure Measure, string Reason)> gaps = [];
+        List<(Measure Measure, string Reason)> untested = [];
         List<(string Workload, Measure Measure, LatencySample Sample)> samples = [.. run.Samples];
         foreach (MetricRequest selected in _selected)
         {
@@ -141,18 +153,19 @@ internal sealed class MetricSelection
                 // As for whole runs, zero lost writes or aborts are no evidence if nothing was sent.
                 bool isIdle =
                     workload.Length > 0
-                    && measure(request with { Expression = $"availability{{workload={workload}}}" })
-                        is { Value: null };
+                    && measure(request with { Expression = "availability" }) is { Value: null };
                 MetricValue? found = isIdle
                     ? MetricValue.Missing("The workload sent no requests in the window.")
                     : measure(request);
                 if (found?.Value is { } value)
                 {
                     values.Add((workload, shown, value));
-                    if (PercentileSamples.Of(request, measure) is { } sample)
-                    {
-                        samples.Add((workload, shown, sample));
-                    }
+                    samples.AddRange(
+                        SampleOf(request, measure) is { } sample ? [(workload, shown, sample)] : []
+                    );
+                    untested.AddRange(
+                        workload.Length == 0 && found?.WhyUntested is { } reason ? [(shown, reason)] : []
+                    );
                 }
                 else if (_named.Contains(selected))
                 {
@@ -168,6 +181,7 @@ internal sealed class MetricSelection
             MissedWrites = IsAdded(Measure.MissedWrites.Name) ? run.MissedWrites : null,
             ScriptChecks = [.. run.ScriptChecks.Where(check => IsAdded(check.Name))],
             Gaps = gaps,
+            Untested = untested,
             Samples = samples,
             IdleWorkloads =
             [
@@ -203,8 +217,43 @@ internal sealed class MetricSelection
         }
     }
 
-    private static bool IsThroughput(MetricRequest selected) =>
-        selected.Expression.Split('(', '{')[0].Trim() is "throughput" or "operations" or "rate" or "count";
+    private bool IsThroughput(MetricRequest selected) =>
+        _measures[selected].Claim.Metric is "throughput" or "operations"
+        || _parsed.GetValueOrDefault(selected)?.Metric.Aggregate is Aggregate.Rate or Aggregate.Count;
+
+    /// <summary>Returns the request count and the availability behind a latency percentile, or else nothing.</summary>
+    private MetricRequest[] SampleRequestsFor(MetricRequest request)
+    {
+        if (
+            !_parsed.TryGetValue(request, out Expectation.Compare? parsed)
+            || Claims.Of(parsed) is not { Metric: "latency", Percentile: not null, Divisor: null }
+        )
+        {
+            return [];
+        }
+
+        string filters =
+            request.Workload is null && parsed.Metric.Filters is [_, ..] written
+                ? $"{{{string.Join(", ", written.Select(one => $"{one.Key}={one.Value}"))}}}"
+                : "";
+        return
+        [
+            request with
+            {
+                Expression = "operations" + filters,
+            },
+            request with
+            {
+                Expression = "availability" + filters,
+            },
+        ];
+    }
+
+    private LatencySample? SampleOf(MetricRequest percentile, Func<MetricRequest, MetricValue?> measure) =>
+        Array.ConvertAll(SampleRequestsFor(percentile), request => measure(request)?.Value)
+            is [{ } count, { } availability]
+            ? new LatencySample((long)Math.Round(count * availability), (long)count)
+            : null;
 
     private static bool IsStandardOfWholeRun(MetricRequest selected) =>
         !selected.HasWindow && Measure.Find(selected.Expression) is not null;
@@ -218,12 +267,13 @@ internal sealed class MetricSelection
             ? [("", selected)]
             : from entry in GateMetrics.StandardExpressions
             where selected.HasWindow && entry.Measure == standard
-            from workload in entry.Expression.Contains('?') ? workloads : [""]
+            from workload in standard == Measure.Messages ? [""] : workloads
             select (
                 workload,
                 selected with
                 {
-                    Expression = entry.Expression.Replace("?", workload, StringComparison.Ordinal),
+                    Expression = entry.Expression,
+                    Workload = workload.Length == 0 ? null : workload,
                 }
             );
 

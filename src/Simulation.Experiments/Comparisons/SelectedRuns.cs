@@ -41,7 +41,6 @@ internal sealed class SelectedRuns
                 .Union(inputs.SelectMany(input => input.Runs).SelectMany(run => run.Workloads)),
         ];
         List<MetricRequest> requests = selection.RequestsFor(workloads);
-        Requests = _hasStored ? [] : requests;
         selection.Validate(
             workloads,
             _hasStored
@@ -56,6 +55,7 @@ internal sealed class SelectedRuns
                 ]
                 : [.. cells.SelectMany(cell => cell.Measuring(requests).RequestedMetrics)]
         );
+        Requests = _hasStored ? [] : selection.RequestsFor(workloads);
     }
 
     /// <summary>The metrics that new runs must measure.</summary>

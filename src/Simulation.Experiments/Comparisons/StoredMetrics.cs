@@ -115,8 +115,19 @@ internal sealed class StoredMetrics
         return call.Filters.Any(filter => filter.Key != "workload") ? null
             : call.Metric is "staleness" or "stale_reads" && !HasCheckedReads(workloads, windows)
                 ? MetricValue.Missing("No reads were checked for staleness.")
+            : fault is null
+            && call.Filters.Count > 0
+            && Claims.Of(call).MeasuresLosses
+            && HasOnlyReads(workloads, windows)
+                ? MetricValue.Missing("No write of the workload was acknowledged.")
             : OfWindows(call, windows) ?? (fault is null ? OfWholeRun(call, workloads) : null);
     }
+
+    private static bool HasOnlyReads(List<JsonElement> workloads, List<JsonElement> windows) =>
+        Sum(windows, "reads") >= Sum(windows, "succeeded")
+        && workloads.TrueForAll(one =>
+            one.GetProperty("lost_writes").GetArrayLength() == 0 && !one.TryGetProperty("stores_data", out _)
+        );
 
     private static MetricValue? OfWindows(MetricCall call, List<JsonElement> windows)
     {

@@ -179,7 +179,7 @@ internal sealed record FaultMeasurement(
     private static bool IsBroken(ExpectationOutcome one, ScenarioCell cell) =>
         one.IsOfComponent
             ? one is { IsWarning: false, Judgement: Judgement.Failed }
-            : one.IsWarning && one.Judgement != Judgement.Held && !ScriptChecks.Includes(cell, one.That);
+            : one.IsWarning && one.Judgement != Judgement.Held && !ScriptChecks.Includes(cell, one.Claim);
 
     private static ModelOutcome[] ModelsOf(RunResult run, ScenarioCell cell, WorkloadOutcome workload) =>
         [

@@ -20,16 +20,16 @@ internal static class ScriptChecks
                     Expectation: Expectation.Compare
                     {
                         Operator: Comparison.Greater or Comparison.GreaterOrEqual
-                    }
+                    } limit
                 }
-        where Includes(cell, planned.Text)
+            && Includes(cell, Claims.Of(limit))
         select ScenarioDocument.ParseValue(
             $"{{that: {ScenarioDocument.Quote(planned.Text)}, severity: {(planned.IsWarning ? "warn" : "error")}}}"
         );
 
     /// <summary>Returns whether an expectation is the limit of a check that the workloads' results include.</summary>
-    public static bool Includes(ScenarioCell cell, string expectation) =>
-        cell.Workloads.Count > 0 && cell.ScriptChecks.Any(check => check.Metric == MetricOf(expectation));
+    public static bool Includes(ScenarioCell cell, Claim claim) =>
+        cell.Workloads.Count > 0 && cell.ScriptChecks.Any(check => check.Metric == claim.Metric);
 
     /// <summary>
     /// Returns the verdicts of the checks that a workload reaches. A check that no workload's function reaches, such as
@@ -37,7 +37,7 @@ internal static class ScriptChecks
     /// </summary>
     public static IEnumerable<ModelOutcome> VerdictsOf(RunResult run, ScenarioCell cell, string workload) =>
         from outcome in run.Expectations
-        join check in cell.ScriptChecks on MetricOf(outcome.That) equals check.Metric
+        join check in cell.ScriptChecks on outcome.Claim.Metric equals check.Metric
         let owners = cell
             .Workloads.Where(one => check.ReachedFrom.Contains(one.Run, StringComparer.Ordinal))
             .ToList()
@@ -46,6 +46,4 @@ internal static class ScriptChecks
         {
             IsWarning = outcome.IsWarning,
         };
-
-    private static string MetricOf(string expectation) => expectation.Split(' ', '=', '>')[0];
 }

@@ -16,6 +16,19 @@ internal sealed class ExpectationEvidence(RunMeasurements measurements)
             : outcome;
     }
 
+    /// <summary>Returns the value of a gate's metric, with the reason why it could only be zero.</summary>
+    public MetricValue ValueOf(Expectation.Compare claim, Window window) =>
+        ExpectationEvaluator.ValueOf(claim, measurements, window) is var value && value.Value is 0
+            ? value with
+            {
+                WhyUntested = MetricEvidence.WhyUntested(
+                    measurements.Evidence,
+                    claim.Metric.Metric,
+                    new(claim.Metric.Filters, window)
+                ),
+            }
+            : value;
+
     private ExpectationOutcome WithRunEvidence(
         ExpectationOutcome outcome,
         Expectation expectation,

@@ -86,7 +86,7 @@ internal static class AuditMeasurement
         Select(run, question, kind, loss) is var findings
         && findings.Any()
         && run.Facts.Audit!.Explain(findings) is WriteExplanation explanation
-            ? new FailureExample(explanation.Because, explanation.At)
+            ? new FailureExample(explanation.Because, explanation.At) { WriteAnomaly = explanation }
             : null;
 
     /// <summary>Describes the missed writes that were sent between a window's fault and the previous one.</summary>

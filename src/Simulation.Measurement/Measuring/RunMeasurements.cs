@@ -105,6 +105,9 @@ internal sealed record FailureExample(string Description, SimTime? At)
     /// <summary>Whether the example is only the first of many failures that together violate a bound.</summary>
     public bool IsFirstOfMany { get; init; }
 
+    /// <summary>The finding of the write audit that the example describes, or null.</summary>
+    public WriteExplanation? WriteAnomaly { get; init; }
+
     /// <summary>The key whose value went wrong, or null if there is no single one.</summary>
     public string? Key { get; init; }
 

@@ -190,7 +190,7 @@ public sealed class Comparison
                     select (
                         "",
                         check,
-                        run.MetricDoubts.FirstOrDefault(one => one.BearsOn(check.Name))?.Because
+                        run.MetricDoubts.FirstOrDefault(one => one.BearsOn(check.Claim))?.Because
                             ?? "The run has no such check."
                     ),
                 ],

@@ -63,6 +63,9 @@ public sealed record MeasuredRun
     /// <summary>The selected metrics that have no value in this run, each with a sentence on why.</summary>
     internal IReadOnlyList<(string Workload, Measure Measure, string Reason)> Gaps { get; init; } = [];
 
+    /// <summary>The selected expressions that could only be zero in this run, each with a sentence on why.</summary>
+    internal IReadOnlyList<(Measure Measure, string Reason)> Untested { get; init; } = [];
+
     /// <summary>The requests behind each latency percentile.</summary>
     internal IReadOnlyList<(string Workload, Measure Measure, LatencySample Sample)> Samples { get; init; } =
     [];
@@ -177,12 +180,32 @@ public sealed record MeasuredRun
             ? [.. doubts.EnumerateArray().Select(DoubtOf)]
             : [];
 
-    private static MetricDoubt DoubtOf(JsonElement doubt) =>
-        new(
-            [.. doubt.GetProperty("metrics").EnumerateArray().Select(name => name.GetString()!)],
-            ReadString(doubt, "because"),
-            doubt.GetProperty("model_gap").GetBoolean()
-        );
+    private static MetricDoubt DoubtOf(JsonElement stored)
+    {
+        string[] Names(string key) =>
+            stored.TryGetProperty(key, out JsonElement names)
+                ? [.. names.EnumerateArray().Select(name => name.GetString()!)]
+                : [];
+        MetricDoubt doubt = new(
+            Names("metrics"),
+            ReadString(stored, "because"),
+            stored.GetProperty("model_gap").GetBoolean()
+        )
+        {
+            Component = stored.TryGetProperty("component", out JsonElement component)
+                ? component.GetString()
+                : null,
+            UnaffectedWorkloads = Names("unaffected_workloads"),
+        };
+
+        // Earlier releases named no component, and omitted that a lost write also makes reads stale.
+        return doubt is { IsModelGap: true, Component: null } && doubt.BearsOn("lost_writes")
+            ? doubt with
+            {
+                Metrics = [.. doubt.Metrics, .. Claim.StalenessMetrics],
+            }
+            : doubt;
+    }
 
     private static MeasuredFault FaultOf(JsonElement fault) =>
         new(
@@ -191,14 +214,17 @@ public sealed record MeasuredRun
             !fault.GetProperty("touched_nothing").GetBoolean()
         );
 
+    /// <summary>A stored run marks the faults of a swarm only by their ids.</summary>
     private static string? UnconfirmedFaultOf(JsonElement run) =>
         run.GetProperty("faults")
             .EnumerateArray()
             .Where(fault => !fault.TryGetProperty("status", out _))
-            .Select(FaultOf)
-            .FirstOrDefault(fault =>
-                !fault.HasTouched && !fault.Id.StartsWith("swarm-", StringComparison.Ordinal)
+            .Where(fault =>
+                !ReadString(fault, "id")
+                    .StartsWith($"swarm-{ReadString(fault, "kind")}", StringComparison.Ordinal)
             )
+            .Select(FaultOf)
+            .FirstOrDefault(fault => !fault.HasTouched)
             ?.Id;
 
     private static List<(string Cause, int Failed)>? FailuresOf(

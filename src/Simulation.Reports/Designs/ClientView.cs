@@ -1,4 +1,3 @@
-using Simulation.Checkers;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Running;
@@ -78,11 +77,18 @@ public sealed record ClientView(
         );
 
     /// <summary>The models that held under every seed, or a dash for a history with only writes.</summary>
-    internal string ObservedText =>
-        HasOnlyWrites ? Figures.Nothing : ObservedConsistency.Common(Observed.Split(" / "));
+    internal ObservedModels CommonModels =>
+        HasOnlyWrites
+            ? new([Figures.Nothing])
+            : ObservedConsistency.Common(
+                OutcomesOf(Design, Workload).Select(one => one.ObservedModels).DefaultIfEmpty(new([Observed]))
+            );
+
+    /// <inheritdoc cref="CommonModels"/>
+    internal string ObservedText => CommonModels.ToString();
 
     /// <summary><see cref="ObservedText"/>, followed by the number of reads of all seeds if there are few.</summary>
-    internal string ObservedWithReads => ObservedConsistency.WithReads(ObservedText, Design, Workload);
+    internal string ObservedWithReads => ObservedConsistency.WithReads(CommonModels, Design, Workload);
 
     /// <summary>Whether no client read the data under any seed.</summary>
     internal bool HasOnlyWrites =>
@@ -242,13 +248,6 @@ public sealed record ClientView(
                     or Functions.Append
                     or Functions.Add
         );
-
-    /// <summary>Returns the models named in the text of an observed model.</summary>
-    internal static IEnumerable<ConsistencyModel> ModelsIn(string observed) =>
-        observed
-            .Split([" / ", " + ", "at least "], StringSplitOptions.None)
-            .Select(ConsistencyModels.Find)
-            .OfType<ConsistencyModel>();
 
     internal static List<WorkloadOutcome> OutcomesOf(Design design, string workload) =>
         [

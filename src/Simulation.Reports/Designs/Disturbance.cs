@@ -21,7 +21,7 @@ internal static class Disturbance
     private static bool Affects(RunResult run, SeriesOutcome series)
     {
         int start = (int)(run.Faults.Min(fault => fault.Start.TotalSeconds) / series.Step.TotalSeconds);
-        double?[] values = series.Title.EndsWith(", cumulative", StringComparison.Ordinal)
+        double?[] values = series.IsCumulative
             ? [null, .. series.Values.Skip(1).Zip(series.Values, (next, previous) => next - previous)]
             : [.. series.Values];
         double?[] before = [.. values.Take(start)];

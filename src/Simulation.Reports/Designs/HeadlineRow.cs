@@ -101,15 +101,14 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
             return new HeadlineRow(values);
         }
 
-        string?[] texts = ObservedConsistency.Shorten([.. values.Select(value => value?.Text)]);
+        string?[] texts = ObservedConsistency.Shorten([.. values.Select(value => value?.Observed)]);
         return new HeadlineRow([
             .. values.Zip(texts, (value, text) => value is null ? null : value with { Text = text }),
         ]);
     }
 
     /// <summary>Returns whether a metric is the strongest model that a history satisfied.</summary>
-    public static bool IsObservedConsistency(HeadlineOutcome outcome) =>
-        outcome.Key.Split('{')[0] == "observed";
+    public static bool IsObservedConsistency(HeadlineOutcome outcome) => outcome.Observed is not null;
 
     /// <summary>Returns whether a metric is a script's check that did not always hold.</summary>
     public static bool IsFailedCheck(HeadlineOutcome? outcome) =>
@@ -118,23 +117,30 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
     /// <summary>Replaces the mean of a client latency percentile with the percentile of all requests.</summary>
     private static HeadlineOutcome? WithPooledLatency(HeadlineOutcome? mean, Design design)
     {
-        foreach (
-            string workload in design.Runs.Count > 1 ? design.Runs[0].Workloads.Select(one => one.Name) : []
+        if (
+            design.Runs.Count == 1
+            || mean
+                is not {
+                    Value: not null,
+                    Claim:
+                    {
+                        Metric: "latency",
+                        Percentile: 50 or 99,
+                        Divisor: null,
+                        IsPartial: false,
+                        Workload: { } workload
+                    }
+                }
         )
         {
-            string prefix = design.Runs[0].Workloads.Count == 1 ? "" : workload + ": ";
-            bool isMedian = mean?.Label == prefix + "p50 latency";
-            if (mean is { Value: not null } && (isMedian || mean.Label == prefix + "p99 latency"))
-            {
-                WindowOutcome whole = WindowPool.Join(
-                    ClientView.WholeRun,
-                    ClientView.OutcomesOf(design, workload)
-                );
-                return mean with { Value = (isMedian ? whole.LatencyP50 : whole.LatencyP99)?.Nanoseconds };
-            }
+            return mean;
         }
 
-        return mean;
+        WindowOutcome whole = WindowPool.Join(ClientView.WholeRun, ClientView.OutcomesOf(design, workload));
+        return mean with
+        {
+            Value = (mean.Claim.Percentile is 50 ? whole.LatencyP50 : whole.LatencyP99)?.Nanoseconds,
+        };
     }
 
     /// <summary>Formats a number in a unit. A percentage is rounded down, so that 100% is exact.</summary>
@@ -182,13 +188,17 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
             .. seeds.Select(seed => seed.Text).OfType<string>().Distinct(StringComparer.Ordinal),
         ];
         double[] numbers = [.. seeds.Select(seed => seed.Value).OfType<double>()];
+        ObservedModels? observed = seeds is [{ Observed: not null }, ..]
+            ? ObservedConsistency.Common(seeds.Select(seed => seed.Observed!))
+            : null;
         return seeds.Length == 0
             ? null
             : seeds[0] with
             {
+                Observed = observed,
                 Text =
                     texts.Length == 0 ? null
-                    : IsObservedConsistency(seeds[0]) ? ObservedConsistency.Common(texts)
+                    : observed is not null ? observed.ToString()
                     : texts.Length == 1 || texts.Sum(text => text.Length) <= JoinedTextLengthMax
                         ? string.Join(" / ", texts)
                     : "varies by seed",

@@ -9,7 +9,6 @@ namespace Simulation.Reports.Designs;
 /// <param name="ShortLabel">The name in a table that counts only writes.</param>
 internal sealed record LossView(string Metric, string Label, string ShortLabel, Func<LossSplit, int> Count)
 {
-    private const string TotalMetric = "lost_writes";
     private const string TotalLabel = "lost writes";
 
     private static readonly LossView Destroyed = new(
@@ -104,12 +103,13 @@ internal sealed record LossView(string Metric, string Label, string ShortLabel, 
     /// <summary>Derives this kind's headline from the total, or from the one that an expectation has added.</summary>
     private HeadlineOutcome HeadlineOf(HeadlineOutcome total, RunResult run)
     {
-        string key = Metric + total.Key[TotalMetric.Length..];
+        string key = run.Workloads.Count == 1 ? Metric : $"{Metric}{{workload={total.Claim.Workload}}}";
         HeadlineOutcome? expected = run.Headlines.FirstOrDefault(one => one.Key == key);
         return (expected ?? total with { SeriesKey = this == Destroyed ? total.SeriesKey : null }) with
         {
             Key = key,
-            Label = total.Label.Replace(TotalLabel, Label, StringComparison.Ordinal),
+            Label = run.Workloads.Count == 1 ? Label : $"{total.Claim.Workload}: {Label}",
+            Claim = total.Claim with { Metric = Metric },
             Value = Count(total.LossSplit!),
             IsAnomaly = true,
         };

@@ -6,56 +6,53 @@ namespace Simulation.Reports.Designs;
 /// <summary>Names the consistency that clients observed in a few words.</summary>
 internal static class ObservedConsistency
 {
-    private const string AtLeast = "at least ";
-    private const string And = " + ";
-    private const string Varies = "varies by seed";
+    /// <summary>Returns the observed models, of which a result such as <c>diverged</c> has none.</summary>
+    public static IEnumerable<ConsistencyModel> ModelsIn(ObservedModels observed) =>
+        observed.Names.Select(ConsistencyModels.Find).OfType<ConsistencyModel>();
 
     /// <summary>Returns the strongest models that held under every seed.</summary>
     /// <param name="seeds">The observed consistency of at least one run.</param>
-    public static string Common(IEnumerable<string> seeds)
+    public static ObservedModels Common(IEnumerable<ObservedModels> seeds)
     {
-        string[] texts = [.. seeds.Distinct(StringComparer.Ordinal)];
-        string[] others = [.. texts.Where(text => !ClientView.ModelsIn(text).Any())];
-        if (texts.Length == 1 || others.Length > 0)
+        ObservedModels[] results = [.. seeds.Distinct()];
+        ObservedModels[] others = [.. results.Where(one => !ModelsIn(one).Any())];
+        if (results.Length == 1 || others.Length > 0)
         {
             // A seed under which no model held, or none was decided, leaves nothing in common.
-            return others.FirstOrDefault(text => text != ClientView.Unknown)
-                ?? others.FirstOrDefault()
-                ?? texts[0];
+            return others.FirstOrDefault(one => !one.IsUnknown) ?? others.FirstOrDefault() ?? results[0];
         }
 
         IReadOnlyList<ConsistencyModel> common = ConsistencyModels.Strongest([
             .. ConsistencyModels.All.Where(model =>
-                texts.All(text =>
-                    ClientView.ModelsIn(text).Any(held => ConsistencyModels.Implies(held, model))
-                )
+                results.All(one => ModelsIn(one).Any(held => ConsistencyModels.Implies(held, model)))
             ),
         ]);
-        bool isOpen = texts.All(text => text.StartsWith(AtLeast, StringComparison.Ordinal));
         return common.Count == 0
-            ? Varies
-            : (isOpen ? AtLeast : "") + string.Join(And, common.Select(model => model.Name));
+            ? new(["varies by seed"])
+            : new([.. common.Select(model => model.Name)], results.All(one => one.IsLowerBound));
     }
 
     /// <summary>Appends the number of reads of all seeds to an observed model that rests on few.</summary>
-    public static string WithReads(string observed, Design design, string workload)
+    public static string WithReads(ObservedModels observed, Design design, string workload)
     {
         int? reads = design.Runs.Sum(run =>
             run.Models.Where(one => one.Workload == workload).Max(one => one.Reads)
         );
-        return ClientView.ModelsIn(observed).Any() && ReadCounts.DescribeFew(reads) is { } few
+        return ModelsIn(observed).Any() && ReadCounts.DescribeFew(reads) is { } few
             ? $"{observed} ({few}{(design.Runs.Count > 1 ? " in all runs" : "")})"
-            : observed;
+            : observed.ToString();
     }
 
     /// <summary>Keeps only the first model of each design, unless that would hide a difference between them.</summary>
-    public static string?[] Shorten(string?[] designs)
+    public static string?[] Shorten(ObservedModels?[] designs)
     {
-        string?[] firsts = [.. designs.Select(text => text?.Split(And)[0])];
-        return
-            firsts.Distinct(StringComparer.Ordinal).Count()
-            == designs.Distinct(StringComparer.Ordinal).Count()
-            ? firsts
-            : designs;
+        ObservedModels?[] firsts =
+        [
+            .. designs.Select(one => one is null ? null : one with { Names = [one.Names[0]] }),
+        ];
+        return Array.ConvertAll(
+            firsts.Distinct().Count() == designs.Distinct().Count() ? firsts : designs,
+            one => one?.ToString()
+        );
     }
 }

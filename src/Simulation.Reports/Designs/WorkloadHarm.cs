@@ -32,15 +32,15 @@ internal sealed record WorkloadHarm(string Workload, double Failed, double Slow)
 
     /// <summary>Returns the rows that show the harm, worst first, or else the overall availability.</summary>
     /// <param name="rows">All rows of the report.</param>
-    /// <param name="isOnlyWorkload">Whether the keys of the rows omit the workload's name.</param>
+    /// <param name="isOnlyWorkload">Whether rows without a filter describe this workload too.</param>
     public IEnumerable<HeadlineRow> RowsAmong(IEnumerable<HeadlineRow> rows, bool isOnlyWorkload) =>
         from row in rows
-        let words = row.Metric.Key.Split('(', ')', '{', '}', ',', ' ')
-        where IsOnlySlowed ? words is ["p99", "latency", ..] : words is ["availability", ..]
-        where isOnlyWorkload || words.Contains($"workload={Workload}", StringComparer.Ordinal)
+        let claim = row.Metric.Claim
+        where IsOnlySlowed ? claim is { Metric: "latency", Percentile: 99 } : claim.Metric == "availability"
+        where claim.Divisor is null && (isOnlyWorkload || claim.Workload == Workload)
         let values = row.Values.Select(one => one?.Value).OfType<double>().ToArray()
         where values.Length > 0
-        orderby !IsHarmed ? words.Length
+        orderby !IsHarmed ? (claim.IsPartial ? 1 : 0)
         : IsOnlySlowed ? -values.Max()
         : values.Min()
         select row;

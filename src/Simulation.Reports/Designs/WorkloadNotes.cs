@@ -51,9 +51,9 @@ public static class WorkloadNotes
         bool isEmpty =
             outcomes.Exists(one => one.Outcome is { IsKept: true, History.Operations.Count: > 0 })
             && outcomes.TrueForAll(one =>
-                !one.Run.ResolvedScenario.Contains("preload: true", StringComparison.Ordinal)
-                && one.Run.Workloads.All(other =>
-                    other.History.Operations.All(operation => operation.Function == Functions.Read)
+                one.Run.Workloads.All(other =>
+                    !other.HasPreloadedKeys
+                    && other.History.Operations.All(operation => operation.Function == Functions.Read)
                 )
             );
         return isEmpty

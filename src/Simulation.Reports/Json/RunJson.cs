@@ -145,7 +145,9 @@ public static class RunJson
         new JsonMap()
             .With("because", doubt.Because)
             .With("metrics", doubt.Metrics)
-            .With("model_gap", doubt.IsModelGap);
+            .With("model_gap", doubt.IsModelGap)
+            .WithOnly(doubt.Component is not null, "component", doubt.Component)
+            .WithOnly(doubt.UnaffectedWorkloads.Count > 0, "unaffected_workloads", doubt.UnaffectedWorkloads);
 
     private static JsonMap FaultJson(FaultOutcome fault) =>
         new JsonMap()

@@ -38,6 +38,12 @@ public sealed record HeadlineOutcome(string Key, string Label, MetricUnit Unit)
     /// <summary>The <see cref="SeriesOutcome.Key"/> of the metric over time, or null if there is no series.</summary>
     public string? SeriesKey { get; init; }
 
+    /// <summary>What is measured.</summary>
+    internal Claim Claim { get; init; } = new();
+
+    /// <summary>The models that <see cref="Text"/> names, or null unless this is the observed consistency.</summary>
+    internal ObservedModels? Observed { get; init; }
+
     /// <summary>The position and the label in <c>report.table</c>, or null if that does not list the metric.</summary>
     internal (int Index, string Label)? TableRow { get; init; }
 
@@ -67,6 +73,9 @@ public sealed record SeriesOutcome(
 
     /// <summary>The values that the metric should reach, such as desired pods. Empty if there is no target.</summary>
     public IReadOnlyList<double?> Target { get; init; } = [];
+
+    /// <summary>Whether each value is the total since the start of the run.</summary>
+    internal bool IsCumulative { get; init; }
 }
 
 /// <summary>The events of a component that reports list, such as scaling decisions and rollout outcomes.</summary>

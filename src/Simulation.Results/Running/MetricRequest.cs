@@ -6,6 +6,9 @@ namespace Simulation.Scenarios.Running;
 /// <param name="After">The fault whose end starts the window, or null.</param>
 internal sealed record MetricRequest(string Expression, string? During = null, string? After = null)
 {
+    /// <summary>The workload to which an expression without filters is limited, or null.</summary>
+    public string? Workload { get; init; }
+
     /// <summary>Whether the metric covers only a part of the run.</summary>
     public bool HasWindow => During is not null || After is not null;
 
@@ -39,6 +42,9 @@ internal sealed record MetricRequest(string Expression, string? During = null, s
 /// <param name="WhyMissing">The reason why there is no value, or an empty string.</param>
 internal readonly record struct MetricValue(double? Value, string WhyMissing = "")
 {
+    /// <summary>Why nothing in the run could have raised a value of zero, or null.</summary>
+    public string? WhyUntested { get; init; }
+
     /// <summary>Creates a missing value.</summary>
     public static MetricValue Missing(string reason) => new(null, reason);
 

@@ -112,7 +112,17 @@ public sealed record WorkloadOutcome
     /// <summary>
     /// The strongest consistency model that the history was found to satisfy, or <c>unknown</c>.
     /// </summary>
-    public required string Observed { get; init; }
+    public required string Observed
+    {
+        get => ObservedModels.ToString();
+        init => ObservedModels = new([value]);
+    }
+
+    /// <summary>The models that <see cref="Observed"/> names.</summary>
+    internal ObservedModels ObservedModels { get; init; } = ObservedModels.Unknown;
+
+    /// <summary>Whether the workload's keys had values before the run.</summary>
+    internal bool HasPreloadedKeys { get; init; }
 
     /// <summary>
     /// The anomalies that violate the weakest failed model, and so rule out a stronger result.

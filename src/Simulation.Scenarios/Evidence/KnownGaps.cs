@@ -30,14 +30,18 @@ internal static class KnownGaps
                 continue;
             }
 
-            IEnumerable<ModelGap> listed = NamedProduct.Of(keys, cell.Kinds)?.Model is { } model
+            NamedProduct? product = NamedProduct.Of(keys, cell.Kinds);
+            IEnumerable<ModelGap> listed = product?.Model is { } model
                 ? model.Assumptions.Concat(model.LeftOut)
                 : [];
             foreach (
                 GapCondition condition in listed.SelectMany(gap => gap.Conditions).Concat(component.Kind.Gaps)
             )
             {
-                if (condition.MetAt(ComponentRuns.Of(cell, facts, component.Name, keys)) is { } time)
+                if (
+                    condition.MetAt(ComponentRuns.Of(cell, facts, component, product?.ValuesOf(keys))) is
+                    { } time
+                )
                 {
                     yield return new(cell, component.Name, condition, time);
                 }
@@ -52,15 +56,17 @@ internal static class KnownGaps
             MetricDoubts = gap.Doubt is { } doubt ? [.. run.MetricDoubts, doubt] : run.MetricDoubts,
             Expectations =
             [
-                .. run.Expectations.Select(one =>
-                    one.Judgement == Judgement.Held && gap.BearsOn(one)
-                        ? one with
-                        {
-                            Judgement = Judgement.Unknown,
-                            Because = gap.Because,
-                            HeldOnlyInModel = true,
-                        }
-                        : one
+                .. run.Expectations.Select(
+                    (one, index) =>
+                        one.Judgement == Judgement.Held
+                        && gap.BearsOn(one, cell.Expectations.ElementAtOrDefault(index)?.Expectation)
+                            ? one with
+                            {
+                                Judgement = Judgement.Unknown,
+                                Because = gap.Because,
+                                HeldOnlyInModel = true,
+                            }
+                            : one
                 ),
             ],
             Models =
@@ -79,14 +85,12 @@ internal static class KnownGaps
             Workloads =
             [
                 .. run.Workloads.Select(one =>
-                    one
-                        .Observed.Split(' ')
-                        .Any(word =>
-                            ConsistencyModels.Find(word) is not null && gap.BearsOnModel(one.Name, word)
-                        )
+                    one.ObservedModels.Names.Any(name =>
+                        ConsistencyModels.Find(name) is not null && gap.BearsOnModel(one.Name, name)
+                    )
                         ? one with
                         {
-                            Observed = "unknown",
+                            ObservedModels = ObservedModels.Unknown,
                         }
                         : one
                 ),

@@ -3,6 +3,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Headlines;
@@ -63,16 +64,17 @@ internal sealed class ClientHeadlines(WorkloadOutcome workload, bool isOnlyWorkl
         }
 
         // A history of only writes satisfies every model, so its observed model means nothing.
-        if (workload.Observed != "unknown" && !isLock && !workload.Whole.Lend().All(IsBlindWrite))
+        if (!workload.ObservedModels.IsUnknown && !isLock && !workload.Whole.Lend().All(IsBlindWrite))
         {
             yield return Create("observed consistency", "observed", MetricUnit.Count, value: null) with
             {
                 Text = workload.Observed,
+                Observed = workload.ObservedModels,
                 IsAnomaly = true,
             };
         }
 
-        if (workload.Observed != "unknown" && workload.History.Has(Functions.Transaction))
+        if (!workload.ObservedModels.IsUnknown && workload.History.Has(Functions.Transaction))
         {
             yield return Create("isolation anomalies", "anomalies", MetricUnit.Count, value: null) with
             {
@@ -112,6 +114,7 @@ internal sealed class ClientHeadlines(WorkloadOutcome workload, bool isOnlyWorkl
         return new HeadlineOutcome(key, isOnlyWorkload ? label : $"{workload.Name}: {label}", unit)
         {
             Value = value,
+            Claim = Claims.Of(call) with { Workload = workload.Name },
         };
     }
 }

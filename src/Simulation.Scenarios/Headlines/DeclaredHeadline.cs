@@ -1,10 +1,13 @@
+using System.Globalization;
 using Simulation.Components;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Measuring;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Headlines;
 
@@ -73,5 +76,23 @@ internal sealed record DeclaredHeadline(PlannedComponent Component, Headline Hea
                 aggregate == Aggregate.Count ? MetricUnit.Count : metric.Unit
             )
             : null;
+    }
+
+    /// <summary>Returns an outcome with the count of the events, or with the last one.</summary>
+    public HeadlineOutcome WithEvents(HeadlineOutcome outcome, Happening[] events)
+    {
+        if (Headline.Statistic == HeadlineStatistic.EventCount)
+        {
+            return outcome with { Value = events.Length, IsTotal = true };
+        }
+
+        if (events is not [.., Happening last])
+        {
+            return outcome;
+        }
+
+        string name = last.Name.Replace('-', ' ').Replace(Headline.Label + " ", "", StringComparison.Ordinal);
+        double seconds = (last.Time - SimTime.Zero).TotalSeconds;
+        return outcome with { Text = string.Create(CultureInfo.InvariantCulture, $"{name} at {seconds:0}s") };
     }
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Simulation.Checkers;
 using Simulation.Components;
 using Simulation.Kernel.Metrics;
@@ -185,7 +184,7 @@ internal sealed class HeadlineMeasurer
         {
             return _facts.Happenings is null
                 ? outcome
-                : WithEvents(outcome, headline, [.. MeasuredEvents().Where(declared.Includes)]);
+                : declared.WithEvents(outcome, [.. MeasuredEvents().Where(declared.Includes)]);
         }
 
         if (declared.ToExpression() is not { } expression)
@@ -220,23 +219,6 @@ internal sealed class HeadlineMeasurer
         return Measure(expression, window, outcome with { Key = expression.Text });
     }
 
-    private static HeadlineOutcome WithEvents(HeadlineOutcome outcome, Headline headline, Happening[] events)
-    {
-        if (headline.Statistic == HeadlineStatistic.EventCount)
-        {
-            return outcome with { Value = events.Length, IsTotal = true };
-        }
-
-        if (events is not [.., Happening last])
-        {
-            return outcome;
-        }
-
-        string name = last.Name.Replace('-', ' ').Replace(headline.Label + " ", "", StringComparison.Ordinal);
-        double seconds = (last.Time - SimTime.Zero).TotalSeconds;
-        return outcome with { Text = string.Create(CultureInfo.InvariantCulture, $"{name} at {seconds:0}s") };
-    }
-
     private static HeadlineOutcome WithShortfall(
         HeadlineOutcome outcome,
         Headline headline,
@@ -259,12 +241,20 @@ internal sealed class HeadlineMeasurer
 
     private HeadlineOutcome Measure(MetricExpression expression, Window? window, HeadlineOutcome outcome)
     {
+        Claim claim = Claims.Of(expression.Call, expression.Divisor);
         (double? value, Measurement? measured) =
             window is { } known && known.Start < known.End
                 ? expression.Evaluate(MeasurementsFor(expression), known)
                 : default;
         return outcome with
         {
+            Claim =
+                window?.Start <= _measured.Start && window?.End >= _measured.End
+                    ? claim
+                    : claim with
+                    {
+                        IsPartial = true,
+                    },
             Unit = expression.ResultUnit,
             Value = value,
             Text = measured is Measurement.Endless ? Never : null,
@@ -342,7 +332,7 @@ internal sealed class HeadlineMeasurer
 
     private List<string> AddComparison(MetricExpression expression, Window? window, string part)
     {
-        if (_unusedComponents.Contains(expression.Call.Metric.Split('.')[0]))
+        if (_cell.OwnerOf(expression.Call) is { } owner && _unusedComponents.Contains(owner))
         {
             return [];
         }
@@ -447,7 +437,10 @@ internal sealed class HeadlineMeasurer
                 expression.ResultUnit,
                 _sampler.Step,
                 _sampler.Sample(expression, MeasurementsFor(expression))
-            );
+            )
+            {
+                IsCumulative = expression.IsTotal,
+            };
         }
 
         return key;

@@ -114,13 +114,25 @@ internal static class MetricRequests
             return Invalid(problem.Message, problem.Suggestion);
         }
 
+        var compare = (Expectation.Compare)metric.Expectation!;
+        if (request.Workload is { } workload)
+        {
+            if (!vocabulary.Workloads.Contains(workload, StringComparer.Ordinal))
+            {
+                return Invalid($"unknown workload '{workload}'", null);
+            }
+
+            MetricCall Limit(MetricCall call) => call with { Filters = [("workload", workload)] };
+            compare = compare with
+            {
+                Metric = Limit(compare.Metric),
+                Divisor = compare.Divisor is { } divisor ? Limit(divisor) : null,
+            };
+        }
+
         return request.After is { } after && !faults.Contains(after, StringComparer.Ordinal)
             ? Invalid($"unknown fault '{after}'", Suggestion.DidYouMean(after, faults))
-            : new(
-                request,
-                new(metric.Expectation!, window?.During, request.After, request.Expression, 0, false),
-                null
-            );
+            : new(request, new(compare, window?.During, request.After, request.Expression, 0, false), null);
 
         PlannedMetric Invalid(string message, string? suggestion) =>
             new(request, null, suggestion is null ? message : $"{message}; {suggestion}");

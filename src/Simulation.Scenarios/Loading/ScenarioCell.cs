@@ -127,6 +127,12 @@ public sealed partial record ScenarioCell
     /// </summary>
     internal Func<ulong, string>? ResolveWithSeed { get; init; }
 
+    /// <summary>Returns the component that records a metric, or null for a general metric or a script's.</summary>
+    internal string? OwnerOf(MetricCall call) =>
+        Components
+            .FirstOrDefault(one => one.Kind.Metrics.Any(metric => $"{one.Name}.{metric.Name}" == call.Metric))
+            ?.Name;
+
     /// <summary>Returns this cell with another seed, or null if the scenario must be reloaded for that.</summary>
     public ScenarioCell? Under(ulong seed) =>
         ResolveWithSeed is { } write ? this with { Seed = seed, Resolved = write(seed) } : null;

@@ -5,6 +5,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Products;
 using Simulation.Scenarios.Running;
@@ -159,14 +160,14 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
             return expectation is Expectation.AlertQuiet && component.IsHeavilyLoaded;
         }
 
-        string owner = call.Metric.Split('.')[0];
+        string owner = cell.OwnerOf(call) ?? "";
         bool isRelated = Callers[component.Name]
             .Any(workload =>
                 call.Filters.All(filter => filter.Key != "workload" || filter.Value == workload.Name)
                 && (!Callers.Contains(owner) || Callers[owner].Contains(workload))
             );
         bool showsOverload = OverloadMetrics.Contains(call.Metric, StringComparer.Ordinal);
-        bool isCustom = owner != call.Metric;
+        bool isCustom = MetricCatalog.Find(call.Metric) is null;
         bool isTimed = showsOverload || (isCustom && compare.Unit is MetricUnit.Duration or MetricUnit.Rate);
         return isRelated
             && (

@@ -94,13 +94,15 @@ internal static class DeliveryVerdicts
             return null;
         }
 
-        IEnumerable<string> sentences = violations
-            .GroupBy(one => one.Kind)
-            .SelectMany(same =>
-                (same.Key == WriteAnomaly.Lost ? audit.DescribeDeliveredLosses(asked.Workload) : []).Prepend(
-                    audit.Explain([.. same]).Because
-                )
-            );
+        (WriteAnomaly Kind, WriteExplanation Explanation)[] anomalies =
+        [
+            .. violations.GroupBy(one => one.Kind, (kind, same) => (kind, audit.Explain([.. same]))),
+        ];
+        IEnumerable<string> sentences = anomalies.SelectMany(one =>
+            (one.Kind == WriteAnomaly.Lost ? audit.DescribeDeliveredLosses(asked.Workload) : []).Prepend(
+                one.Explanation.Because
+            )
+        );
         return asked with
         {
             Judgement = Judgement.Failed,
@@ -118,6 +120,7 @@ internal static class DeliveryVerdicts
                         : ""
                 ) + string.Join(' ', sentences),
             Operations = [first.Origin],
+            WriteAnomalies = [.. anomalies.Select(one => one.Explanation)],
         };
     }
 
@@ -133,8 +136,10 @@ internal static class DeliveryVerdicts
         WriteAudit audit,
         IEnumerable<WriteFinding> findings
     ) =>
-        findings.Where(finding => finding.Kind == WriteAnomaly.Pending) is var pending && pending.Any()
-            ? Unknown(asked, audit.Explain(pending).Because)
+        findings.Where(finding => finding.Kind == WriteAnomaly.Pending) is var pending
+        && pending.Any()
+        && audit.Explain(pending) is var anomaly
+            ? Unknown(asked with { WriteAnomalies = [anomaly] }, anomaly.Because)
             : null;
 
     private static ModelOutcome? Unknown(ModelOutcome asked, string? reason) =>

@@ -9,6 +9,7 @@ using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Recovery;
 using Simulation.Scenarios.Slo;
+using Simulation.Scenarios.Swarms;
 
 namespace Simulation.Scenarios.Running;
 
@@ -37,6 +38,11 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         RunEvidence evidence = new(facts, result.Workloads, result.Slos);
         result = result with
         {
+            HasSwarm = cell.Options.Swarm is not null,
+            DrawnFaults =
+            [
+                .. facts.Faults.Where(one => SwarmExpansion.IsDrawn(one.Id, one.Kind)).Select(one => one.Id),
+            ],
             MetricDoubts =
             [
                 .. MetricEvidence.DoubtsIn(evidence, Measured),
@@ -179,6 +185,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
                 ? []
                 : FailedRequests.Count(record, TargetOf(record)),
             Target = TargetOf(record),
+            HasPreloadedKeys = cell.Workloads.Any(one => one.Name == outcome.Name && one.Keys.Preload),
             Called = ConfiguredConsistencyOf(record),
         };
     }

@@ -31,6 +31,7 @@ internal static class Cassandra
                 "Cassandra documentation, \"Dynamo\", \"Hints\", \"Read repair\", \"Repair\", \"Tombstones\" and "
                 + "\"Data Definition\"; cassandra.yaml; ConsistencyLevel, ReplicaPlans, StorageProxy and Hint.java",
             Kinds = ["kv-store", "database"],
+            Cpu = TypicalCpu.Unmeasured,
             IsOneGroup = true,
             KeyRules = StoreKeyRules.Cassandra,
             Features = StoreFeatures.Cassandra,

@@ -26,6 +26,7 @@ internal static class Citus
                 "Citus, \"Transactions (2PC)\" in src/backend/distributed/README.md, and shared_library_init.c; "
                 + "Patroni documentation, \"Citus support\"",
             Kinds = ["database"],
+            Cpu = TypicalCpu.Postgres,
             KeyRules = StoreKeyRules.Sql,
             Features = StoreFeatures.Citus,
             Transactions = StoreTransactions.PostgreSql,

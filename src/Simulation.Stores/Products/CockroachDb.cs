@@ -32,6 +32,7 @@ internal static class CockroachDb
                 + "Reads\"; its source code for the timers (pkg/base/config.go), the closed timestamp "
                 + "settings and the replica counts",
             Kinds = ["kv-store", "database"],
+            Cpu = TypicalCpu.Unmeasured,
             KeyRules = StoreKeyRules.CockroachDb,
             Features = StoreFeatures.CockroachDb,
             Transactions = StoreTransactions.CockroachDb,

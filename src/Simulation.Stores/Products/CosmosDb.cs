@@ -27,6 +27,7 @@ internal static class CosmosDb
                 "Azure documentation, \"Consistency levels in Azure Cosmos DB\" and \"High availability (Reliability) "
                 + "in Azure Cosmos DB for NoSQL\"; the announcement of Per Partition Automatic Failover",
             Kinds = ["kv-store", "database"],
+            Cpu = TypicalCpu.RequestUnits,
             IsOneGroup = true,
 
             // Azure Cosmos DB documentation on partitioning, for a physical partition.

@@ -28,6 +28,7 @@ internal static class DynamoDb
                 "AWS Prescriptive Guidance, \"Overview of global tables\"; DynamoDB Developer Guide, "
                 + "\"Multi-Region strong consistency\"; Elhemali et al., \"Amazon DynamoDB\", USENIX ATC 2022",
             Kinds = ["kv-store", "database"],
+            Cpu = TypicalCpu.RequestUnits,
             IsOneGroup = true,
 
             // DynamoDB Developer Guide, warm-throughput-scenarios.html, on uneven access patterns.

@@ -24,6 +24,7 @@ internal static class Etcd
             Measured = "real etcd with 3 members, leader killed; see results/validation/real-software.md",
             IsPreset = true,
             Kinds = ["kv-store", "database"],
+            Cpu = TypicalCpu.Etcd,
             KeyRules = StoreKeyRules.Etcd,
             Features = StoreFeatures.Etcd,
             Settings =

@@ -33,6 +33,7 @@ internal static class MongoDb
             Measured = "a real MongoDB replica set; see results/validation/real-software.md",
             IsPreset = true,
             Kinds = ["kv-store", "database"],
+            Cpu = TypicalCpu.Mongo,
             KeyRules = StoreKeyRules.MongoDb,
             Features = StoreFeatures.MongoDb,
             Transactions = StoreTransactions.MongoDb,

@@ -28,6 +28,7 @@ internal static class MySqlOrchestrator
                 "MySQL Reference Manual, \"Configuring Semisynchronous Replication\"; orchestrator documentation, "
                 + "\"Failure detection\" and \"Topology recovery\"; \"MySQL High Availability at GitHub\", 2018",
             Kinds = StoreKeys.SqlKinds,
+            Cpu = TypicalCpu.MySql,
             KeyRules = StoreKeyRules.Sql,
             Features = StoreFeatures.MySql,
             Transactions = StoreTransactions.MySql,

@@ -25,6 +25,7 @@ internal static class Patroni
             Measured = "real Patroni with etcd and PostgreSQL; see results/validation/real-software.md",
             IsPreset = true,
             Kinds = StoreKeys.SqlKinds,
+            Cpu = TypicalCpu.Postgres,
             KeyRules = StoreKeyRules.Sql,
             Features = StoreFeatures.Postgres,
             Transactions = StoreTransactions.PostgreSql,

@@ -26,6 +26,7 @@ internal static class RedisCluster
             Measured =
                 "a real cluster of three masters and three replicas; see results/validation/real-software.md",
             Kinds = ["database"],
+            Cpu = TypicalCpu.Redis,
             KeyRules = StoreKeyRules.Redis,
             Features = StoreFeatures.Redis with { Moves = new() { MovesKeyByKey = true } },
             Example = "cluster-node-timeout: 5000",

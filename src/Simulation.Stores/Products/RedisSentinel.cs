@@ -25,6 +25,7 @@ internal static class RedisSentinel
             Measured = "real Redis with three Sentinels; see results/validation/real-software.md",
             IsPreset = true,
             Kinds = ["kv-store", "database"],
+            Cpu = TypicalCpu.Redis,
             KeyRules = StoreKeyRules.Redis,
             Features = StoreFeatures.Redis with
             {

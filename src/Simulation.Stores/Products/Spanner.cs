@@ -24,6 +24,7 @@ internal static class Spanner
                 "Spanner documentation, \"Replication\", \"Region types\" and \"Regional and multi-region "
                 + "configurations\"; Corbett et al., \"Spanner\", OSDI 2012",
             Kinds = ["kv-store", "database"],
+            Cpu = TypicalCpu.Unmeasured,
             KeyRules = StoreKeyRules.Spanner,
             Features = StoreFeatures.Spanner,
             Transactions = StoreTransactions.Spanner,

@@ -1,4 +1,7 @@
 using Simulation.Components.Products;
+using Simulation.Components.Stores.Levels;
+using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Components.Stores.Quorum;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
 
@@ -59,7 +62,8 @@ internal static class StoreGaps
                 + "The model keeps them.",
             "Write 'w: majority'",
             GapClaims.Durability,
-            run => run.Setting("j") != "true" && HasWriteConcernOne(run) ? CrashWithLog(run) : null
+            // The only accepted value of j is true.
+            run => !run.Product!.IsSet("j") && HasWriteConcernOne(run) ? CrashWithLog(run) : null
         );
 
     public static GapCondition VitessBuffering { get; } =
@@ -68,7 +72,7 @@ internal static class StoreGaps
             "Set 'enable_buffer: false'",
             GapClaims.GoodService,
             run =>
-                run.Setting("enable_buffer") == "true" && run.Events.Any(one => one.Name == "failover")
+                run.Product!.Flag("enable_buffer") && run.Events.Any(one => one.Name == "failover")
                     ? FirstUnplannedOutage(run)
                     : null
         );
@@ -82,22 +86,23 @@ internal static class StoreGaps
             run => run.Workloads.Any(one => ReadsAtEachQuorum(run, one)) ? FirstUnplannedOutage(run) : null
         );
 
+    private static GroupSettings SettingsOf(ComponentRun run) =>
+        ((IReplicatedOptions)run.Options).GroupSettings;
+
     private static bool HasWriteConcernOne(ComponentRun run)
     {
-        // The product leaves the mode at its default of async only for w: 1, which an arbiter implies.
         bool isDefault =
-            (run.Setting("protocol") ?? run.Setting("replication.protocol")) == "primary-backup"
-            && (run.Setting("replication.mode") ?? run.Setting("primary-backup.mode")) is null or "async";
+            SettingsOf(run) is
+            { Protocol: PrimaryBackupStore.Name, PrimaryBackup.Mode: ReplicationMode.Async };
         return run.Workloads.Any(one =>
-            one.HasWrites && (one.WriteAck is null ? isDefault : one.WriteAck == "1")
+            one.HasWrites && (one.WriteAck is null ? isDefault : one.WriteAck == OperationLevel.One)
         );
     }
 
     private static bool ReadsAtEachQuorum(ComponentRun run, WorkloadRun workload) =>
-        "EACH_QUORUM".Equals(
-            workload.ReadLevel ?? run.Setting("read_consistency_level") ?? run.Setting("consistency_level"),
-            StringComparison.OrdinalIgnoreCase
-        );
+        workload.ReadLevel is { } level
+            ? level.Kind == LevelKind.EachMajority
+            : SettingsOf(run).Quorum.ReadLevel == QuorumLevel.EachMajority;
 
     private static SimTime? FirstUnplannedOutage(ComponentRun run) =>
         run
@@ -107,7 +112,7 @@ internal static class StoreGaps
     /// <summary>Returns the first outage during that of a dead node, if a spare node could have replaced it.</summary>
     private static SimTime? FailureAfterReplacement(ComponentRun run)
     {
-        int voters = run.Setting("survive") == "region" ? 5 : 3;
+        int voters = run.Product!.Choice("survive") == "region" ? 5 : 3;
         ReplicaOutage[] outages = [.. run.Outages];
         return (
             from dead in outages
@@ -120,7 +125,7 @@ internal static class StoreGaps
     }
 
     private static SimTime? CrashWithLog(ComponentRun run) =>
-        run.Setting("primary-backup.persistence") == "none"
+        SettingsOf(run).PrimaryBackup.Persistence == Persistence.None
             ? null
             : PrimaryRestart(
                 run,

@@ -1,3 +1,4 @@
+using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Time;
 
@@ -9,7 +10,7 @@ internal static class TypicalCpu
 {
     private const string Machine = "on a 2 GHz Xeon";
 
-    private static readonly ProductCpu Redis = Measured(12_400, 12_700, "Redis 7.0 without persistence") with
+    public static readonly ProductCpu Redis = Measured(12_400, 12_700, "Redis 7.0 without persistence") with
     {
         Threads = 1,
         DescribeExtraCost = (requested, isWrite) =>
@@ -18,7 +19,7 @@ internal static class TypicalCpu
                 : null,
     };
 
-    private static readonly ProductCpu Postgres = Measured(
+    public static readonly ProductCpu Postgres = Measured(
         138_000,
         256_000,
         "PostgreSQL 15 with unprepared one-row statements"
@@ -27,7 +28,7 @@ internal static class TypicalCpu
         HasRowContention = true,
     };
 
-    private static readonly ProductCpu MySql = Measured(
+    public static readonly ProductCpu MySql = Measured(
         217_000,
         424_000,
         "MySQL 9.6 with unprepared one-row statements"
@@ -40,7 +41,7 @@ internal static class TypicalCpu
                 : null,
     };
 
-    private static readonly ProductCpu Mongo = Measured(
+    public static readonly ProductCpu Mongo = Measured(
         314_000,
         854_000,
         "MongoDB 8.0 with journaled one-document updates"
@@ -53,24 +54,22 @@ internal static class TypicalCpu
                 : null,
     };
 
+    public static readonly ProductCpu Etcd = Measured(179_000, 117_000, "etcd 3.4");
+
+    public static readonly ProductCpu Unmeasured = new();
+
+    public static readonly ProductCpu RequestUnits = new()
+    {
+        Refusal =
+            "this service limits throughput with a quota of request units: "
+            + "remove 'cpu', and write 'kind: database' with 'capacity'",
+    };
+
     /// <summary>Returns what is known about the CPU of a product or failover preset.</summary>
     public static ProductCpu Of(string? product) =>
-        product switch
-        {
-            "redis-sentinel" or "redis-cluster" => Redis,
-            "patroni" or "rds-multi-az" or "rds-multi-az-cluster" or "citus" => Postgres,
-            "aurora" or "aurora-global" => new() { HasRowContention = true },
-            "mysql-orchestrator" or "vitess" => MySql,
-            "mongodb" => Mongo,
-            "etcd" => Measured(179_000, 117_000, "etcd 3.4"),
-            "dynamodb-global-tables" or "cosmos-db" => new()
-            {
-                Refusal =
-                    "this service limits throughput with a quota of request units: "
-                    + "remove 'cpu', and write 'kind: database' with 'capacity'",
-            },
-            _ => new(),
-        };
+        product is null
+            ? Unmeasured
+            : StoreModels.All().FirstOrDefault(one => one.Name == product)?.Cpu ?? Unmeasured;
 
     private static ProductCpu Measured(long readNanoseconds, long writeNanoseconds, string server) =>
         new()

@@ -28,6 +28,7 @@ internal static class Vitess
                 + "Policy\", \"VTGate Buffering\" and \"MySQL Compatibility\"; the flags of vtorc; "
                 + "config/mycnf/mysql84.cnf and config/tablet/default.yaml",
             Kinds = ["database"],
+            Cpu = TypicalCpu.MySql,
             KeyRules = StoreKeyRules.Sql,
             Features = StoreFeatures.Vitess,
             Transactions = TransactionsWithin(30.Seconds),

@@ -243,13 +243,13 @@ public sealed class FirstScreenTests
     [InlineData("unknown / none / causal", "none")]
     [InlineData("monotonic-reads / read-your-writes", "varies by seed")]
     public void The_observed_consistency_is_what_held_under_every_seed(string seeds, string expected) =>
-        Assert.Equal(expected, ObservedConsistency.Common(seeds.Split(" / ")));
+        Assert.Equal(expected, ObservedConsistency.Common(ParseObserved(seeds)).ToString());
 
     [Theory]
     [InlineData("causal + consistent-prefix / pram", "causal / pram")]
     [InlineData("causal + consistent-prefix / causal", "causal + consistent-prefix / causal")]
     public void Shorter_names_never_hide_a_difference_between_designs(string designs, string expected) =>
-        Assert.Equal(expected, string.Join(" / ", ObservedConsistency.Shorten(designs.Split(" / "))));
+        Assert.Equal(expected, string.Join(" / ", ObservedConsistency.Shorten(ParseObserved(designs))));
 
     private static Report Run(string scenario) =>
         new([.. TestScenario.Load(scenario).Select(TestScenario.Run)]);
@@ -262,4 +262,11 @@ public sealed class FirstScreenTests
                 Formats.Brief
             )
         );
+
+    private static ObservedModels[] ParseObserved(string runs) =>
+        [
+            .. from text in runs.Split(" / ")
+            let parts = text.Split("at least ")
+            select new ObservedModels(parts[^1].Split(" + "), IsLowerBound: parts.Length > 1),
+        ];
 }

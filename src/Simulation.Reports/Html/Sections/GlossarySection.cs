@@ -94,7 +94,7 @@ internal static class GlossarySection
     {
         List<ClientView> views = [.. ClientView.Of(report)];
         IEnumerable<ConsistencyModel> models = views
-            .SelectMany(view => ClientView.ModelsIn(view.ObservedText))
+            .SelectMany(view => ObservedConsistency.ModelsIn(view.CommonModels))
             .Distinct();
         IEnumerable<NamedAnomaly> anomalies = views
             .SelectMany(view => view.Anomalies)

@@ -219,8 +219,8 @@ internal static class ModelMap
                 workloads.Count > 0
                 && workloads.TrueForAll(workload =>
                     !ClientView.IsWriteOnly(workload)
-                    && ClientView
-                        .ModelsIn(workload.Observed)
+                    && ObservedConsistency
+                        .ModelsIn(workload.ObservedModels)
                         .Any(observed => ConsistencyModels.Implies(observed, model))
                 );
             return isObserved || Any(Judgement.Held, held => ConsistencyModels.Implies(held, model))

@@ -13,9 +13,7 @@ internal static class HeldChecks
     /// <param name="hasWrongData">Whether wrong data is explained. Without a swarm, that is the main result.</param>
     public static string[] Describe(Report report, bool hasWrongData)
     {
-        bool hasSwarm = report
-            .Runs.SelectMany(run => run.Faults)
-            .Any(fault => fault.Id.StartsWith($"swarm-{fault.Kind}", StringComparison.Ordinal));
+        bool hasSwarm = report.Runs.Any(run => run.DrawnFaults.Count > 0);
         if (
             report.Exit != ExitCode.Held
             || (hasWrongData && !hasSwarm)
@@ -47,12 +45,7 @@ internal static class HeldChecks
             from run in design.Runs
             where run.Faults.Any(fault => !fault.TouchedNothing)
             from check in run.Expectations
-            where
-                check.Part.Length == 0
-                && (
-                    check.That.StartsWith("history(", StringComparison.Ordinal)
-                    || check.That.Split(" == ") is [_, "0" or "1"]
-                )
+            where check.Part.Length == 0 && check.Claim is { Model: not null } or { IsExact: true }
             group (Design: design, check.Judgement) by check.That into same
             where same.All(one => one.Judgement == Judgement.Held)
             let designs = same.Select(one => one.Design).Distinct().ToArray()

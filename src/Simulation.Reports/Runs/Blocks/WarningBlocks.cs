@@ -118,7 +118,10 @@ internal static class WarningBlocks
             .ToList()
         where idle.Count > 0
         let place = idle.Count == same.Count() ? "" : " in " + DescribeRuns(idle)
-        select $"fault {same.Key} had no effect{place}, so it tested nothing";
+        let isOptionalById = !idle[0].HasSwarm
+            && idle[0].DrawnFaults.Contains(same.Key, StringComparer.Ordinal)
+        select $"fault {same.Key} had no effect{place}, so it tested nothing"
+            + (isOptionalById ? "; it is optional because its id starts with 'swarm-' and its kind" : "");
 
     private static string DescribeRuns(List<RunResult> runs) =>
         Design.RunLabel(runs[0])

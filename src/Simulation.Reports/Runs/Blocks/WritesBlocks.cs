@@ -79,10 +79,7 @@ internal static class WritesBlocks
             first.Run,
             first.Explanation,
             $"{same.Key.Component} {same.Key.Kind}",
-            first.Run.Expectations.Any(outcome =>
-                outcome.Because.Contains(first.Explanation.Because, StringComparison.Ordinal)
-                && outcome.Judgement != Judgement.Held
-            )
+            first.Run.Expectations.Any(outcome => outcome.IsDueTo(first.Explanation, first.Run))
         )
         {
             Count =

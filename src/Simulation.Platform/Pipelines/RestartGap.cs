@@ -1,7 +1,8 @@
+using Simulation.Components.Pipelines.Streams;
 using Simulation.Components.Products;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Components.Pipelines;
 
 /// <summary>The known gap that a job without checkpoints restarts although no restart strategy is set.</summary>
 internal static class RestartGap
@@ -12,7 +13,7 @@ internal static class RestartGap
             "Set 'checkpoint.every' or 'restart'",
             GapClaims.Named,
             run =>
-                run.Setting("checkpoint.every") is null or "off" && run.Setting("restart") is null
+                run.Options is PipelineOptions { Checkpoint: null or { Every: null }, Restart: null }
                     ? run
                         .Events.Where(one => one.Name == StreamMaster.JobFailedEvent)
                         .Min(one => (SimTime?)one.Time)
