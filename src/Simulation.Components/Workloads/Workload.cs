@@ -180,10 +180,11 @@ public sealed class Workload
             for (int place = 0; place < group.Count; place++)
             {
                 int number = workload._clients.Count;
-                Node node = world.Topology.AddNode($"{plan.Name}-{number}", group.Place, isClient: true);
-                workload._clients.Add(
-                    world.Deploy(node, $"client@{node.Name}", workload.ClientFactory(number))
-                );
+
+                // The name of a process seeds its random stream, so it stays the same if the node's gets a suffix.
+                string name = $"{plan.Name}-{number}";
+                Node node = world.Topology.AddNode(name, group.Place, isClient: true);
+                workload._clients.Add(world.Deploy(node, $"client@{name}", workload.ClientFactory(number)));
             }
         }
 

@@ -11,6 +11,7 @@ public sealed class Topology
 
     private readonly World _world;
     private readonly List<Node> _nodes = [];
+    private readonly Dictionary<string, Node> _nodesByName = new(StringComparer.Ordinal);
     private readonly List<Place> _places = [];
     private readonly List<LinkRule> _rules = [];
     private readonly RandomStream _random;
@@ -27,19 +28,20 @@ public sealed class Topology
     public IReadOnlyList<Node> Nodes => _nodes;
 
     /// <summary>Adds a node at a location.</summary>
-    /// <param name="name">A name that is unique in the world.</param>
+    /// <param name="name">The node's name. It gets a suffix if it already names something else.</param>
     /// <param name="place">The node's location. Nodes at the same location share their links.</param>
     /// <param name="isClient">Whether the node hosts clients. Faults skip client nodes unless they select
     /// them explicitly.</param>
     /// <param name="isDedicated">Whether the node is reserved for one component.</param>
     public Node AddNode(string name, Place place, bool isClient = false, bool isDedicated = false)
     {
-        var node = new Node(_world, _nodes.Count, name, place, PlaceIndex(place))
+        var node = new Node(_world, _nodes.Count, FreeName(name, place, isClient), place, PlaceIndex(place))
         {
             IsClient = isClient,
             IsDedicated = isDedicated,
         };
         _nodes.Add(node);
+        _nodesByName.Add(node.Name, node);
         return node;
     }
 
@@ -74,8 +76,7 @@ public sealed class Topology
         _rules.Add(new LinkRule(matches, profile));
 
     /// <summary>Returns the node with this name, or null if there is none.</summary>
-    public Node? Find(string name) =>
-        _nodes.Find(node => string.Equals(node.Name, name, StringComparison.Ordinal));
+    public Node? Find(string name) => _nodesByName.GetValueOrDefault(name);
 
     /// <summary>
     /// Returns the nodes on which components may run, in index order. Excludes client and dedicated nodes.
@@ -237,6 +238,20 @@ public sealed class Topology
     private LinkProfile ProfileOf(Place source, Place target) =>
         _rules.FindLast(rule => rule.Matches(source, target))?.Profile
         ?? DefaultLinks.Between(source, target);
+
+    /// <summary>Keeps a generated name apart from the scenario's own, whose nodes are added first.</summary>
+    private string FreeName(string name, Place place, bool isClient)
+    {
+        // Faults select locations by name too, so a client must not have the name of one that it is not in.
+        bool IsNamed(Place location) =>
+            name == location.Region || name == location.Zone || name == location.Cloud;
+        while (_nodesByName.ContainsKey(name) || (isClient && !IsNamed(place) && _places.Exists(IsNamed)))
+        {
+            name += isClient ? "-client" : "-own";
+        }
+
+        return name;
+    }
 
     private int PlaceIndex(Place place)
     {
