@@ -5,6 +5,10 @@ namespace Simulation.Reports;
 /// <summary>Formats an operation and its result for display.</summary>
 public static class OperationWords
 {
+    /// <summary>Names a client by its node, if that is known, and by the number that explanations use.</summary>
+    internal static string ClientOf(Operation operation, string? node) =>
+        node is null ? $"client {operation.Process}" : $"{node} (client {operation.Process} in the history)";
+
     private const int ItemsShown = 6;
 
     /// <summary>

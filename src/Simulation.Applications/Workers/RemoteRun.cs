@@ -65,7 +65,7 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
                             : TraceOf(worker).Take(SinkRecordsMax)
                     )
                     {
-                        Sink!.Write(record.Time, record.Kind, record.Source, record.Target, record.Detail);
+                        record.WriteTo(Sink!);
                     }
 
                     return NeedsBlame(reply) ? TestBlame(worker, reply) : reply;

@@ -24,6 +24,13 @@ internal sealed class TraceJournal(bool isWhole) : ITraceSink
         Add(new TraceRecord(time, kind, source, target, detail, Trace!.Fingerprint), message: null);
 
     /// <inheritdoc/>
+    public void WriteOperation(SimTime time, string client, int operation, string detail) =>
+        Add(
+            new TraceRecord(time, TraceKind.Operation, client, null, detail, Trace!.Fingerprint, operation),
+            message: null
+        );
+
+    /// <inheritdoc/>
     public void WriteMessage(
         SimTime time,
         TraceKind kind,

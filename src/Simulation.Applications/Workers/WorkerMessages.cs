@@ -98,9 +98,23 @@ internal readonly record struct TraceRecord(
     string? Source,
     string? Target,
     string Detail,
-    ulong Fingerprint
+    ulong Fingerprint,
+    int? Operation = null
 )
 {
+    /// <summary>Passes the record to a sink.</summary>
+    public void WriteTo(ITraceSink sink)
+    {
+        if (Operation is { } operation)
+        {
+            sink.WriteOperation(Time, Source!, operation, Detail);
+        }
+        else
+        {
+            sink.Write(Time, Kind, Source, Target, Detail);
+        }
+    }
+
     /// <inheritdoc/>
     public override string ToString() =>
         $"{Time} {Kind} {Source}{(Target is null ? "" : " -> " + Target)} {Detail}";

@@ -55,11 +55,10 @@ internal sealed class ClientMeters(World world, ProcessRef client)
         world.Trace.Record(world.Loop.Now, TraceKind.Operation, client.Index, -1, content);
         if (world.Trace.Sink is { } sink && sink.Accepts(world.Loop.Now, TraceKind.Operation))
         {
-            sink.Write(
+            sink.WriteOperation(
                 world.Loop.Now,
-                TraceKind.Operation,
                 client.Name,
-                null,
+                operation,
                 $"operation {operation} {what} {value}"
             );
         }

@@ -57,6 +57,10 @@ public sealed class ProcessNumbers
     /// <summary>Returns the region of a logical process's client.</summary>
     public string RegionOf(int process) => _startedProcesses[process].Client.Node.Place.Region;
 
+    /// <summary>Returns the node of each logical process, and its workload unless it belongs to a component.</summary>
+    internal (string Node, string? Workload)[] Clients() =>
+        [.. _startedProcesses.Select(one => (one.Client.Node.Name, one.Workload?.Plan.Name))];
+
     /// <summary>Whether any logical process belongs to a component, such as a log consumer.</summary>
     public bool AreOfComponents { get; private set; }
 

@@ -46,6 +46,10 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
         Add(new TraceEntry(time, kind, source, target, detail, null));
 
     /// <inheritdoc/>
+    public void WriteOperation(SimTime time, string client, int operation, string detail) =>
+        Add(TraceEntry.OfOperation(time, client, operation, detail));
+
+    /// <inheritdoc/>
     public void WriteMessage(
         SimTime time,
         TraceKind kind,

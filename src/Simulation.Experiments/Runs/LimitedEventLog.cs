@@ -34,6 +34,13 @@ internal sealed class LimitedEventLog(string folder, ITraceSink? next) : ITraceS
     }
 
     /// <inheritdoc/>
+    public void WriteOperation(SimTime time, string client, int operation, string detail)
+    {
+        next?.WriteOperation(time, client, operation, detail);
+        Add(TraceEntry.OfOperation(time, client, operation, detail));
+    }
+
+    /// <inheritdoc/>
     public void WriteMessage(
         SimTime time,
         TraceKind kind,

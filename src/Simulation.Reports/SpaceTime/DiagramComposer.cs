@@ -159,22 +159,28 @@ public sealed class DiagramComposer
     {
         List<int> focal = [.. _sceneLog.Scene.Operations.Select(operation => operation.Index)];
         HashSet<int> named = [.. chosen.Select(one => Focus.OperationOf(one.Flight.Words)).OfType<int>()];
-        return _sceneLog
-            .Operations.Select(moment => (Moment: moment, Words: moment.Words.Split(' ')))
-            .Where(one => one.Words[2] == "invoked" && _columnIndexes.ContainsKey(one.Moment.Subject))
-            .Select(one =>
+        IEnumerable<(WorkloadOutcome Workload, Operation Operation)> ofScene =
+            from workload in _run.Workloads
+            where workload.Name == _sceneLog.Scene.Workload
+            from operation in _sceneLog.Scene.Operations
+            select (workload, operation);
+        return (
+            from one in InvocationsOf([.. named, .. focal]).Concat(ofScene)
+            let client = one.Workload.ClientOf(one.Operation)?.Node
+            where client is not null && _columnIndexes.ContainsKey(client)
+            let isOurs = one.Workload.Name == _sceneLog.Scene.Workload || SharesSceneData(one.Workload)
+            select new Bar(
+                one.Operation,
+                _columnIndexes[client],
+                isOurs ? focal.IndexOf(one.Operation.Index) + 1 : 0,
+                one.Operation.Invoked,
+                one.Operation.Completed ?? end
+            )
             {
-                WorkloadOutcome workload = WorkloadOf(one.Moment.Subject);
-                Operation operation = workload.Whole.Operations[int.Parse(one.Words[1])];
-                bool isOurs = workload.Name == _sceneLog.Scene.Workload || SharesSceneData(workload);
-                return new Bar(
-                    operation,
-                    _columnIndexes[one.Moment.Subject],
-                    isOurs ? focal.IndexOf(operation.Index) + 1 : 0,
-                    operation.Invoked,
-                    operation.Completed ?? end
-                );
-            })
+                Client = client,
+            }
+        )
+            .DistinctBy(bar => (bar.Place, bar.Operation.Index))
             .Where(bar => bar.Number > 0 || named.Contains(bar.Operation.Index))
             .Where(bar => bar.Start <= end && bar.End >= start)
             .OrderBy(bar => _focus.Rank(bar.Operation.Index))
@@ -190,15 +196,18 @@ public sealed class DiagramComposer
         workload.Data.Length > 0
         && _run.Workloads.Any(other => other.Name == _sceneLog.Scene.Workload && other.Data == workload.Data);
 
-    /// <summary>
-    /// Finds a client's workload by the longest matching name, because one name may be a prefix of another.
-    /// </summary>
-    private WorkloadOutcome WorkloadOf(string client) =>
-        _run
-            .Workloads.Where(workload =>
-                client.StartsWith($"client@{workload.Name}-", StringComparison.Ordinal)
-            )
-            .MaxBy(workload => workload.Name.Length)!;
+    /// <summary>Returns the recorded invocations with some indexes, each with the workload of its client.</summary>
+    private IEnumerable<(WorkloadOutcome Workload, Operation Operation)> InvocationsOf(
+        HashSet<int> indexes
+    ) =>
+        from record in _sceneLog.OperationRecords
+        where indexes.Contains(record.Operation) && _columnIndexes.ContainsKey(record.Client)
+        let node = _columns[_columnIndexes[record.Client]].Node
+        from workload in _run.Workloads
+        where record.Operation < workload.Whole.Operations.Count
+        let operation = workload.Whole.Operations[record.Operation]
+        where operation.Invoked == record.Time && workload.ClientOf(operation) == (node, workload.Name)
+        select (workload, operation);
 
     private List<Outage> OutagesIn(SimTime start, SimTime end)
     {

@@ -94,21 +94,15 @@ public sealed class Focus
     }
 
     /// <summary>Returns the index of the operation that a message refers to, or null.</summary>
-    public static int? OperationOf(string words) => NumberAfter(OperationPrefix, words);
-
-    /// <summary>Returns the rank of the trace record of an invocation or completion.</summary>
-    internal int RankOperationRecord(string detail) =>
-        NumberAfter("operation ", detail) is { } operation ? Rank(operation) : Aside;
-
-    private static int? NumberAfter(string prefix, string words)
+    public static int? OperationOf(string words)
     {
-        int place = words.IndexOf(prefix, StringComparison.Ordinal);
+        int place = words.IndexOf(OperationPrefix, StringComparison.Ordinal);
         if (place < 0)
         {
             return null;
         }
 
-        ReadOnlySpan<char> rest = words.AsSpan(place + prefix.Length);
+        ReadOnlySpan<char> rest = words.AsSpan(place + OperationPrefix.Length);
         int end = rest.IndexOfAnyExceptInRange('0', '9');
         return int.TryParse(
             end < 0 ? rest : rest[..end],

@@ -61,12 +61,15 @@ public sealed record Arrow(Flight Flight, int Source, int Target, bool IsFocal, 
 public sealed record Bar(Operation Operation, int Place, int Number, SimTime Start, SimTime End)
     : Mark(Start, End)
 {
+    /// <summary>The node of the operation's client, or null if it is unknown.</summary>
+    internal string? Client { get; init; }
+
     /// <summary>The operation and its result, as display text.</summary>
     public string Title => OperationWords.Of(Operation);
 
     /// <inheritdoc/>
     public override string Words =>
-        $"Client {Operation.Process}: {Title}, called at {Operation.Invoked}"
+        $"{OperationWords.ClientOf(Operation, Client)}: {Title}, called at {Operation.Invoked}"
         + (Operation.Completed is { } end ? $", returned at {end}." : ", never returned.");
 }
 

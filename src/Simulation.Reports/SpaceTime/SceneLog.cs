@@ -78,6 +78,13 @@ public sealed class SceneLog
     /// <summary>The invocations and completions of client operations.</summary>
     public IReadOnlyList<Moment> Operations => ToMoments(_operations.Items);
 
+    /// <summary>The records of <see cref="Operations"/> that have an operation, unlike the lines of a script.</summary>
+    internal IEnumerable<(string Client, int Operation, SimTime Time)> OperationRecords =>
+        from record in _operations.Items
+        where record.Line.Operation is not null
+        orderby record.Position
+        select (record.Line.Source!, record.Line.Operation!.Value, record.Line.Time);
+
     /// <summary>The senders and recipients of the scene's messages, including the messages that are not kept.</summary>
     internal IReadOnlyCollection<string> Processes => _processes;
 
@@ -101,7 +108,8 @@ public sealed class SceneLog
                 _stateChanges.Add(record);
                 break;
             case TraceKind.Operation:
-                _operations.Add(record, RelevanceOf(_focus.RankOperationRecord(line.Detail), line.Time));
+                int rank = line.Operation is { } operation ? _focus.Rank(operation) : Focus.Aside;
+                _operations.Add(record, RelevanceOf(rank, line.Time));
                 break;
             case TraceKind.Happened:
                 _componentEvents.Add(record, RelevanceOf(Focus.Aside, line.Time));

@@ -76,6 +76,15 @@ internal sealed class SceneRecorder : ITraceSink
     }
 
     /// <inheritdoc/>
+    public void WriteOperation(SimTime time, string client, int operation, string detail)
+    {
+        if (Accepts(time, TraceKind.Operation))
+        {
+            Add(TraceEntry.OfOperation(time, client, operation, detail));
+        }
+    }
+
+    /// <inheritdoc/>
     public void WriteMessage(
         SimTime time,
         TraceKind kind,
@@ -101,7 +110,7 @@ internal sealed class SceneRecorder : ITraceSink
                 eventsPath,
                 _logs.Min(log => log.Start),
                 () => _logs.Max(log => log.End),
-                line => Write(line.Time, line.Kind, line.Source, line.Target, line.Detail)
+                line => line.WriteTo(this)
             );
         }
     }
@@ -129,7 +138,7 @@ internal sealed class SceneRecorder : ITraceSink
                 .OrderBy(record => record.Position)
         )
         {
-            sink.Write(line.Time, line.Kind, line.Source, line.Target, line.Detail);
+            line.WriteTo(sink);
         }
     }
 
@@ -164,7 +173,10 @@ internal sealed class SceneRecorder : ITraceSink
         string detail = entry is { Content: string text, Reason: null }
             ? text
             : MessageText.Of(entry.Content, entry.Reason);
-        TraceLine line = new(entry.Time, entry.Kind, entry.Source, entry.Target, detail);
+        TraceLine line = new(entry.Time, entry.Kind, entry.Source, entry.Target, detail)
+        {
+            Operation = entry.Operation,
+        };
         foreach (SceneLog log in _logs)
         {
             log.Take(line);

@@ -83,12 +83,12 @@ public sealed class EventsJsonl : ITraceSink, IDisposable
     internal long CompressedBytes => _gzip.BaseStream.Position;
 
     /// <inheritdoc/>
-    public void Write(SimTime time, TraceKind kind, string? source, string? target, string detail)
-    {
-        Add("{\"detail\":\""u8);
-        AddText(detail);
-        EndLine(time, kind, source, target);
-    }
+    public void Write(SimTime time, TraceKind kind, string? source, string? target, string detail) =>
+        Write(new TraceEntry(time, kind, source, target, detail, null));
+
+    /// <inheritdoc/>
+    void ITraceSink.WriteOperation(SimTime time, string client, int operation, string detail) =>
+        Write(TraceEntry.OfOperation(time, client, operation, detail));
 
     /// <inheritdoc/>
     public void WriteMessage(
@@ -133,7 +133,9 @@ public sealed class EventsJsonl : ITraceSink, IDisposable
     {
         if (entry is { Content: string detail, Reason: null })
         {
-            Write(entry.Time, entry.Kind, entry.Source, entry.Target, detail);
+            Add("{\"detail\":\""u8);
+            AddText(detail);
+            EndLine(entry.Time, entry.Kind, entry.Source, entry.Target, entry.Operation);
         }
         else
         {
@@ -141,19 +143,30 @@ public sealed class EventsJsonl : ITraceSink, IDisposable
         }
     }
 
-    private void EndLine(SimTime time, TraceKind kind, string? source, string? target)
+    private void EndLine(SimTime time, TraceKind kind, string? source, string? target, int? operation = null)
     {
         Add(EncodedKinds[(int)kind]);
         AddName(",\"source\":"u8, source);
         AddName(",\"target\":"u8, target);
-        Add(",\"time\":"u8);
-        Utf8Formatter.TryFormat(time.Nanoseconds, GetBuffer(32), out int digits);
-        _bufferLength += digits;
+        if (operation is { } index)
+        {
+            // Earlier releases expect the names directly after the kind, and the time at the end.
+            AddNumber(",\"operation\":"u8, index);
+        }
+
+        AddNumber(",\"time\":"u8, time.Nanoseconds);
         Add("}\n"u8);
         if (_bufferLength >= FlushThresholdBytes)
         {
             Flush();
         }
+    }
+
+    private void AddNumber(ReadOnlySpan<byte> key, long number)
+    {
+        Add(key);
+        Utf8Formatter.TryFormat(number, GetBuffer(32), out int digits);
+        _bufferLength += digits;
     }
 
     private void AddMessage(object message)

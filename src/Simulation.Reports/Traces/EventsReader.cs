@@ -17,6 +17,8 @@ public static class EventsReader
 
     private static ReadOnlySpan<byte> NodeChangeMarker => "\"kind\":\"node-changed\""u8;
 
+    private static ReadOnlySpan<byte> OperationKey => ",\"operation\":"u8;
+
     private static ReadOnlySpan<byte> TimeKey => "\"time\":"u8;
 
     /// <summary>
@@ -98,7 +100,14 @@ public static class EventsReader
         string detail = ReadValue(ref rest, "{\"detail\":\""u8) ?? "";
         TraceKind kind = EventsJsonl.KindOf(ReadValue(ref rest, ",\"kind\":\""u8) ?? "");
         string? source = ReadValue(ref rest, ",\"source\":\""u8);
-        return new TraceLine(time, kind, source, ReadValue(ref rest, ",\"target\":\""u8), detail);
+        return new TraceLine(time, kind, source, ReadValue(ref rest, ",\"target\":\""u8), detail)
+        {
+            Operation =
+                rest.StartsWith(OperationKey)
+                && Utf8Parser.TryParse(rest[OperationKey.Length..], out int index, out _)
+                    ? index
+                    : null,
+        };
     }
 
     /// <summary>

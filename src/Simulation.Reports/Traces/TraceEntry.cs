@@ -10,5 +10,11 @@ internal readonly record struct TraceEntry(
     string? Source,
     string? Target,
     object Content,
-    string? Reason
-);
+    string? Reason,
+    int? Operation = null
+)
+{
+    /// <summary>Returns the record of <see cref="ITraceSink.WriteOperation"/>.</summary>
+    public static TraceEntry OfOperation(SimTime time, string client, int operation, string detail) =>
+        new(time, TraceKind.Operation, client, null, detail, null, operation);
+}

@@ -52,6 +52,9 @@ public sealed record WorkloadOutcome
     /// <summary>The region of each process in the history, indexed by process number.</summary>
     public required IReadOnlyList<string> RegionOfProcess { get; init; }
 
+    /// <summary>The node of each process, and its workload unless it belongs to a component. Empty for a real run.</summary>
+    internal IReadOnlyList<(string Node, string? Workload)> ClientOfProcess { get; init; } = [];
+
     /// <summary>The statistics of the whole run and of each fault's active period.</summary>
     public required IReadOnlyList<WindowOutcome> Windows { get; init; }
 
@@ -140,6 +143,10 @@ public sealed record WorkloadOutcome
     /// one.
     /// </summary>
     public IReadOnlyList<string>? DivergentKeys { get; init; }
+
+    /// <summary>Returns the client of an operation in <see cref="Whole"/>, or null if it is unknown.</summary>
+    internal (string Node, string? Workload)? ClientOf(Operation operation) =>
+        (uint)operation.Process < ClientOfProcess.Count ? ClientOfProcess[operation.Process] : null;
 
     /// <summary>Returns the kind of a lost write, or null if it is unknown.</summary>
     internal LossKind? KindOf(Operation lost) =>

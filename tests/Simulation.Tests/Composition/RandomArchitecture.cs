@@ -127,7 +127,10 @@ internal sealed record RandomArchitecture(int Seed, ArchitectureBuilder Graph, s
                   export const store = ({id, key}) => {{ScriptComponent.IdentifierOf(
                     entry
                 )}}.{{method}}(key, {parity: id % 2});
-                  export const user = arrival => {{(service is null ? "" : service + ".")}}store(arrival);
+                  export function user(arrival) {
+                    console.log([arrival.id, "handler invoked", "operation 7 invoked", JSON.stringify(arrival), ""][arrival.id % 5]);
+                    return {{(service is null ? "" : service + ".")}}store(arrival);
+                  }
                 """,
         };
     }

@@ -59,7 +59,11 @@ internal static class AnomaliesSection
             html.Element("p", Prose.Sentence(line));
         }
 
-        DrawOperations(html, outcome.Operations);
+        DrawOperations(
+            html,
+            outcome.Operations,
+            run.Workloads.FirstOrDefault(one => one.Name == outcome.Workload)
+        );
         html.Raw("</article>\n");
     }
 
@@ -71,7 +75,11 @@ internal static class AnomaliesSection
     }
 
     /// <summary>Draws the operations as bars over simulated time, ordered by invocation.</summary>
-    private static void DrawOperations(HtmlText html, IReadOnlyList<Operation> operations)
+    private static void DrawOperations(
+        HtmlText html,
+        IReadOnlyList<Operation> operations,
+        WorkloadOutcome? workload
+    )
     {
         if (operations.Count == 0)
         {
@@ -92,7 +100,7 @@ internal static class AnomaliesSection
                 ? $"took {Figures.Length(completed - operation.Invoked)}"
                 : "no response";
             html.Raw("<li><span><b>")
-                .Text(ClientLabel(operation))
+                .Text(ClientLabel(operation, workload))
                 .Raw("</b> ")
                 .Text(OperationWords.Of(operation))
                 .Raw("</span><small>")
@@ -109,10 +117,9 @@ internal static class AnomaliesSection
     private static string FormatPercent(double share) => HtmlText.Number(100 * share) + "%";
 
     /// <summary>Returns the client's label, and the transaction name that explanations use.</summary>
-    private static string ClientLabel(Operation operation) =>
-        operation.Function == Functions.Transaction
-            ? $"T{operation.Index}, client {operation.Process}"
-            : $"client {operation.Process}";
+    private static string ClientLabel(Operation operation, WorkloadOutcome? workload) =>
+        (operation.Function == Functions.Transaction ? $"T{operation.Index}, " : "")
+        + OperationWords.ClientOf(operation, workload?.ClientOf(operation)?.Node);
 
     private sealed record Occurrence(Design Design, RunResult Run, ModelOutcome Outcome);
 }

@@ -33,6 +33,7 @@ public sealed class DiagramComposerTests : IDisposable
         );
         Assert.Contains(diagram.Arrows, arrow => arrow.Flight.End == FlightEnd.Dropped);
         Assert.True(diagram.MessagesLeftOut > 0);
+        Assert.All(diagram.Numbered, bar => Assert.StartsWith(diagram.Columns[bar.Place].Node, bar.Words));
     }
 
     [Fact]
@@ -42,6 +43,7 @@ public sealed class DiagramComposerTests : IDisposable
 
         Band cut = Assert.Single(diagram.Marks.OfType<Band>());
         Assert.True(cut.BeginsHere);
+        Assert.NotEmpty(diagram.Marks.OfType<Bar>());
         Assert.Equal(SimTime.Zero + 10.Seconds, cut.Start);
         Assert.Contains(diagram.Arrows, arrow => arrow.Start < cut.Start);
         Assert.Contains(diagram.Arrows, arrow => arrow is { Flight.Reason: "partition" });

@@ -107,6 +107,11 @@ public sealed class SceneRecorderTests
         public void Write(SimTime time, TraceKind kind, string? source, string? target, string detail) =>
             Lines.Add(new TraceLine(time, kind, source, target, detail));
 
+        public void WriteOperation(SimTime time, string client, int operation, string detail) =>
+            Lines.Add(
+                new TraceLine(time, TraceKind.Operation, client, null, detail) { Operation = operation }
+            );
+
         public IEnumerable<string> DetailsOf(TraceKind kind) =>
             Lines.Where(line => line.Kind == kind).Select(line => line.Detail);
     }
