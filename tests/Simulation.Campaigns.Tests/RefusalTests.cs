@@ -66,7 +66,7 @@ public sealed class RefusalTests : IDisposable
         (string stdout, int exit) = sweep.Finish();
 
         Assert.Equal(0, exit);
-        Assert.Contains("5 of 5 trials: 5 held, 0 failed, 0 unknown", stdout);
+        Assert.Contains("5 of 5 trials: 5 passed, 0 failed, 0 unknown", stdout);
     }
 
     [SlowFact]
@@ -83,7 +83,7 @@ public sealed class RefusalTests : IDisposable
         (string stdout, int exit) = sweep.Finish();
 
         Assert.True(exit == 0, sweep.Stderr);
-        Assert.Contains("5 of 5 trials: 5 held, 0 failed, 0 unknown", stdout);
+        Assert.Contains("5 of 5 trials: 5 passed, 0 failed, 0 unknown", stdout);
         Assert.Contains($"joined {at}", other.Stderr);
     }
 

@@ -130,7 +130,7 @@ public sealed class SlotTests : IDisposable
         (string stdout, int exit) = sweep.Finish();
 
         Assert.Equal(1, exit);
-        Assert.Contains("2 of 2 trials: 0 held, 1 failed, 1 unknown", stdout);
+        Assert.Contains("2 of 2 trials: 0 passed, 1 failed, 1 unknown", stdout);
         Assert.Contains("unknown  1 trial  the process of the trial ended", stdout);
     }
 
@@ -147,7 +147,7 @@ public sealed class SlotTests : IDisposable
         (string stdout, int exit) = sweep.Finish();
 
         Assert.Equal(2, exit);
-        Assert.Contains("2 of 2 trials: 0 held, 0 failed, 2 unknown", stdout);
+        Assert.Contains("2 of 2 trials: 0 passed, 0 failed, 2 unknown", stdout);
         Assert.Contains("unknown  2 trials  the trial needs more than 64 MiB of memory", stdout);
     }
 

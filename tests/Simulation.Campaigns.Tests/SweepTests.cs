@@ -117,7 +117,7 @@ public sealed class SweepTests : IDisposable
         (string stdout, int exit) = sweep.Finish();
 
         Assert.Equal(2, exit);
-        Assert.Contains("2 of 2 trials: 0 held, 0 failed, 2 unknown", stdout);
+        Assert.Contains("2 of 2 trials: 0 passed, 0 failed, 2 unknown", stdout);
         Assert.Contains("did not end within", stdout);
     }
 

@@ -1,6 +1,7 @@
 using Simulation.Cli.Invocation;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
+using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Replays;
@@ -144,7 +145,7 @@ internal sealed record ReplayView(ReplayedRun Run, SimTime? Until, bool IsAtFail
         shell.Print($"\n{heading}{source.Label}\n");
         foreach (string line in lines)
         {
-            shell.Print($"  {line}\n");
+            shell.Print($"  {VisibleText.OneLine(line)}\n");
         }
     }
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Simulation.Cli.Invocation;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Problems;
 
 namespace Simulation.Cli.Replays;
 
@@ -168,7 +169,7 @@ internal sealed class Stepper(ReplayedRun replay, Shell shell, SimTime moment, I
             return;
         }
 
-        shell.Print("  " + _range.Lines[_index].Line + "\n");
+        shell.Print("  " + VisibleText.OneLine(_range.Lines[_index].Line) + "\n");
     }
 
     /// <summary>
@@ -177,7 +178,7 @@ internal sealed class Stepper(ReplayedRun replay, Shell shell, SimTime moment, I
     private void Print(int index, bool forward)
     {
         TraceLine line = _range.Lines[index];
-        shell.Print("  " + line.Line + "\n");
+        shell.Print("  " + VisibleText.OneLine(line.Line) + "\n");
         bool isLast = index + 1 == _range.Lines.Count || _range.Lines[index + 1].Time != line.Time;
         int other = forward ? FirstIndexAtSameTime(index) - 1 : index + 1;
         if (!isLast || other < 0 || other >= _range.Lines.Count)

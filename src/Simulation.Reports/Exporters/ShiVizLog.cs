@@ -1,6 +1,7 @@
 using System.Text;
 using Simulation.Kernel.Tracing;
 using Simulation.Reports.Traces;
+using Simulation.Scenarios.Problems;
 
 namespace Simulation.Reports.Exporters;
 
@@ -36,6 +37,10 @@ public static class ShiVizLog
                 continue;
             }
 
+            // The parser expression ends a host at white space.
+            host = string.Concat(
+                VisibleText.Of(host).Select(letter => char.IsWhiteSpace(letter) ? '\u2423' : letter)
+            );
             if (!clocks.TryGetValue(host, out SortedDictionary<string, int>? clock))
             {
                 clocks.Add(host, clock = new SortedDictionary<string, int>(StringComparer.Ordinal));
@@ -54,7 +59,7 @@ public static class ShiVizLog
 
             text.Append(host).Append(" {");
             text.AppendJoin(", ", clock.Select(entry => $"{JsonText.Quote(entry.Key)}:{entry.Value}"));
-            text.Append("}\n").Append($"{line.Time} {words.ReplaceLineEndings(" ")}\n");
+            text.Append("}\n").Append($"{line.Time} {VisibleText.Of(words.ReplaceLineEndings(" "))}\n");
         }
 
         return text.ToString();

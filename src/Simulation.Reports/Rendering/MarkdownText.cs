@@ -28,6 +28,7 @@ internal static class MarkdownText
                     '<' => "&lt;",
                     '&' => "&amp;",
                     '\\' or '`' or '*' or '[' or '|' => $"\\{letter}",
+                    '~' when line.AsSpan().Count('~') > 1 => "\\~",
                     '_' when !isInWord => "\\_",
                     _ => letter.ToString(),
                 }

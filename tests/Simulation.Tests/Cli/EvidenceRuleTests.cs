@@ -197,13 +197,13 @@ public sealed class EvidenceRuleTests
         0,
         "Only other trials"
     )]
-    [InlineData(Idle, 2, "0 held, 0 failed, 16 unknown")]
+    [InlineData(Idle, 2, "0 passed, 0 failed, 16 unknown")]
     [InlineData("swarm: {chance: 0.0001%}", 2, "no trial shows that the swarm applies a fault")]
     [InlineData(
         "params: {cue: any-event}\nmatrix: {cue: [any-event, node-restarted]}\n"
             + "faults: [{id: f, upon: '${cue}', for: 10ms, inject: pause, nodes: [a]}]",
         2,
-        "16 held, 0 failed, 16 unknown"
+        "16 passed, 0 failed, 16 unknown"
     )]
     public async Task A_sweep_needs_each_fault_in_some_trial_of_each_design(
         string faults,

@@ -183,7 +183,7 @@ public sealed class ExtensionTests : IDisposable
 
         Assert.Equal("", error);
         Assert.Equal(1, exit);
-        Assert.Contains("3 of 3 trials: 0 held, 3 failed", output, StringComparison.Ordinal);
+        Assert.Contains("3 of 3 trials: 0 passed, 3 failed", output, StringComparison.Ordinal);
         Assert.Contains($"--extension={Trial}", output, StringComparison.Ordinal);
     }
 
