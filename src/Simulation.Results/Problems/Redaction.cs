@@ -16,6 +16,9 @@ internal static class Redaction
     /// <summary>The length of the prefix by which secrets are found, even if a report has shortened them.</summary>
     private const int PrefixLength = 8;
 
+    /// <summary>The length from which the start of a secret is masked where text was cut off.</summary>
+    private const int FragmentLengthMin = 3;
+
     /// <summary>Words that are often used as a password in a test, and that reports also contain.</summary>
     private static readonly string[] CommonWords = (
         "password postgres postgresql database rabbitmq cassandra cockroach sentinel localhost replication "
@@ -26,13 +29,17 @@ internal static class Redaction
         string,
         Entry
     >(StringComparer.Ordinal);
+    private static ImmutableSortedSet<string> _names = ImmutableSortedSet.Create<string>(
+        StringComparer.Ordinal
+    );
+    private static ImmutableList<(string Label, string Value)> _exempt = [];
     private static SecretIndex? _index;
 
     /// <summary>Whether any secret is registered.</summary>
     public static bool HasSecrets => !_entries.IsEmpty;
 
     private static SecretIndex CurrentIndex =>
-        _index is { } index && index.Entries == _entries ? index : _index = new SecretIndex(_entries);
+        _index is { } index && index.IsCurrent ? index : _index = new SecretIndex(_entries, _names, _exempt);
 
     /// <summary>
     /// Registers a secret. One that could be an ordinary word or number, such as <c>postgres</c>, is masked only
@@ -45,10 +52,21 @@ internal static class Redaction
     {
         foreach (string form in FormsOf(value.Trim()).Where(one => one.Length > 0))
         {
-            Entry entry = new(form, IsDistinctive(label, form) && !isAlsoName ? null : label, number);
+            Entry entry = new(form, label, NeedsLabel: isAlsoName || !IsDistinctive(label, form), number);
             ImmutableInterlocked.Update(ref _entries, all => all.SetItem(entry.ToString(), entry));
         }
     }
+
+    /// <summary>Registers names and expressions. A secret within one of them is masked only after its label.</summary>
+    public static void RegisterNames(IReadOnlyList<string> names) =>
+        ImmutableInterlocked.Update(ref _names, all => all.Union(names));
+
+    /// <summary>Declares that the value after a label is no secret, even if it is registered again later.</summary>
+    public static void Exempt(string label, string value) =>
+        ImmutableInterlocked.Update(
+            ref _exempt,
+            all => all.Contains((label, value)) ? all : all.Add((label, value))
+        );
 
     /// <summary>Registers the secrets in a command line, such as the password of a URL.</summary>
     public static void RegisterArguments(IEnumerable<string> words)
@@ -121,7 +139,9 @@ internal static class Redaction
     private static List<FoundSecret> Find(string text)
     {
         SecretIndex index = CurrentIndex;
-        List<FoundSecret> found = [];
+        List<FoundSecret> found = text.Contains("...", StringComparison.Ordinal)
+            ? [.. FindFragments(text, index)]
+            : [];
         for (int start = 0; text.AsSpan(start).IndexOfAny(index.Prefixes) is >= 0 and var offset; start++)
         {
             start += offset;
@@ -129,7 +149,9 @@ internal static class Redaction
             {
                 foreach (Entry entry in index.ByPrefix[text.Substring(start, length)])
                 {
-                    if (entry.LengthAt(text, start) is > 0 and var matched)
+                    if (
+                        entry.LengthAt(text, start, index.IsInName(entry, text, start)) is > 0 and var matched
+                    )
                     {
                         found.Add(new FoundSecret("", start, text.Substring(start, matched)));
                     }
@@ -140,27 +162,61 @@ internal static class Redaction
         return found;
     }
 
-    private sealed class SecretIndex(ImmutableSortedDictionary<string, Entry> entries)
-    {
-        public ImmutableSortedDictionary<string, Entry> Entries { get; } = entries;
+    /// <summary>Finds the secrets that a simulation has cut off within their prefix, at the start of a word.</summary>
+    private static IEnumerable<FoundSecret> FindFragments(string text, SecretIndex index) =>
+        from end in Enumerable.Range(0, text.Length)
+        where text.AsSpan(end).StartsWith("...")
+        from length in Enumerable.Range(FragmentLengthMin, PrefixLength - FragmentLengthMin)
+        let start = end - length
+        where start == 0 || (start > 0 && !char.IsLetterOrDigit(text[start - 1]))
+        let fragment = text[start..end]
+        where
+            index.ByPrefix.Any(same =>
+                same.Key.StartsWith(fragment, StringComparison.Ordinal) && same.Any(one => !one.NeedsLabel)
+            )
+        select new FoundSecret("", start, fragment);
 
-        public ILookup<string, Entry> ByPrefix { get; } =
-            entries.Values.ToLookup(one => PrefixOf(one.Text), StringComparer.Ordinal);
+    private sealed class SecretIndex(
+        ImmutableSortedDictionary<string, Entry> entries,
+        ImmutableSortedSet<string> names,
+        ImmutableList<(string Label, string Value)> exempt
+    )
+    {
+        public bool IsCurrent => entries == _entries && names == _names && exempt == _exempt;
+
+        public ILookup<string, Entry> ByPrefix =>
+            field ??= entries
+                .Values.Where(one => !exempt.Contains((one.Label, one.Text)))
+                .ToLookup(one => PrefixOf(one.Text), StringComparer.Ordinal);
 
         public SearchValues<string> Prefixes =>
             field ??= SearchValues.Create([.. ByPrefix.Select(one => one.Key)], StringComparison.Ordinal);
+
+        /// <summary>The names that contain each secret, with its index in them.</summary>
+        private ILookup<Entry, (string Name, int Offset)> NamesAround =>
+            field ??= (
+                from entry in entries.Values
+                from name in names
+                let offset = name.IndexOf(entry.Text, StringComparison.Ordinal)
+                where offset >= 0
+                select (entry, name, offset)
+            ).ToLookup(one => one.entry, one => (one.name, one.offset));
+
+        public bool IsInName(Entry entry, string text, int start) =>
+            NamesAround[entry]
+                .Any(one => start >= one.Offset && text.AsSpan(start - one.Offset).StartsWith(one.Name));
     }
 
-    /// <summary>A secret, and the label that must precede it, or null to mask it everywhere.</summary>
-    private sealed record Entry(string Text, string? Label, int Number)
+    /// <summary>A secret, which is masked either everywhere or only after its label.</summary>
+    private sealed record Entry(string Text, string Label, bool NeedsLabel, int Number)
     {
         /// <summary>Returns the length of the secret at an index, or 0 if it is not there.</summary>
-        public int LengthAt(string text, int start)
+        public int LengthAt(string text, int start, bool isInName)
         {
             int length = text.AsSpan(start).CommonPrefixLength(Text);
             ReadOnlySpan<char> before = text.AsSpan(0, start);
             ReadOnlySpan<char> after = text.AsSpan(start + length);
-            if (Label is null)
+            if (!NeedsLabel && !isInName)
             {
                 return length == Text.Length || after is ['.', '.', '.', ..] or ['\u2026', ..] ? length : 0;
             }

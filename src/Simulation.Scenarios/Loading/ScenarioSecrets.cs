@@ -21,7 +21,7 @@ internal sealed class ScenarioSecrets
     public static bool Register(YamlMap scenario, IReadOnlyList<Parameter> parameters)
     {
         ScenarioSecrets found = new();
-        found.Visit("", scenario.Without("params").Without("matrix"), TextOrigin.Scenario);
+        found.Visit("", scenario.Without("params").Without("matrix").Without("report"), TextOrigin.Scenario);
         found.Flush(number: 0);
         var matrix = scenario["matrix"] as YamlMap;
         foreach (Parameter parameter in parameters)

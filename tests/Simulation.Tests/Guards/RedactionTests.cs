@@ -120,6 +120,18 @@ public sealed class RedactionTests
     }
 
     [Fact]
+    public void A_secret_is_masked_outside_the_name_that_contains_it_and_where_it_is_cut_off()
+    {
+        Register(Read("env: {ZOO_PASSWORD: okapi-stripe}"));
+        Redaction.RegisterNames(["no-okapi-stripe"]);
+
+        Assert.Equal(
+            "no-okapi-stripe *** \"***...",
+            VisibleText.Of("no-okapi-stripe okapi-stripe \"okap...")
+        );
+    }
+
+    [Fact]
     public void A_repeated_or_shortened_secret_is_masked_and_matrix_values_stay_distinct()
     {
         Register(
