@@ -107,7 +107,7 @@ public static class ConsistencyModels
     /// list if none applies.
     /// </summary>
     public static IReadOnlyList<ModelVerdict> JudgeSpecial(History history, JudgeOptions options) =>
-        SpecialModels.Check(history, options);
+        history.WhyUncheckable is null ? SpecialModels.Check(history, options) : [];
 
     /// <summary>
     /// Returns whether every history that satisfies <paramref name="stronger"/> also satisfies

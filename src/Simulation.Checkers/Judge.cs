@@ -31,6 +31,11 @@ public static class Judge
         JudgeOptions options
     )
     {
+        if (history.WhyUncheckable is { } reason)
+        {
+            return [.. models.Select(model => new ModelVerdict(model, new Verdict.Undecided(reason)))];
+        }
+
         options = options with { Notes = options.Notes ?? new JudgeNotes() };
         var verdicts = new Verdict?[models.Count];
         SingleKeyHistory? single = Staleness.QueryStaleness.HasQueries(history)

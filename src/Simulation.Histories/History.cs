@@ -22,6 +22,12 @@ public sealed record History(string Name, IReadOnlyList<Operation> Operations)
     /// </summary>
     public bool HasRealTime { get; init; } = true;
 
+    /// <summary>
+    /// Why no consistency model can judge the history, or null. Every verdict on such a history is unknown. A file has
+    /// the reason in the field <c>uncheckable</c> of its first event.
+    /// </summary>
+    public string? WhyUncheckable { get; init; }
+
     /// <summary>The meaning of a failed compare-and-set in this history.</summary>
     public FailedCas FailedCas { get; init; } = FailedCas.DidNotHappen;
 

@@ -173,7 +173,9 @@ internal sealed class CheckCommand : Command
             if (file.Problems.Count == 0)
             {
                 results.AddRange(
-                    file.Histories.Select(history => Check(parsed, path, history, models, options))
+                    file.Histories.Select(history =>
+                        Check(parsed, path, UnmarkedHistories.WithMark(history, path), models, options)
+                    )
                 );
             }
         }

@@ -64,13 +64,17 @@ internal static class StoredFiles
     }
 
     /// <summary>Returns a top-level list of the stored scenario without validating it. It may be empty.</summary>
-    public static IReadOnlyList<YamlNode> ListInScenario(string folder, string key)
+    public static IReadOnlyList<YamlNode> ListInScenario(string folder, string key) =>
+        (InScenario(folder, key) as YamlList)?.Items ?? [];
+
+    /// <summary>Returns a top-level value of the stored scenario, or null.</summary>
+    public static YamlNode? InScenario(string folder, string key)
     {
         string file = Path.Combine(folder, StoredResult.ScenarioFile);
         YamlNode? root = File.Exists(file)
             ? YamlReader.Read(file, File.ReadAllText(file), new ProblemList())
             : null;
-        return ((root as YamlMap)?[key] as YamlList)?.Items ?? [];
+        return (root as YamlMap)?[key];
     }
 
     /// <summary>Calls a function that reads the <see cref="StoredEvents"/> of a folder.</summary>

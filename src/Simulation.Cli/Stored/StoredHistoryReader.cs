@@ -17,12 +17,16 @@ internal static class StoredHistoryReader
     public static History Read(string name, string path)
     {
         List<Operation> operations = [];
+        string? whyUncheckable = null;
         Dictionary<(int Process, string Function, string? Key), int> open = [];
         using StreamReader lines = new(HistoryFiles.Open(path));
         for (int order = 0; lines.ReadLine() is { } line; order++)
         {
             using JsonDocument document = JsonDocument.Parse(line);
             JsonElement item = document.RootElement;
+            whyUncheckable ??= item.TryGetProperty("uncheckable", out JsonElement reason)
+                ? reason.GetString()
+                : null;
             (int Process, string Function, string? Key) call = (
                 item.GetProperty("process").GetInt32(),
                 item.Text("f"),
@@ -54,7 +58,7 @@ internal static class StoredHistoryReader
             }
         }
 
-        return new History(name, operations.ToArray());
+        return new History(name, operations.ToArray()) { WhyUncheckable = whyUncheckable };
     }
 
     private static Operation Complete(Operation operation, JsonElement item, int order)

@@ -97,8 +97,35 @@ internal sealed class StoredRunRepeater(
             }
         );
         bar.Clear();
-        return result ?? throw new CommandFailure(ExitCode.Interrupted, "interrupted");
+        return AsStored(
+            result ?? throw new CommandFailure(ExitCode.Interrupted, "interrupted"),
+            StorageManifest.Read(folder)
+        );
     }
+
+    /// <summary>Removes the mark of each scripted history that an earlier release stored without it.</summary>
+    private static RunResult AsStored(RunResult result, StorageManifest? manifest) =>
+        result with
+        {
+            Workloads =
+            [
+                .. from workload in result.Workloads
+                let unmarked = workload.Told with
+                {
+                    WhyUncheckable = null,
+                }
+                let hash = workload.Told.WhyUncheckable is null
+                    ? null
+                    : HistoryFiles.Write(unmarked, Stream.Null)
+                select hash is not null
+                && manifest?.Histories.Any(one => one.Workload == workload.Name && one.Sha256 == hash) == true
+                    ? workload with
+                    {
+                        Told = unmarked,
+                    }
+                    : workload,
+            ],
+        };
 
     private void Require(StoredRun run, string? difference)
     {

@@ -17,6 +17,7 @@ internal sealed class EventPairing(List<HistoryProblem> problems)
     private (long Began, int Line) _latestInvocation = (long.MinValue, 0);
     private int _nextEventOrder;
     private bool _hasTimes = true;
+    private string? _whyUncheckable;
 
     /// <summary>
     /// The error for the first completion of a file that has had no invocations. It is reported only if an
@@ -45,6 +46,7 @@ internal sealed class EventPairing(List<HistoryProblem> problems)
         }
 
         _hasTimes &= e.Time is not null;
+        _whyUncheckable ??= e.WhyUncheckable;
         if (isInvocation)
         {
             Invoke(e, process);
@@ -75,6 +77,7 @@ internal sealed class EventPairing(List<HistoryProblem> problems)
                 HasTimes = _hasTimes,
                 HasRealTime = _missingInvocation is null,
                 FailedCas = failedCas,
+                WhyUncheckable = _whyUncheckable,
             }
         );
     }
@@ -133,6 +136,13 @@ internal sealed class EventPairing(List<HistoryProblem> problems)
                 $"process {process} completes {e.Function}, but line {open.Line} invoked {operation.Function}"
             );
             return;
+        }
+
+        if (e.Key is not null && operation.Key is not null && e.Key != operation.Key)
+        {
+            _whyUncheckable ??=
+                $"line {e.Line} completes an operation on key {e.Key}, but line {open.Line} invoked it on key "
+                + $"{operation.Key}; correct one of them";
         }
 
         Outcome outcome = e.Type switch

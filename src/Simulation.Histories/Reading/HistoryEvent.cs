@@ -26,6 +26,9 @@ internal readonly record struct HistoryEvent(
     long? Stamp = null
 )
 {
+    /// <inheritdoc cref="History.WhyUncheckable"/>
+    public string? WhyUncheckable { get; init; }
+
     /// <summary>
     /// Converts a map with Jepsen's field names to an event. Returns null for a nemesis event, and for an
     /// invalid map, whose errors are added to the list.
@@ -84,7 +87,10 @@ internal readonly record struct HistoryEvent(
             time,
             map["error"]?.ToName() ?? (isErrorKeyword ? value!.Text : null),
             index
-        );
+        )
+        {
+            WhyUncheckable = type == "invoke" ? map["uncheckable"]?.ToName() : null,
+        };
     }
 
     /// <summary>

@@ -119,6 +119,11 @@ public static class HistoryJsonl
 
             _eventIndex++;
             writer.Write(_lineBuffer, 0, length);
+            if (_eventIndex == 1 && history.WhyUncheckable is { } reason)
+            {
+                writer.Write($",\"uncheckable\":{Value.Of(reason)}");
+            }
+
             writer.Write(error is null ? "}\n" : $",\"error\":{Value.Of(error)}}}\n");
         }
 

@@ -97,20 +97,21 @@ internal static class HistoryFiles
             <= UncompressedOperationsMax;
         long? bytesLeft = isSmall ? null : leanBytesMax;
         Dictionary<string, string> hashes = new(StringComparer.Ordinal);
-        Dictionary<object, string> hashByOperations = new(ReferenceEqualityComparer.Instance);
+        Dictionary<(object Operations, string? Mark), string> hashByContent = [];
         Dictionary<string, string> pathByHash = new(StringComparer.Ordinal);
         foreach (WorkloadOutcome workload in run.Workloads)
         {
             string name = NameOf(run, workload);
             string path = Path.Combine(folder, bytesLeft is null ? name : CompressedName(name));
-            if (!hashByOperations.TryGetValue(workload.Told.Operations, out string? hash))
+            (object, string?) content = (workload.Told.Operations, workload.Told.WhyUncheckable);
+            if (!hashByContent.TryGetValue(content, out string? hash))
             {
                 // An earlier attempt may have left a link, through which a write would change other files.
                 File.Delete(path);
                 (hash, long? bytes) = bytesLeft is { } limit
                     ? WriteCompressed(workload.Told, path, limit)
                     : WriteUncompressed(workload.Told, path);
-                hashByOperations.Add(workload.Told.Operations, hash);
+                hashByContent.Add(content, hash);
                 if (bytes is not null && pathByHash.TryAdd(hash, path))
                 {
                     bytesLeft -= bytes;

@@ -1,7 +1,9 @@
 using Simulation.Components;
 using Simulation.Components.Workloads;
+using Simulation.Histories;
 using Simulation.Scenarios.Names;
 using Simulation.Scenarios.Problems;
+using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Loading;
@@ -14,6 +16,10 @@ internal static class ScriptedHistories
 {
     public const string Remedy = "test it with check() or timing() in the script";
 
+    /// <summary>The mark of a history. Stored hashes cover this text, so it must not change.</summary>
+    public const string Mark =
+        "a script took part in this history, so it lacks writes or unique values; use check() in the script";
+
     private static readonly string[] HistoryMetrics =
     [
         "staleness",
@@ -22,6 +28,21 @@ internal static class ScriptedHistories
         "query_staleness",
         "resurrected_keys",
     ];
+
+    /// <summary>Returns the <see cref="History.WhyUncheckable"/> of a workload's history.</summary>
+    public static string? MarkOf(ScenarioCell cell, string workload) =>
+        cell.Workloads.Any(one => one.Name == workload && FindObstacle(cell, one) is not null) ? Mark : null;
+
+    /// <summary>Returns an outcome whose histories every checker refuses if a script took part in them.</summary>
+    public static WorkloadOutcome WithMark(ScenarioCell cell, WorkloadOutcome outcome) =>
+        MarkOf(cell, outcome.Name) is { } mark
+            ? outcome with
+            {
+                History = outcome.History with { WhyUncheckable = mark },
+                Whole = outcome.Whole with { WhyUncheckable = mark },
+                Told = outcome.Told with { WhyUncheckable = mark },
+            }
+            : outcome;
 
     /// <summary>Returns why a script keeps a workload's history from being checked, or null if none does.</summary>
     public static string? FindObstacle(ScenarioCell cell, WorkloadOptions workload)
