@@ -4,6 +4,7 @@ using Simulation.Applications.Processes;
 using Simulation.Applications.Servers;
 using Simulation.Applications.Servers.Native;
 using Simulation.Applications.Threading;
+using Simulation.Components.Scripts;
 using Simulation.Components.Waits;
 using Simulation.Histories;
 using Simulation.Kernel;
@@ -88,6 +89,11 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
         catch (SimulationFailure failure) when (failure.InnerException is ApplicationBlockedException)
         {
             reply = Aborted(cell, failure.Message);
+        }
+        catch (Exception failure)
+            when (failure.GetBaseException() is ScriptException { IsTimeLimit: true } limit)
+        {
+            return Aborted(cell, $"At {limit.Message}.");
         }
         catch (Exception failure) when (failure.GetBaseException() is ServerException)
         {

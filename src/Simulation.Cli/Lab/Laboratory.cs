@@ -232,6 +232,11 @@ internal sealed class Laboratory(KindCatalog kinds, Shell? shell = null) : ILabo
                     : cell.UserCode.Assemblies.IsEmpty ? Run(cell, options)
                     : RunSupervised(cell, options);
             }
+            catch (Exception failure)
+                when (failure.GetBaseException() is ScriptException { IsTimeLimit: true } limit)
+            {
+                return CellRun.Aborted(cell, $"At {limit.Message}.").Result;
+            }
             catch (Exception failure) when (failure.GetBaseException() is ScriptException cause)
             {
                 throw ProblemPrinter.Describe(

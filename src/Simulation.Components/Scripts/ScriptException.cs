@@ -10,4 +10,7 @@ internal sealed class ScriptException(ScriptText script, ScriptSite site, string
     public ScriptSite Site => site;
 
     public string Problem => problem;
+
+    /// <summary>Whether the script ran out of CPU time. A faster machine might not, so the run is unknown.</summary>
+    public bool IsTimeLimit { get; init; }
 }

@@ -26,7 +26,12 @@ internal sealed class BuiltIns
         builtIns.LimitSizes();
         builtIns.RefuseTestsOfPromises();
         new StackGuard(interpreter).Install();
-        builtIns.Guard(interpreter.PrototypeOf("RegExp"), "exec", (self, _) => RegexTimeouts.Apply(self));
+        JsValue exec = interpreter.PrototypeOf("RegExp").Get("exec");
+        interpreter.Define(
+            interpreter.PrototypeOf("RegExp"),
+            "exec",
+            (self, arguments) => RegexTimeouts.Match(self, () => exec.Call(self, arguments))
+        );
 
         // Reading any property that promises lack, which includes every conversion, shows a missing await.
         interpreter.PrototypeOf("Promise").Prototype = new UnusableValue(

@@ -107,7 +107,7 @@ internal sealed class Interpreter : JobCallbackHooks
         catch (Exception failure)
             when (failure is not ScriptException && ScriptLimits.Explain(failure) is { } problem)
         {
-            throw Stop(Site, problem);
+            throw new ScriptException(_source, Site, problem) { IsTimeLimit = failure is TimeoutException };
         }
 
         (_isRunning, _host) = (false, null);

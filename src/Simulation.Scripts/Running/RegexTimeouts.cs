@@ -11,7 +11,25 @@ internal static class RegexTimeouts
 {
     private static readonly ConditionalWeakTable<Regex, Regex> WithTimeout = [];
 
-    public static void Apply(JsValue value)
+    /// <summary>Matches a pattern. Both matchers count real time, so a match is repeated until it has had its CPU time.</summary>
+    public static JsValue Match(JsValue pattern, Func<JsValue> match)
+    {
+        Apply(pattern);
+        TimeSpan deadline = ThreadCpuClock.Now + ScriptLimits.RegexTimeout;
+        while (true)
+        {
+            try
+            {
+                return match();
+            }
+            catch (RegexMatchTimeoutException) when (ThreadCpuClock.Now < deadline)
+            {
+                // The process was suspended, or it shared its core.
+            }
+        }
+    }
+
+    private static void Apply(JsValue value)
     {
         if (value is not JsRegExp pattern)
         {

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Jint;
-using Jint.Constraints;
 using Jint.Runtime;
 using Simulation.Kernel.Time;
 
@@ -33,7 +32,9 @@ internal sealed class ScriptLimits(Func<string, Exception> stop) : Constraint
     private SimTime _instant;
     private int _statements;
     private int _nextSample = StatementsBeforeDeadline;
-    private OperationDeadlineConstraint? _deadline;
+
+    /// <summary>The CPU time at which this instant's code must end, and the thread whose time that is.</summary>
+    private (int Thread, TimeSpan CpuTime)? _deadline;
 
     public static TimeSpan RegexTimeout => TimeSpan.FromSeconds(2);
 
@@ -44,7 +45,7 @@ internal sealed class ScriptLimits(Func<string, Exception> stop) : Constraint
             RecursionDepthOverflowException or InsufficientExecutionStackException => TooDeep,
             RegexMatchTimeoutException =>
                 "a regular expression took too long: avoid nested repetition such as (a+)+",
-            TimeoutException => $"the script computed for {BusySecondsMax} s {EndTheLoop}",
+            TimeoutException => $"the script used {BusySecondsMax} s of CPU time {EndTheLoop}",
             MemoryLimitExceededException or OutOfMemoryException =>
                 $"the script needs too much memory (the limits are {LengthMax:N0} items in an array, and "
                     + $"{AllocatedMegabytesMax} MB of allocations without waiting): use smaller values",
@@ -99,13 +100,15 @@ internal sealed class ScriptLimits(Func<string, Exception> stop) : Constraint
             throw stop($"the script ran {StatementsMax:N0} statements {EndTheLoop}");
         }
 
-        // One statement can search millions of items, so a long computation also gets Jint's real-time deadline.
-        if (_deadline is null)
+        // One statement can search millions of items, so a long computation also has a limit on its CPU time.
+        (int thread, TimeSpan now) = (Environment.CurrentManagedThreadId, ThreadCpuClock.Now);
+        if (_deadline is not { } deadline || deadline.Thread != thread)
         {
-            _deadline = new OperationDeadlineConstraint();
-            _deadline.Begin(TimeSpan.FromSeconds(BusySecondsMax), CancellationToken.None);
+            _deadline = (thread, now + TimeSpan.FromSeconds(BusySecondsMax));
         }
-
-        _deadline.Check();
+        else if (now > deadline.CpuTime)
+        {
+            throw new TimeoutException();
+        }
     }
 }
