@@ -7,6 +7,11 @@ namespace Simulation.Scripts.Analysis;
 /// <summary>Refuses the parts of JavaScript that scripts cannot use.</summary>
 internal static class ScriptRules
 {
+    private static readonly Mistake CommonJsExport = new(
+        "a script is an ES module, so it has no 'exports' object",
+        "write 'export async function NAME'"
+    );
+
     public static void Report(Scopes scopes, ScriptProblems problems)
     {
         foreach (Node node in scopes.Nodes)
@@ -34,6 +39,10 @@ internal static class ScriptRules
                 "write 'export async function NAME', and use that name in 'run'"
             ),
             ExportNamedDeclaration or Declaration or EmptyStatement or Directive => null,
+            ExpressionStatement { Expression: AssignmentExpression assignment }
+                when assignment
+                    .Left.Subtree()
+                    .Exists(part => scopes.GlobalOf(part) is "exports" or "module") => CommonJsExport,
             Statement when node.Parent() is Module => new(
                 "the top level of a script can only declare functions, classes and variables",
                 Mistake.MoveToSetup

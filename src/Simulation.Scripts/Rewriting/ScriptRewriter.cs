@@ -222,16 +222,20 @@ internal sealed partial class ScriptRewriter
     private void Copy(Node node)
     {
         _code.Mark(node);
-        int copied = node.Start;
+        int copied = StartOf(node);
         foreach (Node child in node.ChildNodes)
         {
-            _code.Copy(copied, child.Start);
+            _code.Copy(copied, StartOf(child));
             WriteNode(child);
             copied = child.End;
         }
 
         _code.Copy(copied, node.End);
     }
+
+    /// <summary>In <c>{a: b = 1}</c>, the parser starts <c>b = 1</c> at the key.</summary>
+    private static int StartOf(Node node) =>
+        node is AssignmentPattern pattern ? pattern.Left.Start : node.Start;
 
     private string NewTemporary()
     {

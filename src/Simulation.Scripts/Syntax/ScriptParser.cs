@@ -41,7 +41,11 @@ internal static class ScriptParser
         catch (ParseErrorException failure)
         {
             int offset = Math.Clamp(failure.Error.Index, 0, code.TrimEnd().Length);
-            problems.Add(offset, $"syntax error ({failure.Description})", SuggestionFor(code[offset..]));
+            problems.Add(
+                offset,
+                $"syntax error ({failure.Description})",
+                SuggestionFor(code[..offset], code[offset..])
+            );
             return null;
         }
         catch (InsufficientExecutionStackException)
@@ -84,13 +88,25 @@ internal static class ScriptParser
         return null;
     }
 
-    private static string SuggestionFor(string rest) =>
+    private static bool IsTypeScript(string before, string rest) =>
+        rest.Split(' ', 2)[0] is "as" or "satisfies" or "interface" or "enum" or "type" or "implements"
+        || before.TrimEnd().Split(' ', '\n')[^1] is "interface" or "type" or "declare";
+
+    private static string SuggestionFor(string before, string rest) =>
         rest.TrimEnd() switch
         {
             "" => "close the last open bracket",
             ['a', 'w', 'a', 'i', 't', ..] => "write 'async' before the function that contains this 'await'",
             [':', ..] => "scripts are JavaScript, so remove any type annotation",
             ['#', ..] => "start a comment with //",
+            ['\u2018' or '\u2019' or '\u201C' or '\u201D', ..] =>
+                "replace the typographic quotes with \" or '",
+            [>= '0' and <= '9', ..]
+                when char.IsLetter(
+                    rest.FirstOrDefault(letter => !char.IsAsciiDigit(letter) && letter != '.')
+                ) => "write a duration in quotes, as in sleep(\"40ms\"), and any other number without a unit",
+            _ when IsTypeScript(before, rest) =>
+                "scripts are JavaScript, so remove TypeScript's types and casts",
             _ => "check the names, brackets, commas and quotes up to this position",
         };
 }
