@@ -37,6 +37,28 @@ internal sealed record ScriptDeclaration(string Name, ScriptSite Site, IReadOnly
 
     /// <summary>Whether the script may assign the variable or change its contents.</summary>
     public bool IsMutable { get; init; }
+
+    /// <summary>Whether its own code can handle a failed call, with <c>catch</c> or a method of promises.</summary>
+    public bool HandlesErrors { get; init; }
+
+    /// <summary>Its uses of parameters as booleans or numbers.</summary>
+    public IReadOnlyList<ParameterRead> ParameterReads { get; init; } = [];
+}
+
+/// <summary>A use of a member of <c>params</c> in which text has another meaning than in the scenario.</summary>
+internal sealed record ParameterRead(string Member, ReadType Type, ScriptSite Site);
+
+/// <summary>What an expression expects of a parameter.</summary>
+internal enum ReadType
+{
+    /// <summary>It is tested, or compared with <c>false</c>.</summary>
+    Condition,
+
+    /// <summary>It is compared with <c>true</c>.</summary>
+    True,
+
+    /// <summary>It is an operand of a comparison or of arithmetic.</summary>
+    Number,
 }
 
 /// <summary>A use of a global name. A statement of a transaction is a use of its database.</summary>

@@ -18,16 +18,21 @@ internal sealed class ScriptPhase
 
     private static readonly SimDuration VerifyTimeMax = 600.Seconds;
 
+    private static readonly SimDuration RetryDelay = 100.Milliseconds;
+
     private readonly ScriptRun _run;
     private readonly ScriptDeclaration _function;
     private bool _hasStarted;
     private bool _hasEnded;
 
+    /// <summary>The time until which a call is repeated if it had no effect, because the system may be starting.</summary>
+    private SimTime _retriesUntil;
+
     private ScriptPhase(ScriptRun run, ScriptDeclaration function, Place place)
     {
         (_run, _function) = (run, function);
         Node node = run.World.Topology.AddNode($"script-{function.Name}", place, isClient: true);
-        run.World.Deploy(node, $"client@{node.Name}", () => new PhaseClient(this));
+        run.World.Deploy(node, $"client@script-{function.Name}", () => new PhaseClient(this));
     }
 
     /// <summary>Makes the script's setup, if it has one, run at time 0 and end before any workload starts.</summary>
@@ -39,6 +44,16 @@ internal sealed class ScriptPhase
         }
 
         var setup = new ScriptPhase(run, function, place);
+
+        // Code that handles errors must see them. In any other setup, a failed call would end the run.
+        if (!run.Plan.Script.ReachableFrom([function.Name]).Any(one => one.HandlesErrors))
+        {
+            setup._retriesUntil = workloads
+                .Select(one => one.Plan.Start)
+                .DefaultIfEmpty(SimTime.Zero + CallTimeout)
+                .Min();
+        }
+
         foreach (Workload workload in workloads)
         {
             workload.BeforeArrival = () => setup.RequireEnded(workload.Plan);
@@ -96,7 +111,8 @@ internal sealed class ScriptPhase
         {
             throw _run.MistakeAt(
                 failure.Site,
-                $"setup() failed ({failure.Reason}): sleep until the component is ready, or catch the error and retry"
+                $"setup() failed ({failure.Reason}): start the workloads later, sleep until the component is ready, "
+                    + "or catch the error and retry"
             );
         }
     }
@@ -158,7 +174,22 @@ internal sealed class ScriptPhase
             private void OnResult(CallResult result)
             {
                 var outgoing = (OutgoingCall)result.State!;
-                outgoing.End(_callees[outgoing.Target.Name].Session.Capture(result.Reply));
+                KvReply reply = _callees[outgoing.Target.Name].Session.Capture(result.Reply);
+                bool hadNoEffect =
+                    reply.Status is KvStatus.Refused or KvStatus.Redirect
+                    || (reply.Status == KvStatus.Unknown && !outgoing.MayWrite);
+                if (
+                    hadNoEffect
+                    && outgoing.CanRetry
+                    && client.World.Loop.Now + RetryDelay < phase._retriesUntil
+                )
+                {
+                    After(RetryDelay, () => Transmit(outgoing));
+                }
+                else
+                {
+                    outgoing.End(reply);
+                }
             }
         }
     }

@@ -16,10 +16,18 @@ internal sealed record ScriptPlan(
     public const string Setup = "setup";
     public const string Verify = "verify";
 
+    /// <summary>The mistakes that let the script run, but keep the run from passing.</summary>
+    public IReadOnlyList<ScriptDoubt> Doubts { get; init; } = [];
+
     /// <summary>Returns an exported declaration, or null.</summary>
     public ScriptDeclaration? FindExport(string name) =>
         Script.Declarations.FirstOrDefault(one => one.IsExported && one.Name == name);
 }
+
+/// <summary>A reason why a script may not test what its author meant.</summary>
+/// <param name="Claim">What a pass needs, such as <c>check total can run</c>.</param>
+/// <param name="Because">Sentences with the cause and the remedy.</param>
+internal sealed record ScriptDoubt(string Claim, string File, int Line, string Because);
 
 /// <summary>The function that records a metric of a script.</summary>
 internal enum ScriptMetricKind

@@ -19,6 +19,7 @@ internal sealed class ClosedLoad : LoadSource
     private readonly long[] _nextIndexes;
     private readonly bool[] _isPlanned;
     private readonly int?[] _roamByClient;
+    private bool _hasBegun;
 
     public ClosedLoad(WorkloadPlan plan, Arrival.Closed arrival, RandomStream root)
     {
@@ -59,6 +60,12 @@ internal sealed class ClosedLoad : LoadSource
 
     internal override PlannedArrival? Next(int client)
     {
+        if (_plan.RunsOnce)
+        {
+            // A client that restarts before the job has begun still runs it.
+            return _hasBegun ? null : new PlannedArrival(SimTime.Zero, 0);
+        }
+
         SimTime think = SimTime.Zero;
         while (!_operationFilter.IsPastLast(_nextIndexes[client]))
         {
@@ -89,6 +96,7 @@ internal sealed class ClosedLoad : LoadSource
     internal override PlannedOperation Begin(int client, in PlannedArrival arrival)
     {
         _isPlanned[client] = false;
+        _hasBegun = true;
         Question question = _generators[client].Next(client);
         return AddToFingerprint(client, new PlannedOperation(arrival.Due, question, _roamByClient[client]));
     }

@@ -27,12 +27,13 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
 
     [Option(
         "The function of the 'script' that runs for each arrival, instead of 'kind' and 'mix'. It receives "
-            + "{id, client, region, key}. It can call any component, and each call is one operation.",
+            + "{id, client, region, key}. It can call any component, and each call is one operation. Without "
+            + "'rate' and 'think', it runs once at 'starts', like a migration.",
         Default = "none"
     )]
     public string? Run { get; init; }
 
-    [Option("The component that the clients call.")]
+    [Option("The component that the clients call. A workload that runs a function once may omit it.")]
     public required string Target { get; init; }
 
     [Option(
@@ -248,7 +249,7 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
     /// <inheritdoc/>
     public IEnumerable<(string Key, string Message)> Validate()
     {
-        if ((Rate is null) == (Think is null))
+        if ((Rate is null) == (Think is null) && !RunsOnce)
         {
             yield return (
                 "rate",
@@ -296,6 +297,11 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
         if (Clients.Sum(group => (long)group.Value) > ClientCountMax)
         {
             yield return ("clients", $"a workload can have at most {ClientCountMax} clients");
+        }
+
+        if (RunsOnce && Clients.Sum(group => (long)group.Value) > 1)
+        {
+            yield return ("clients", "a workload without 'rate' or 'think' runs once, so it has one client");
         }
 
         if (Timeout <= SimDuration.Zero)

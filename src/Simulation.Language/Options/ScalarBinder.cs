@@ -86,12 +86,20 @@ internal sealed class ScalarBinder(BindContext context)
     private static string NounOf(NameKind kind) =>
         kind == NameKind.Place ? "region, zone, cloud or node" : KebabCase.Of(kind.ToString());
 
+    /// <summary>Returns the boolean that text spells in YAML 1.2 (section 10.3.2), or null.</summary>
+    public static bool? BooleanOf(string text) =>
+        text switch
+        {
+            "true" or "True" or "TRUE" => true,
+            "false" or "False" or "FALSE" => false,
+            _ => null,
+        };
+
     private object? ReadBoolean(YamlScalar scalar, OptionProperty option)
     {
-        // The spellings allowed by YAML 1.2, section 10.3.2.
-        if (scalar.Text is "true" or "True" or "TRUE" or "false" or "False" or "FALSE")
+        if (BooleanOf(scalar.Text) is { } value)
         {
-            return scalar.Text[0] is 't' or 'T';
+            return value;
         }
 
         context.Problems.Error(

@@ -17,6 +17,12 @@ internal sealed record ScriptRecord(
     /// <summary>Why handlers may have dropped writes that the audit never saw, or null.</summary>
     public string? WhyWritesMayBeMissed { get; init; }
 
+    /// <summary>The scripted workloads whose function never started.</summary>
+    public IReadOnlyList<string> UnstartedWorkloads { get; init; } = [];
+
+    /// <summary>The one-off jobs whose function started but did not end.</summary>
+    public IReadOnlyList<string> UnfinishedJobs { get; init; } = [];
+
     /// <summary>Returns the metric with a name such as <c>script.sold</c>, or null.</summary>
     public ScriptSeries? Find(string metric) => Metrics.FirstOrDefault(one => one.Name == metric);
 }

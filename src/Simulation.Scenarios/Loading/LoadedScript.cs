@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Simulation.Components.Scripts;
 using Simulation.Scenarios.Matrix;
+using Simulation.Scenarios.Options;
 using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Yaml;
 
@@ -23,6 +24,9 @@ internal sealed record LoadedScript(
     private const long ExactIntegerMax = 1L << 53;
 
     public IReadOnlyList<Parameter> Parameters { get; init; } = [];
+
+    /// <summary>The checks that YAML has folded into a comment.</summary>
+    public IReadOnlyList<ScriptDoubt> FoldedChecks { get; init; } = [];
 
     /// <summary>The parameters that any function can read.</summary>
     public IEnumerable<Parameter> UsedParameters =>
@@ -82,7 +86,7 @@ internal sealed record LoadedScript(
 
     /// <summary>The type depends only on the text, because <c>--set</c> cannot quote a value.</summary>
     private static string JsonOf(string text) =>
-        text is "true" or "false" ? text
+        ScalarBinder.BooleanOf(text) is { } flag ? (flag ? "true" : "false")
         : text is not ['0', >= '0' and <= '9', ..]
         && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
         && Math.Abs(number) < ExactIntegerMax

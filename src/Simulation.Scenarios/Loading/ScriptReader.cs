@@ -118,10 +118,6 @@ internal sealed class ScriptReader(
     {
         string text = Normalize(code.Text);
         var positions = new ScalarPositions(code with { Text = text }, Normalize(fileText ?? ""));
-        if (positions.Shift is null)
-        {
-            WarnAboutFoldedComment(text, positions);
-        }
 
         ScriptText source =
             origin
@@ -130,36 +126,14 @@ internal sealed class ScriptReader(
                     ? new ScriptText(code.Span.File, text, lines + 1, columns)
                     : new ScriptText($"{code.Span.File}#{Key}", text)
             );
-        return Compile(
+        LoadedScript? script = Compile(
             code,
             source,
             site => positions.SpanOf(site.Line - source.FirstLine + 1, site.Column - source.Indent)
         );
-    }
-
-    /// <summary>Warns about the first line comment to which YAML has joined the lines that follow it.</summary>
-    private void WarnAboutFoldedComment(string code, ScalarPositions positions)
-    {
-        foreach ((int index, string line) in code.Split('\n').Index())
-        {
-            // The slashes of a URL do not start a comment.
-            int start = line.Replace("://", "   ", StringComparison.Ordinal)
-                .IndexOf("//", StringComparison.Ordinal);
-            if (
-                start >= 0
-                && positions.SpanOf(index + 1, start + 1) is var comment
-                && positions.SpanOf(index + 1, line.TrimEnd().Length).Line > comment.Line
-            )
-            {
-                _problems.Warning(
-                    ProblemCode.Ambiguous,
-                    comment,
-                    "YAML joins the next line to this comment, so its code does not run",
-                    "write the code below 'script: |'"
-                );
-                return;
-            }
-        }
+        return script is not null && positions.Shift is null
+            ? FoldedComments.Check(script, positions, _problems)
+            : script;
     }
 
     private LoadedScript? ReadStored(YamlMap map)

@@ -59,6 +59,24 @@ internal static class ScriptedCallerCheck
         }
     }
 
+    /// <summary>Reports the keys that need more than one arrival on a one-off job.</summary>
+    public static void CheckJob(YamlMap job, ProblemList problems)
+    {
+        foreach (
+            YamlScalar key in job
+                .Entries.Select(one => one.Key)
+                .Where(key => key.Text is "arrival" or "lasts" or "only")
+        )
+        {
+            problems.Error(
+                ProblemCode.DoesNotFit,
+                key.Span,
+                $"'{key.Text}' has no effect on a workload that runs once",
+                "remove it, or add 'rate' or 'think'"
+            );
+        }
+    }
+
     /// <summary>Reports <c>once</c> on consumers that pass their messages to a function.</summary>
     public static void CheckConsumers(ScenarioCell cell, YamlMap root, ProblemList problems)
     {
@@ -67,7 +85,8 @@ internal static class ScriptedCallerCheck
             if (
                 component.Options is IEndpointCaller { Callee: { } callee }
                 && ((YamlMap)root["components"]!)[component.Name] is YamlMap keys
-                && keys.EntryOf("once") is { Value: YamlScalar { Text: not ("false" or "off") } } once
+                && keys.EntryOf("once") is { Value: YamlScalar { Text: not "off" } value } once
+                && ScalarBinder.BooleanOf(value.Text) != false
                 && ComponentGraph
                     .ServicesWithEndpointsAt(cell.Components, callee)
                     .Any(service =>

@@ -1,5 +1,6 @@
 using Simulation.Components.Scripts;
 using Simulation.Scenarios.Problems;
+using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 
@@ -8,6 +9,9 @@ internal sealed class UnusedScriptCheck
 {
     /// <summary>The problem with each script or function, or null if some cell runs it.</summary>
     private readonly Dictionary<SourceSpan, Problem?> _problems = [];
+
+    /// <summary>The functions that some cell runs.</summary>
+    private readonly HashSet<string> _run = new(StringComparer.Ordinal);
 
     public IEnumerable<Problem> Problems => _problems.Values.OfType<Problem>();
 
@@ -25,6 +29,7 @@ internal sealed class UnusedScriptCheck
             cell.Script!.FindExport(ScriptPlan.Setup)?.Name,
             cell.Script.FindExport(ScriptPlan.Verify)?.Name,
         ];
+        _run.UnionWith(functions.OfType<string>());
         IReadOnlyList<ScriptDeclaration> reached = script.Compiled.ReachableFrom(functions.OfType<string>());
         Record(
             reached.Count > 0,
@@ -54,6 +59,76 @@ internal sealed class UnusedScriptCheck
         }
     }
 
+    /// <summary>Returns a cell with a doubt for each check that no design can reach. Add all cells first.</summary>
+    /// <param name="mayRunElsewhere">Returns whether a design that was not loaded may run a function.</param>
+    public ScenarioCell WithUnreachableChecks(ScenarioCell cell, Func<string, bool> mayRunElsewhere)
+    {
+        if (cell.Script is not { Script: var script } plan)
+        {
+            return cell;
+        }
+
+        IReadOnlyList<ScriptDeclaration> reached = script.ReachableFrom(
+            _run.Concat(
+                script
+                    .Declarations.Where(one => one.IsExported)
+                    .Select(one => one.Name)
+                    .Where(mayRunElsewhere)
+            )
+        );
+
+        // A spare variant of a function has the checks of the one that runs. An expectation has its own verdict.
+        bool IsJudged(ScriptUse check) =>
+            reached.SelectMany(ChecksOf).Any(other => other.Member == check.Member)
+            || cell.Expectations.SelectMany(one => one.Metrics)
+                .Any(call => call.Metric == ScriptMetric.Prefix + check.Member);
+        IEnumerable<ScriptDoubt> doubts =
+            from function in script.Declarations.Except(reached)
+            from check in ChecksOf(function)
+            where IsMeantAsVerify(function.Name) || !IsJudged(check)
+            let remedy = IsMeantAsVerify(function.Name)
+                ? $"export it as {ScriptPlan.Verify}"
+                : "call it, name it with 'run', or remove the check"
+            select new ScriptDoubt(
+                $"check {check.Member} can run",
+                script.Source.File,
+                check.Site.Line,
+                $"No design runs {function.Name}(), which has the check {check.Member}. To get a verdict, {remedy}."
+            );
+        return cell with
+        {
+            Script = plan with
+            {
+                Doubts = [.. plan.Doubts.UnionBy(doubts, one => one.Claim, StringComparer.Ordinal)],
+            },
+        };
+    }
+
+    /// <summary>Returns whether a cell of a scenario that is only partly loaded may run a function.</summary>
+    public static bool MayRun(YamlMap scenario, string function) =>
+        // A stored run has lost the other designs.
+        scenario[ScriptReader.Key] is YamlMap
+            ? !IsMeantAsVerify(function)
+            : MayName(scenario, function);
+
+    private static bool MayName(YamlNode node, string function) =>
+        node switch
+        {
+            YamlMap map => (
+                map["run"] is YamlScalar run
+                && (run.Text == function || (run.Text.Contains('$') && !IsMeantAsVerify(function)))
+            ) || map.Entries.Any(entry => entry.Key.Text == "include" || MayName(entry.Value, function)),
+            YamlList list => list.Items.Any(item => MayName(item, function)),
+            _ => false,
+        };
+
+    /// <summary>k6 calls its final function <c>teardown</c>.</summary>
+    private static bool IsMeantAsVerify(string function) =>
+        function.ToLowerInvariant() is ScriptPlan.Verify or "teardown";
+
+    private static IEnumerable<ScriptUse> ChecksOf(ScriptDeclaration function) =>
+        function.Uses.Where(use => LoadedScript.MetricKindOf(use) == ScriptMetricKind.Check);
+
     /// <summary>Returns the warning for a function if it is never run, or null if that is harmless.</summary>
     private static (string, string)? Describe(ScriptDeclaration function, LoadedScript script)
     {
@@ -63,14 +138,14 @@ internal sealed class UnusedScriptCheck
             IEnumerable<string> exports = script
                 .Compiled.Declarations.Where(one => one.IsExported)
                 .Select(one => one.Name);
-            return
-                function.Uses.Any(use => LoadedScript.MetricKindOf(use) == ScriptMetricKind.Check)
-                && !script.Compiled.ReachableFrom(exports).Contains(function)
+            return ChecksOf(function).Any() && !script.Compiled.ReachableFrom(exports).Contains(function)
                 ? ($"nothing calls '{function.Name}', which has a check", "call it, or remove it")
                 : null;
         }
 
-        string? misspelling = Suggestion.DidYouMean(function.Name, [ScriptPlan.Setup, ScriptPlan.Verify]);
+        string? misspelling = IsMeantAsVerify(function.Name)
+            ? $"did you mean '{ScriptPlan.Verify}'?"
+            : Suggestion.DidYouMean(function.Name, [ScriptPlan.Setup, ScriptPlan.Verify]);
         return script
                 .UsesOf(function.Name)
                 .FirstOrDefault(use => LoadedScript.MetricKindOf(use) == ScriptMetricKind.Check)

@@ -105,6 +105,11 @@ internal sealed class WorkloadBinder(
         if (options.Run is not null)
         {
             ScriptedCallerCheck.CheckKeys(map, _problems);
+            if (isValid && options.RunsOnce)
+            {
+                ScriptedCallerCheck.CheckJob(map, _problems);
+            }
+
             return isValid ? options : null;
         }
 

@@ -34,7 +34,7 @@ internal static class WorkloadPlanner
             ValueSize = options.Value,
             ReadAfter = options.ReadAfter ?? SimDuration.Zero,
             Clients = ClientGroupsOf(cell, options),
-            HasDefaultClients = options.Clients.Count == 0,
+            HasDefaultClients = options.Clients.Count == 0 && !options.RunsOnce,
             Arrival = ArrivalOf(options),
             KeyCount = options.Keys.Count,
             KeyStem = options.Keys.Space.Stem,
@@ -153,7 +153,12 @@ internal static class WorkloadPlanner
 
     private static IReadOnlyList<ClientGroup> ClientGroupsOf(ScenarioCell cell, WorkloadOptions options) =>
         options.Clients.Count == 0
-            ? [.. cell.Options.Topology.Regions.Select(region => CreateClientGroup(cell, region.Key, 1))]
+            ?
+            [
+                .. cell
+                    .Options.Topology.Regions.Take(options.RunsOnce ? 1 : int.MaxValue)
+                    .Select(region => CreateClientGroup(cell, region.Key, 1)),
+            ]
             : [.. options.Clients.Select(group => CreateClientGroup(cell, group.Key, group.Value))];
 
     private static ClientGroup CreateClientGroup(ScenarioCell cell, string region, int count) =>
@@ -161,12 +166,11 @@ internal static class WorkloadPlanner
 
     private static Arrival ArrivalOf(WorkloadOptions options)
     {
-        if (options.Think is { } think)
+        if (options.Rate is not { } rate)
         {
-            return new Arrival.Closed(think);
+            return new Arrival.Closed(options.Think ?? Distribution.Constant(0));
         }
 
-        Rate rate = options.Rate ?? throw new InvariantViolation("a workload has a rate or a think time");
         RateCurve? curve =
             options.Stages.Count > 0 || rate.Events == 0 ? RateCurve.Of(rate, options.Stages) : null;
         SimDuration gap = curve?.Gap ?? rate.Interval;

@@ -55,7 +55,11 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         result = EvidenceRule.WithholdPasses(
             result with
             {
-                UnmetPreconditions = FaultPreconditions.UnmetIn(cell, result),
+                UnmetPreconditions =
+                [
+                    .. FaultPreconditions.UnmetIn(cell, result),
+                    .. WorkPreconditions.UnmetIn(cell, facts),
+                ],
             }
         );
         return namesObserved
@@ -131,6 +135,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             .. WriteTargets(),
             .. facts.Notes,
             .. ReshardingMeasurer.NotesOn(facts),
+            .. IsCut ? [] : WorkPreconditions.NotesOn(cell, facts),
         ];
 
     /// <summary>
@@ -179,7 +184,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             ? ModelChecker.CheckRemainingModels(record, own, notes)
             : own;
         WorkloadOutcome outcome = WorkloadMeasurer.Measure(record, own, allVerdicts, faults, notes, shared);
-        return outcome with
+        return ScriptedHistories.WithMark(cell, outcome) with
         {
             Failures = outcome.Windows[0] is { Refused: 0, Lost: 0 }
                 ? []

@@ -1,8 +1,10 @@
 using Simulation.Components;
 using Simulation.Components.Scripts;
+using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
@@ -28,6 +30,9 @@ internal sealed class ScriptMeter : ScriptObserver
     private readonly OrderedDictionary<ScriptFailure, long> _errors = [];
     private readonly List<ScriptAccess> _accesses = [];
     private readonly OpenScriptWork _open = new();
+
+    /// <summary>The clients that have started a function, and whether one has ended there.</summary>
+    private readonly Dictionary<ProcessRef, bool> _hasEndedByClient = [];
     private long _arrivals;
 
     private ScriptMeter(World world, ScriptPlan plan, ScenarioCell cell)
@@ -78,10 +83,28 @@ internal sealed class ScriptMeter : ScriptObserver
         {
             Metrics = [.. _plan.Metrics.Select(metric => Finish(metric, loadEnd, undelivered))],
             WhyWritesMayBeMissed = _open.WhyWritesMayBeMissed(),
+            UnstartedWorkloads =
+            [
+                .. from one in _cell.Workloads
+                where one.Run is not null && !StartedClientsOf(one).Any()
+                select one.Name,
+            ],
+            UnfinishedJobs =
+            [
+                .. from one in _cell.Workloads
+                where one.RunsOnce && StartedClientsOf(one).Any(client => !_hasEndedByClient[client])
+                select one.Name,
+            ],
         };
 
-    public override void OnStarted(ScriptExecution execution, Value argument) =>
-        _arrivals += IsArrival(execution) ? 1 : 0;
+    public override void OnStarted(ScriptExecution execution, Value argument)
+    {
+        if (IsArrival(execution))
+        {
+            _arrivals++;
+            _hasEndedByClient.TryAdd(execution.Process, false);
+        }
+    }
 
     public override void OnEnded(ScriptExecution execution, Value result, ScriptFailure? failure)
     {
@@ -89,6 +112,11 @@ internal sealed class ScriptMeter : ScriptObserver
         tally.Ends.Add();
         tally.HasReturned |= failure is null;
         tally.FirstError ??= failure;
+        if (IsArrival(execution))
+        {
+            _hasEndedByClient[execution.Process] = true;
+        }
+
         if (failure is not null && IsArrival(execution))
         {
             ScriptFailure error =
@@ -159,6 +187,9 @@ internal sealed class ScriptMeter : ScriptObserver
 
     private static bool IsArrival(ScriptExecution execution) =>
         !execution.IsHandler && !RunsOnce(execution.Function);
+
+    private IEnumerable<ProcessRef> StartedClientsOf(WorkloadOptions workload) =>
+        Workload.Find(_world, workload.Name)!.Clients.Where(_hasEndedByClient.ContainsKey);
 
     private void WarnIfJudgedInPart(string check)
     {

@@ -94,11 +94,7 @@ public static partial class ScenarioSchema
                 "workload",
                 ListSchema(
                     "The client workloads, with their targets, operations and rates.",
-                    RealNameSchema.Add(
-                        OptionSchema.Of(typeof(WorkloadOptions)),
-                        ProductSetting.Workload,
-                        settings
-                    )
+                    WorkloadSchema(settings)
                 )
             ),
             new(
@@ -106,6 +102,20 @@ public static partial class ScenarioSchema
                 ListSchema("The faults to inject, and their timing.", OneOf(kinds.Faults.Select(FaultSchema)))
             ),
         ];
+
+    /// <summary>A workload that runs a function once needs no target.</summary>
+    private static JsonObject WorkloadSchema(IReadOnlyList<RealSetting> settings)
+    {
+        static JsonObject Requiring(string key) => new() { ["required"] = new JsonArray(key) };
+        JsonObject schema = RealNameSchema.Add(
+            OptionSchema.Of(typeof(WorkloadOptions)),
+            ProductSetting.Workload,
+            settings
+        );
+        schema["required"] = new JsonArray("name");
+        schema["anyOf"] = new JsonArray(Requiring("target"), Requiring("run"));
+        return schema;
+    }
 
     /// <summary>Checks only a design's top-level keys, because any value below them may be incomplete.</summary>
     private static JsonObject DesignSchema(IEnumerable<string> keys) =>

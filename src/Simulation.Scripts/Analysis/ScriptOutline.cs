@@ -21,6 +21,7 @@ internal sealed class ScriptOutline
         FindExports(scopes);
 
         var mutations = new Mutations(scopes, flow);
+        ILookup<Node, ParameterRead> reads = new ParameterReads(scopes, lines).Find();
         foreach (Variable variable in scopes.Variables.Where(one => one.IsTopLevel))
         {
             string name = variable.Id.Name;
@@ -41,16 +42,11 @@ internal sealed class ScriptOutline
                 {
                     IsExported = Exports.ContainsKey(name),
                     IsMutable = mutations.IsMutable(variable),
+                    HandlesErrors = nodes.Exists(IsErrorHandler),
+                    ParameterReads = [.. nodes.SelectMany(node => reads[node])],
                 }
             );
-            if (name is ScriptPlan.Setup or ScriptPlan.Verify && !Exports.ContainsKey(name))
-            {
-                problems.Add(
-                    variable.Id,
-                    $"'{name}' is not exported, so simlab would not run it",
-                    "write 'export' before it, or rename it"
-                );
-            }
+            RequireExport(variable.Id, problems);
         }
 
         DeclareRenamedExports(lines, problems);
@@ -90,6 +86,29 @@ internal sealed class ScriptOutline
 
     /// <summary>Returns the calls of a method on any object. Of chained calls, it returns only the last.</summary>
     public IEnumerable<CallFacts> CallsOf(string method) => _calls[method].DistinctBy(call => call.Site);
+
+    private static bool IsErrorHandler(Node node) =>
+        node is CatchClause
+        || (
+            node is CallExpression call
+            && (call.Callee.PropertyName(), call.Arguments.Count)
+                is
+                    ("catch" or "allSettled" or "any" or "race", _)
+                    or
+                    ("then", > 1)
+        );
+
+    private void RequireExport(Identifier name, ScriptProblems problems)
+    {
+        if (name.Name is ScriptPlan.Setup or ScriptPlan.Verify && !Exports.ContainsKey(name.Name))
+        {
+            problems.Add(
+                name,
+                $"'{name.Name}' is not exported, so simlab would not run it",
+                "write 'export' before it, or rename it"
+            );
+        }
+    }
 
     private void FindExports(Scopes scopes)
     {

@@ -1,0 +1,8 @@
+scenario: v1
+name: teardown
+duration: 2s
+components: {db: {product: patroni}}
+workload: [{name: users, target: db, run: user, rate: 5/s, starts: 1s}]
+script: |
+  export const user = () => db.add("total", 1);
+  export async function teardown() { check("total", await db.get("total") === 999); }
