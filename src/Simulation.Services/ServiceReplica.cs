@@ -228,7 +228,7 @@ internal sealed partial class ServiceReplica(
 
         if (!IsOpen)
         {
-            string reason = _isStopping ? "the service is stopping" : "the service is starting";
+            string reason = _isStopping ? ServiceErrors.Stopping : ServiceErrors.Starting;
             Refuse(job, reason, FailureKind.ConnectFailure);
             return;
         }

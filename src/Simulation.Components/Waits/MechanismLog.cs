@@ -4,66 +4,7 @@ using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Waits;
 
-/// <summary>The results that a mechanism can explain. The report shows it only beside those that occurred.</summary>
-[Flags]
-internal enum Symptoms
-{
-    None = 0,
 
-    /// <summary>Requests that failed or waited at the component at the same time.</summary>
-    Failures = 1,
-
-    /// <summary>Like <see cref="Failures"/>, for requests that passed through it to a component that it uses.</summary>
-    FailuresBehind = 2,
-
-    /// <summary>Like <see cref="Failures"/>, but only the requests that no fault has affected.</summary>
-    UsualFailures = 4,
-
-    /// <summary>Writes that took effect more than once.</summary>
-    Duplicates = 8,
-
-    /// <summary>Writes that never reached their destination, or had not by the end of the run.</summary>
-    Undelivered = 16,
-
-    /// <summary>Stale reads from a cache, a derived store or an index.</summary>
-    StaleReads = 32,
-
-    /// <summary>The component's own metrics.</summary>
-    Metrics = 64,
-
-    /// <summary>Requests that a replica of the component refused because it was still starting.</summary>
-    EarlyRequests = 128,
-
-    /// <summary>Requests that a replica of the component refused because it was shutting down.</summary>
-    LateRequests = 256,
-
-    /// <summary>Stale reads from a replica of the component.</summary>
-    LaggingReads = 512,
-
-    /// <summary>Calls of the component that its circuit breaker refused.</summary>
-    RefusedCalls = 1024,
-
-    /// <summary>Requests that queued at the same time at a component that it uses.</summary>
-    OverloadBehind = 2048,
-
-    /// <summary>Requests that failed at the component with an application error.</summary>
-    ApplicationErrors = 4096,
-
-    /// <summary>Writes that a failover of the component destroyed.</summary>
-    FailoverLosses = 8192,
-
-    /// <summary>Stale reads from a leader of the component that had been replaced.</summary>
-    DeposedReads = 16384,
-
-    /// <summary>A difference from the designs in which it did not occur, or had a much different weight.</summary>
-    Difference = 32768,
-
-    /// <summary>Requests that waited for a lock at the component.</summary>
-    LockWaits = 65536,
-
-    /// <summary>Like <see cref="Failures"/>, but each occurrence accounts for only one request.</summary>
-    SingleFailures = 131072,
-}
 
 /// <summary>
 /// Records for the report what components did that can explain a result, such as resuming at an old offset. No process
@@ -96,8 +37,8 @@ internal sealed class MechanismLog
     public static MechanismLog? In(World world) => world.Installed<MechanismLog>(PartName);
 
     /// <summary>Counts an occurrence in a process. See <see cref="Add"/>.</summary>
-    public static Episode? Record(ProcessRef process, string name, Symptoms symptoms, double weight = 0) =>
-        In(process.World)?.Add(process.GroupName, name, symptoms, weight);
+    public static Episode? Record(ProcessRef process, string name, Explained explained, double weight = 0) =>
+        In(process.World)?.Add(process.GroupName, name, explained, weight);
 
     /// <summary>Raised at the end of the run, so that components can add the periods that have not ended.</summary>
     public event Action? Ending;
@@ -105,22 +46,22 @@ internal sealed class MechanismLog
     /// <summary>Counts an occurrence, and returns its episode if the caller must describe it. Otherwise null.</summary>
     /// <param name="subject">The name of the component or process group.</param>
     /// <param name="name">The kebab-case name under which occurrences are counted.</param>
-    /// <param name="symptoms">What it can explain.</param>
+    /// <param name="explained">What it can explain.</param>
     /// <param name="weight">The size of the occurrence. The first of the largest is described.</param>
     /// <param name="count">The number of occurrences, or 0 if their number means nothing.</param>
-    public Episode? Add(string subject, string name, Symptoms symptoms, double weight = 0, long count = 1) =>
-        Extend(subject, name, symptoms, _world.Loop.Now, _gap)?.Add(_world.Loop.Now, weight, count);
+    public Episode? Add(string subject, string name, Explained explained, double weight = 0, long count = 1) =>
+        Extend(subject, name, explained, _world.Loop.Now, _gap)?.Add(_world.Loop.Now, weight, count);
 
     /// <summary>Like <see cref="Add"/>, for a state that has lasted from a time until now.</summary>
     /// <remarks>A period that overlaps the last one extends it. The weight is the duration by default.</remarks>
     public Episode? AddPeriod(
         string subject,
         string name,
-        Symptoms symptoms,
+        Explained explained,
         SimTime since,
         double? weight = null
     ) =>
-        Extend(subject, name, symptoms, since, SimDuration.Zero)
+        Extend(subject, name, explained, since, SimDuration.Zero)
             ?.AddPeriod(since, _world.Loop.Now, weight ?? (_world.Loop.Now - since).Nanoseconds);
 
     /// <summary>Ends the open periods and returns all episodes.</summary>
@@ -130,7 +71,7 @@ internal sealed class MechanismLog
         return _episodes.Values.SelectMany(episodes => episodes);
     }
 
-    private Episode? Extend(string subject, string name, Symptoms symptoms, SimTime start, SimDuration gap)
+    private Episode? Extend(string subject, string name, Explained explained, SimTime start, SimDuration gap)
     {
         if (_world.Loop.Now < _start)
         {
@@ -149,20 +90,20 @@ internal sealed class MechanismLog
 
         if (episodes.Count == 0 || (start - episodes[^1].Last > gap && episodes.Count < EpisodesMax))
         {
-            episodes.Add(new Episode(subject, name, symptoms, start));
+            episodes.Add(new Episode(subject, name, explained, start));
         }
 
         return episodes[^1];
     }
 
     /// <summary>The occurrences of one mechanism without a long break.</summary>
-    internal sealed class Episode(string subject, string name, Symptoms symptoms, SimTime first)
+    internal sealed class Episode(string subject, string name, Explained explained, SimTime first)
     {
         public string Subject => subject;
 
         public string Name => name;
 
-        public Symptoms Symptoms => symptoms;
+        public Explained Explained => explained;
 
         public SimTime First => first;
 

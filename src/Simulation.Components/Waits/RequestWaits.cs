@@ -8,6 +8,9 @@ namespace Simulation.Components.Waits;
 /// </summary>
 internal readonly record struct RequestWaits
 {
+    /// <summary>The name of a wait for a lock.</summary>
+    internal const string Lock = "a lock";
+
     private readonly RequestTimeline? _timeline;
     private readonly int _generation;
 

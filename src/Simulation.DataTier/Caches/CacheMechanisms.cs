@@ -40,7 +40,7 @@ internal sealed class CacheMechanisms(CacheOptions options)
         bool isStaleSet = afterLoad.Nanoseconds <= entry.LoadNanoseconds;
         string name = isStaleSet ? "stale-set" : "missed-invalidation";
         MechanismLog
-            .Record(node, name, Symptoms.StaleReads, since.Nanoseconds)
+            .Record(node, name, Explained.StaleCopies, since.Nanoseconds)
             ?.Text =
                 isStaleSet
                     ? $"a slow reader loaded {entry.Key} before a write, and cached it after the write's invalidation "
@@ -60,7 +60,7 @@ internal sealed class CacheMechanisms(CacheOptions options)
         }
 
         MechanismLog
-            .Record(application, "stale-near-cache", Symptoms.StaleReads, since.Nanoseconds)
+            .Record(application, "stale-near-cache", Explained.StaleCopies, since.Nanoseconds)
             ?.Text =
                 $"the near cache on {application.Node.Name} served {entry.Key} "
                 + $"{Phrases.Format(since)} after a write; "

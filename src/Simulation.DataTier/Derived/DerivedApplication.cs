@@ -416,7 +416,7 @@ internal sealed class DerivedApplication(DerivedLayout layout) : Process
             {
                 layout.Metrics.PartialWrites.Add();
                 MechanismLog
-                    .Record(Address, "partial-dual-write", Symptoms.Undelivered)
+                    .Record(Address, "partial-dual-write", Explained.Undelivered)
                     ?.Text =
                         $"one of the two writes to {layout.Source.Name} and {layout.Sink.Name} was not confirmed, and "
                         + "nothing completes or undoes half of a dual write";

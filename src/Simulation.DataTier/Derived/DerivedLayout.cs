@@ -140,7 +140,7 @@ internal sealed class DerivedLayout(
             metrics.PropagationDelay.Record(now - committed);
             MechanismLog
                 .In(world)
-                ?.Add(Name, "propagation-delay", Symptoms.StaleReads, (now - committed).Nanoseconds)
+                ?.Add(Name, "propagation-delay", Explained.StaleCopies, (now - committed).Nanoseconds)
                 ?.Text =
                     $"a change reached {sink.Name} {Phrases.Format(now - committed)} after its commit, "
                     + "and reads did not wait for it";
@@ -157,7 +157,7 @@ internal sealed class DerivedLayout(
             metrics.Redeliveries.Add();
             MechanismLog
                 .In(world)
-                ?.Add(Name, "relay-redelivery", Symptoms.Duplicates)
+                ?.Add(Name, "relay-redelivery", Explained.Duplicates)
                 ?.Text =
                     $"the relay delivered a change to {sink.Name} again, because it had not recorded "
                     + "the first delivery";

@@ -20,6 +20,8 @@ namespace Simulation.Components.Sharding;
 /// </remarks>
 internal sealed class AsyncIndexUpdater
 {
+private static readonly string[] StaleQueries = ["query-misses", "query-shows-gone"];
+
     /// <summary>The client id of index updates, which belong to no client session.</summary>
     private const int IndexClientId = -2;
 
@@ -223,7 +225,7 @@ internal sealed class AsyncIndexUpdater
                     .Record(
                         _context.Address,
                         "index-lag",
-                        Symptoms.StaleReads | Symptoms.Metrics,
+                        new Explained(Symptoms.Metrics, WrongData: StaleQueries),
                         lag.Nanoseconds
                     )
                     ?.Text =

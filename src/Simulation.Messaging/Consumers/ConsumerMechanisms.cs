@@ -31,13 +31,13 @@ internal sealed class ConsumerMechanisms(World world, string component)
     {
         if (ahead < 0)
         {
-            Log?.Add(component, "offset-rewind", Symptoms.Duplicates, -ahead)?.Text =
+            Log?.Add(component, "offset-rewind", Explained.Duplicates, -ahead)?.Text =
                 $"{member.Node.Name} resumed partition {partition} at its committed offset, and repeated "
                 + $"{Phrases.Some(-ahead, "message")} that had been processed but not committed";
         }
         else if (ahead > 0 && rule == CommitRule.Before)
         {
-            Log?.Add(component, "offset-skip", Symptoms.Undelivered, ahead)?.Text =
+            Log?.Add(component, "offset-skip", Explained.Undelivered, ahead)?.Text =
                 $"{member.Node.Name} resumed partition {partition} at its committed offset, and skipped "
                 + $"{Phrases.Some(ahead, "message")} that had been committed but not processed";
         }
@@ -48,7 +48,7 @@ internal sealed class ConsumerMechanisms(World world, string component)
     /// <param name="partition">The message's partition, or null for a queue.</param>
     public void RecordPoison(PoisonRule rule, int? partition = null)
     {
-        Symptoms symptoms = rule == PoisonRule.DeadLetter ? Symptoms.Metrics : Symptoms.Undelivered;
+        Explained symptoms = rule == PoisonRule.DeadLetter ? Symptoms.Metrics : Explained.Undelivered;
         Log?.Add(component, "poison-message", symptoms)?.Text = rule switch
         {
             PoisonRule.Skip => "a poison message failed, and the consumer skipped it",

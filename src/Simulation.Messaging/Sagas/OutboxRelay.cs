@@ -96,7 +96,7 @@ internal sealed class OutboxRelay : ISendListener
         if (_inFlight.Values.Count(one => one.Row is null) is > 0 and int count)
         {
             _layout
-                .Meters.Explain("unpublished-event", Symptoms.Undelivered, count)
+                .Meters.Explain("unpublished-event", Explained.Undelivered, count)
                 ?.Text =
                     $"{_self.Node.Name} stopped after committing {Phrases.Some(count, "step")} and before "
                     + "the broker had acknowledged the events; without an outbox, nothing sends them again";
@@ -294,7 +294,7 @@ internal sealed class OutboxRelay : ISendListener
             {
                 _layout.Meters.LeftoverOutboxRows.Add();
                 _layout
-                    .Meters.Explain("outbox-resend", Symptoms.Duplicates)
+                    .Meters.Explain("outbox-resend", Explained.Duplicates)
                     ?.Text =
                         $"the relay on {_self.Node.Name} published an event that was still in the outbox, without "
                         + "knowing whether it had been sent before";

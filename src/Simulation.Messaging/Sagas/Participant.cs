@@ -255,7 +255,7 @@ internal sealed class Participant
                 ?.Text =
                     $"{_layout.Meters.NameOf(attempt.StepIndex)} waited for the lock on {attempt.Saga.Key}, which "
                     + "another saga holds until it ends";
-            attempt.Waits.Begin(_context.Address, "a lock");
+            attempt.Waits.Begin(_context.Address, RequestWaits.Lock);
             _onAttemptEnded(attempt, null);
         }
     }
@@ -287,7 +287,7 @@ internal sealed class Participant
         if (wasDone && !isUndo)
         {
             _layout
-                .Meters.Explain("step-retry", Symptoms.Duplicates)
+                .Meters.Explain("step-retry", Explained.Duplicates)
                 ?.Text =
                     $"{_layout.Meters.NameOf(attempt.StepIndex)} had succeeded, but its outcome was not known, "
                     + "so it was retried and ran again without an idempotency key";

@@ -79,7 +79,7 @@ internal sealed class SagaMeters(World world, string component, IReadOnlyList<Sa
     private SampleSeries PartialStateDuration { get; } = world.Metrics.Samples(component, "half-time");
 
     /// <inheritdoc cref="MechanismLog.Add"/>
-    public MechanismLog.Episode? Explain(string name, Symptoms symptoms, double weight = 0) =>
+    public MechanismLog.Episode? Explain(string name, Explained symptoms, double weight = 0) =>
         MechanismLog.In(world)?.Add(component, name, symptoms, weight);
 
     /// <summary>Returns a phrase such as <c>step 2 (payment)</c>, given the step's index.</summary>

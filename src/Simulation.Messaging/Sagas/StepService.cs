@@ -153,7 +153,7 @@ internal sealed class StepService
             else if (_layout.Tracker.IsRepeated(task.Outcome))
             {
                 _layout
-                    .Meters.Explain("event-redelivery", Symptoms.Duplicates)
+                    .Meters.Explain("event-redelivery", Explained.Duplicates)
                     ?.Text =
                         $"{_layout.Meters.NameOf(_stepIndex)} received its event a second time and ran again, because "
                         + "it had no record of the events that it had seen";

@@ -1,3 +1,4 @@
+using Simulation.Components.Services;
 using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Waits;
@@ -103,7 +104,7 @@ internal sealed class ClusterMechanisms(World world, string cluster, ClusterOpti
         }
         else if (isReady && settings is { Probe: null })
         {
-            log.Add(component, "no-readiness-probe", Symptoms.EarlyRequests)?.Text =
+            log.Add(component, "no-readiness-probe", new Explained(Error: ServiceErrors.Starting))?.Text =
                 "without a readiness probe, a new pod got traffic as soon as its container ran";
         }
         else if (
@@ -118,7 +119,7 @@ internal sealed class ClusterMechanisms(World world, string cluster, ClusterOpti
         }
         else if (isDeleted && before.IsReady && settings?.PreStop == SimDuration.Zero)
         {
-            log.Add(component, "no-pre-stop", Symptoms.LateRequests)?.Text =
+            log.Add(component, "no-pre-stop", new Explained(Error: ServiceErrors.Stopping))?.Text =
                 "without a preStop delay, a pod was stopped while callers still had its address";
         }
     }

@@ -1,3 +1,4 @@
+using Simulation.Components.Services;
 using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Waits;
@@ -113,7 +114,7 @@ internal sealed class DeliveryChecker(
                 ?.AddPeriod(
                     $"{options.Cluster}.{after.Name}",
                     "failed-analysis",
-                    Symptoms.Failures | Symptoms.ApplicationErrors,
+                    new Explained(Symptoms.Failures, ServiceErrors.Application),
                     _rolloutStarts.GetValueOrDefault(after.Name, world.Loop.Now)
                 )
                 ?.Text =

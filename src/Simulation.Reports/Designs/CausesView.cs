@@ -146,7 +146,7 @@ internal static class CausesView
     private static CauseOutcome[] OtherDelays(List<CauseOutcome> causes) =>
         [
             .. causes
-                .GroupBy(one => CauseOutcome.FamilyOf(one.Cause), StringComparer.Ordinal)
+                .GroupBy(one => one.Cause.WithoutShard())
                 .Skip(1)
                 .Select(same =>
                     same.MaxBy(one => one.Slow)! with
@@ -164,8 +164,7 @@ internal static class CausesView
                 .Take(1),
         ];
 
-    private static string Sentence(string cause) =>
-        cause.StartsWith("failed", StringComparison.Ordinal) ? cause : "were " + cause;
+    private static string Sentence(Cause cause) => cause.Verb is CauseVerb.FailedAt or CauseVerb.FailedCalling ? $"{cause}" : $"were {cause}";
 
     /// <summary>Returns a line on what the controllers did or did not do in a period, if there is anything.</summary>
     private static string[] Controllers(RunResult run, List<CauseOutcome> causes, SimTime first, SimTime last)
@@ -293,25 +292,25 @@ internal static class CausesView
     {
         bool hasFailures = causes.Exists(cause => cause.Failed > 0);
         int CountOf(IEnumerable<CauseOutcome> same) => same.Sum(one => hasFailures ? one.Failed : one.Slow);
-        List<(string Text, int Count)> rows =
+        List<(Cause Cause, int Count)> rows =
         [
             .. from cause in causes
-            group cause by CauseOutcome.FamilyOf(cause.Cause) into family
-            let main = family.GroupBy(one => one.Cause, StringComparer.Ordinal).MaxBy(CountOf)
-            let text = main.First().Description
+            group cause by cause.Cause.WithoutShard() into family
+            let main = family.GroupBy(one => one.Cause).MaxBy(CountOf)
+            let shown = main.First().Description
             orderby CountOf(family) descending
             select (
-                CountOf(main) >= DominantShare * CountOf(family) ? text : CauseOutcome.FamilyOf(text),
+                CountOf(main) >= DominantShare * CountOf(family) ? shown : shown.WithoutShard(),
                 CountOf(family)
             ),
         ];
         double total = CountOf(causes);
         string waits =
             rows[0].Count >= DominantShare * total
-                ? Sentence(rows[0].Text)
+                ? Sentence(rows[0].Cause)
                 : string.Join(
                     " or ",
-                    rows.Take(shownMax).Select(row => $"{Sentence(row.Text)} [{Percent(row.Count / total)}]")
+                    rows.Take(shownMax).Select(row => $"{Sentence(row.Cause)} [{Percent(row.Count / total)}]")
                 );
 
         // Retries matter if they add to an overload.

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Running;
 
@@ -25,11 +24,11 @@ internal static class MechanismView
     private const int FewMax = 10;
 
     /// <summary>Returns the mechanisms of wrong data, the most frequent first.</summary>
-    public static MechanismOutcome[] Of(RunResult run, Symptom symptom)
+    public static MechanismOutcome[] Of(RunResult run, string component, string kind)
     {
         MechanismOutcome[] all =
         [
-            .. Merge(run.Mechanisms.Where(one => one.Explains.Contains(symptom)))
+            .. Merge(run.Mechanisms.Where(one => one.ExplainsWrongData(component, kind)))
                 .OrderByDescending(one => one.Count),
         ];
         return [.. all.Take(AttachedMax).Where(one => RarityMax * one.Count >= all[0].Count)];
@@ -39,46 +38,26 @@ internal static class MechanismView
     public static MechanismOutcome[] Of(RunResult run, CauseOutcome cause, SimTime first, SimTime last)
     {
         // A cluster explains the requests to its deployments, such as shop.web.
-        string?[] components = [cause.Component, cause.Component.Split('.')[0], cause.QueueOwner];
-        MechanismOutcome[] Matching(Func<MechanismOutcome, string, bool> matches) =>
-            [
-                .. Merge(
-                        run.Mechanisms.Where(one =>
-                            one.First <= last
-                            && one.Last >= first
-                            && one.Explains.Any(symptom =>
-                                components.Contains(symptom.Component, StringComparer.Ordinal)
-                                && matches(one, symptom.Kind)
-                            )
-                        )
-                    )
-                    .Take(AttachedMax),
-            ];
+        string?[] components = [cause.Component, cause.Parent, cause.QueueOwner];
+        bool IsAt(MechanismOutcome one) => components.Contains(one.Component, StringComparer.Ordinal);
+bool IsBehind(MechanismOutcome one) => one.Reach.Intersect(components, StringComparer.Ordinal).Any();
+bool ProducesError(MechanismOutcome one) => one.Error is { } error && error == cause.Cause.Error && (cause.Cause.Verb == CauseVerb.FailedCalling ? IsBehind(one) : IsAt(one));
+bool Shows(MechanismOutcome one, Symptom symptom) => symptom switch
+{
+Symptom.Failures => IsAt(one),
+Symptom.SingleFailures => IsAt(one) && RarityMax * one.Count >= cause.Failed,
+Symptom.LockWaits => IsAt(one) && cause.Cause.Verb == CauseVerb.WaitingForLock,
+Symptom.UsualFailures => IsAt(one) && cause.Fault is null,
+Symptom.OverloadBehind => IsBehind(one) && cause.QueueOwner is not null,
+Symptom.FailuresBehind => IsBehind(one) && cause.Example.Any(wait => wait.Component == one.Component),
+_ => false,
+};
 
-        // A mechanism that produces the requests' own error leaves nothing for others to explain.
-        return
-            Matching((_, kind) => cause.Cause.EndsWith($"({kind})", StringComparison.Ordinal))
-                is [_, ..] ofError
-            ? ofError
-            : Matching(
-                (mechanism, kind) =>
-                    kind switch
-                    {
-                        Symptom.Requests => true,
-                        Symptom.SingleRequests => RarityMax * mechanism.Count >= cause.Failed,
-                        Symptom.LockWaits => cause.Cause.StartsWith(
-                            "waiting for a lock",
-                            StringComparison.Ordinal
-                        ),
-                        Symptom.UsualRequests => cause.Fault is null,
-                        Symptom.QueuedRequests => cause.QueueOwner is not null,
-                        Symptom.ForwardedRequests => cause.Example.Any(wait =>
-                            Mentions(wait.Label, mechanism.Component)
-                        ),
-                        _ => false,
-                    }
-            );
-    }
+// A mechanism that produces the requests' own error leaves nothing for others to explain.
+MechanismOutcome[] active = [.. run.Mechanisms.Where(one => one.First <= last && one.Last >= first)];
+IEnumerable<MechanismOutcome> matching = active.Any(ProducesError) ? active.Where(ProducesError) : active.Where(one => Enum.GetValues<Symptom>().Any(flag => Shows(one, flag & one.Explains)));
+return [.. Merge(matching).Take(AttachedMax)];
+}
 
     /// <summary>
     /// Returns the mechanisms that explain a design's metrics, each with the first row of the table that it concerns.
@@ -187,7 +166,7 @@ internal static class MechanismView
     private static MechanismOutcome[] OfDifferences(RunResult run) =>
         [
             .. Merge(
-                run.Mechanisms.Where(one => one.Explains.Any(symptom => symptom.Kind == Symptom.Difference))
+                run.Mechanisms.Where(one => one.Explains.HasFlag(Symptom.Difference))
             ),
         ];
 
@@ -201,7 +180,7 @@ internal static class MechanismView
         return
         [
             .. Merge(
-                run.Mechanisms.Where(one => one.Explains.Any(symptom => symptom.Kind == Symptom.Metrics))
+                run.Mechanisms.Where(one => one.Explains.HasFlag(Symptom.Metrics))
                     .GroupBy(one => (one.Component, one.Name))
                     .SelectMany(same =>
                         same.Last().Last >= started ? same.Where(one => one.Last >= started) : same
@@ -225,17 +204,7 @@ internal static class MechanismView
 
     private static bool Concerns(HeadlineOutcome? metric, MechanismOutcome mechanism) =>
         metric is { Text: not null } or { Value: not (null or 0) }
-        && mechanism.Explains.Any(symptom =>
-            symptom.Kind == Symptom.Metrics && Mentions($"{metric.Key} {metric.Label}", symptom.Component)
-        );
-
-    private static bool Mentions(string text, string name) =>
-        Regex.IsMatch(
-            text,
-            $@"(?<![\w-]){Regex.Escape(name)}(?![\w-])",
-            RegexOptions.None,
-            Regex.InfiniteMatchTimeout
-        );
+        && (mechanism.Alert is { } alert ? metric.Alert == alert : mechanism.Component == metric.Component || mechanism.Component == metric.Parent);
 
     /// <summary>Joins the episodes of each kind and component, and keeps the largest example.</summary>
     private static IEnumerable<MechanismOutcome> Merge(IEnumerable<MechanismOutcome> episodes) =>

@@ -7,10 +7,10 @@ internal static class CausesJson
 {
     public static JsonMap Of(CauseOutcome cause) =>
         new JsonMap()
-            .With("cause", cause.Cause)
+            .With("cause", cause.Cause.ToString())
             .With("component", cause.Component)
             .With("condition", cause.Condition is { } condition ? Of(condition) : null)
-            .With("description", cause.Description)
+            .With("description", cause.Description.ToString())
             .With("example", cause.Example.Select(Of).ToList())
             .With("failed", cause.Failed)
             .With("fault", cause.Fault)

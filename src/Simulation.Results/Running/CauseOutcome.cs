@@ -6,9 +6,7 @@ namespace Simulation.Scenarios.Running;
 /// <param name="Workload">The workload's name.</param>
 /// <param name="Fault">The ID of the responsible fault, or null if no fault is known to be responsible.</param>
 /// <param name="Component">The component at which the requests waited longest or failed.</param>
-/// <param name="Cause">
-/// The cause without any counts, so that runs can be compared, such as <c>waiting for pg shard 0 (no primary)</c>.
-/// </param>
+/// <param name="Cause">The cause without any counts, so that runs can be compared.</param>
 /// <param name="Failed">The number of failed requests.</param>
 /// <param name="Slow">The number of requests that succeeded after more than <see cref="SlowAfter"/>.</param>
 /// <param name="First">The time at which the first request was invoked.</param>
@@ -17,7 +15,7 @@ internal sealed record CauseOutcome(
     string Workload,
     string? Fault,
     string Component,
-    string Cause,
+    Cause Cause,
     int Failed,
     int Slow,
     SimTime First,
@@ -25,7 +23,10 @@ internal sealed record CauseOutcome(
 )
 {
     /// <summary>The cause with counts, such as <c>queued at api (20 of 20 workers waiting for pg)</c>.</summary>
-    public required string Description { get; init; }
+    public required Cause Description { get; init; }
+
+/// <summary>The component that contains <see cref="Component"/>, such as its cluster, or null.</summary>
+public string? Parent { get; init; }
 
     /// <summary>
     /// The latency above which a request is slow. It is twice the 99th percentile before the first fault, and at most
@@ -57,16 +58,7 @@ internal sealed record CauseOutcome(
     /// <summary>The waits of one request in the order of a waterfall, starting with the request itself.</summary>
     public IReadOnlyList<WaitOutcome> Example { get; init; } = [];
 
-    /// <summary>Returns a cause without its shard or partition, between which a problem can spread or move.</summary>
-    public static string FamilyOf(string cause)
-    {
-        int end = cause.IndexOf(" (", StringComparison.Ordinal) is >= 0 and int detail
-            ? detail
-            : cause.Length;
-        string[] words = cause[..end].Split(' ');
-        bool hasPart = words.Length > 2 && words[^1].All(char.IsAsciiDigit);
-        return hasPart ? string.Join(' ', words[..^2]) + cause[end..] : cause;
-    }
+    
 }
 
 /// <summary>The load on a resource while it was full. Rates are per second.</summary>
@@ -102,6 +94,18 @@ internal sealed record OverloadOutcome(
 /// <summary>The numbers of failed and of slow requests from the clients in one region.</summary>
 internal sealed record RegionCount(string Region, int Failed, int Slow);
 
+/// <summary>The part that a group's leader or primary has in a condition.</summary>
+internal enum LeaderState
+{
+Uninvolved,
+
+/// <summary>The current or a former one was absent, down, cut off or starting.</summary>
+Unavailable,
+
+/// <summary>A group that elects its leader by majority had lost it.</summary>
+NotElected,
+}
+
 /// <summary>A state of the system that made requests wait.</summary>
 /// <param name="Text">A clause in the past tense, such as <c>pg shard 0 had no primary</c>.</param>
 /// <param name="Start">The time at which it first began.</param>
@@ -111,6 +115,8 @@ internal sealed record ConditionOutcome(string Text, SimTime Start, SimTime? End
 {
     /// <summary>The rise in load that preceded it, such as <c>workload rush started at 20s</c>, or null.</summary>
     public string? Trigger { get; init; }
+
+public LeaderState Leader { get; init; }
 }
 
 /// <summary>One wait on the critical path of a request.</summary>
@@ -126,8 +132,14 @@ internal sealed record WaitOutcome(
     SimTime Start,
     SimTime End,
     string Status,
-    bool IsCause
-);
+    bool IsCause)
+{
+/// <summary>The component at which the request waited, or null for the request itself.</summary>
+public string? Component { get; init; }
+
+/// <summary>Whether the wait is an attempt at one process of the component.</summary>
+public bool IsAttempt { get; init; }
+}
 
 /// <summary>A period in which an autoscaler or another controller did not act for one reason.</summary>
 /// <param name="Component">The component that it controls.</param>

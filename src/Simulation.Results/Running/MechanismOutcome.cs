@@ -25,39 +25,37 @@ internal sealed record MechanismOutcome(
     /// <summary>The start and the end of the described occurrence.</summary>
     public (SimTime Start, SimTime End) Example { get; init; } = (First, Last);
 
-    /// <summary>The results that it can explain.</summary>
-    public IReadOnlyList<Symptom> Explains { get; init; } = [];
+    /// <summary>The general results that it can explain.</summary>
+    public Symptom Explains { get; init; }
+
+    /// <summary>The error that its component returns or raises because of it, or null.</summary>
+    public FailureReason? Error { get; init; }
+
+    /// <summary>Each <see cref="WriteExplanation.Kind"/> or <see cref="WrongDataOutcome.Mechanism"/> it causes.</summary>
+    public IReadOnlyList<string> WrongData { get; init; } = [];
+
+    /// <summary>Its component, and those that the component uses.</summary>
+    public IReadOnlyList<string> Reach { get; init; } = [Component];
+
+    /// <summary>The burn rate alert that it explains, or null.</summary>
+    public string? Alert { get; init; }
+
+    /// <summary>Returns whether it can explain a kind of wrong data in a component.</summary>
+    public bool ExplainsWrongData(string component, string kind) =>
+        WrongData.Contains(kind, StringComparer.Ordinal) && Reach.Contains(component, StringComparer.Ordinal);
 }
 
-/// <summary>A kind of result at one component.</summary>
-/// <param name="Component">The component, or the words by which metrics mention an alert.</param>
-/// <param name="Kind">
-/// One of the constants, the error of failed requests, a <see cref="WriteExplanation.Kind"/> or a
-/// <see cref="WrongDataOutcome.Mechanism"/>.
-/// </param>
-internal sealed record Symptom(string Component, string Kind)
+/// <summary>The values of the models' <c>Symptoms</c>, which describes them but is not visible to reports.</summary>
+[Flags]
+internal enum Symptom
 {
-    /// <summary>Failed or slow requests.</summary>
-    public const string Requests = "requests";
-
-    /// <summary>Failed or slow requests that passed through the mechanism's component on their way.</summary>
-    public const string ForwardedRequests = "forwarded-requests";
-
-    /// <summary>Requests that waited in a queue, or found it full.</summary>
-    public const string QueuedRequests = "queued-requests";
-
-    /// <summary>Failed or slow requests that no fault has affected.</summary>
-    public const string UsualRequests = "usual-requests";
-
-    /// <summary>Failed or slow requests, of which each occurrence accounts for one.</summary>
-    public const string SingleRequests = "single-requests";
-
-    /// <summary>Requests that waited for a lock.</summary>
-    public const string LockWaits = "lock-waits";
-
-    /// <summary>A difference from the designs that lack the mechanism.</summary>
-    public const string Difference = "difference";
-
-    /// <summary>The component's own metrics.</summary>
-    public const string Metrics = "metrics";
+    None = 0,
+    Failures = 1,
+    FailuresBehind = 2,
+    UsualFailures = 4,
+    SingleFailures = 8,
+    OverloadBehind = 16,
+    LockWaits = 32,
+    Metrics = 64,
+    Difference = 128,
 }

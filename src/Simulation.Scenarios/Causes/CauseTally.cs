@@ -26,10 +26,10 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
     private bool _hasBreak;
     private string? _healthCheck;
 
-    public string Cause { get; } = first.Cause;
+    public Cause Cause { get; } = first.Cause;
 
     /// <summary>The cause without its shard or partition.</summary>
-    public string Family { get; } = CauseOutcome.FamilyOf((first.Direct ?? first).Cause);
+    public Cause Family { get; } = (first.Direct ?? first).Cause.WithoutShard();
 
     /// <inheritdoc cref="Diagnosis.Direct"/>
     public Diagnosis? Direct { get; } = first.Direct;
@@ -148,10 +148,10 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
         new(workload, Fault, _shown.Component, Cause, Failed, Slow, First, Last)
         {
             Description = _shown.Backlog is { } backlog ? WithCounts(backlog) : Cause,
-            SlowAfter = slowAfter,
+            Parent = groups.ParentOf(_shown.Component),SlowAfter = slowAfter,
             Condition =
                 _firstCondition is { Period: var period } condition
-                    ? new(condition.Text, period.Start, _lastPeriod!.End, _lastPeriod.Start > period.End)
+                    ? new(condition.Text, period.Start, _lastPeriod!.End, _lastPeriod.Start > period.End) { Leader = condition.Leader }
                 : _shown.Backlog is { } queue
                     ? new(Describe(queue, groups), _backlogSince!.Value, Last, _hasBreak)
                 : null,
@@ -178,15 +178,11 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
                 + $" of {groups.Of(backlog.Owner).Place}"
             : $"{groups.Of(backlog.Owner).Place} was overloaded";
 
-    private string WithCounts(QueueBacklog backlog)
-    {
-        int count = backlog is { BlockedOn: null, BlockingResource: null }
-            ? backlog.Workers
-            : backlog.BlockedWorkers;
-        return Cause.Replace(
-            $"({backlog.WorkersName}",
-            FormattableString.Invariant($"({count} of {backlog.Workers} {backlog.WorkersName}"),
-            StringComparison.Ordinal
-        );
-    }
+    /// <summary>Adds the number of workers to a state that describes them.</summary>
+private Cause WithCounts(QueueBacklog backlog)
+{
+bool isBlocked = backlog is not { BlockedOn: null, BlockingResource: null };
+int count = isBlocked ? backlog.BlockedWorkers : backlog.Workers;
+return Cause.State is { } state && (isBlocked || count > 0) ? Cause with { State = FormattableString.Invariant($"{count} of {backlog.Workers} {state}") } : Cause;
+}
 }

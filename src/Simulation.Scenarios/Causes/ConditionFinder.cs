@@ -1,3 +1,4 @@
+using Simulation.Scenarios.Running;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
@@ -105,11 +106,14 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         leadership?.Leaders.Any(leader => ReferenceEquals(leader.Node, process.Node)) == true;
 
     /// <summary>The servers that applications call have primaries, but no role while they are down.</summary>
-    private string LeaderWord(GroupCall call) =>
+    private bool HasPrimary(GroupCall call) =>
         groups.Links.ApplicationOf(call.Caller) is not null
         || call.Group.Members.Exists(member => member.World.Roles.Of(member) is "primary" or "backup")
-            ? "primary"
-            : "leader";
+            ;
+
+private string LeaderWord(GroupCall call) => HasPrimary(call) ? "primary" : "leader";
+
+private static LeaderState UnavailableIf(bool isLeader) => isLeader ? LeaderState.Unavailable : LeaderState.Uninvolved;
 
     private static bool Applies(FaultFootprint fault, GroupCall call) =>
         (
@@ -131,13 +135,13 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
             ?? FindDeposing(call, period.Start - StepDownDelayMax, period.Start);
         bool isStartUp = period.Start == SimTime.Zero;
         return isStartUp && fault is null
-            ? new($"no {word} yet", $"{call.Place} was electing its first {word}", period, Fault: null)
+            ? new($"no {word} yet", $"{call.Place} was electing its first {word}", period, Fault: null){ Leader = LeaderState.Unavailable }
             : new(
                 $"no {word}",
                 $"{call.Place} had no {word}",
                 isStartUp ? new Overlap(period, fault!) : period,
                 fault
-            );
+            ) { Leader = HasPrimary(call) ? LeaderState.Unavailable : LeaderState.NotElected };
     }
 
     /// <summary>Finds a fault that stopped the previous leader, or cut it off from other members.</summary>
@@ -167,7 +171,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
             $"the new {word} of {call.Place} was starting",
             new Overlap(startUp, leadership),
             faults.Find(startUp.Start - Aftermath, startUp.Start, one => one.Affects(call.Group.Component))
-        );
+        ){ Leader = LeaderState.Unavailable };
     }
 
     private Condition? FindOutage(GroupCall call, ProcessRef process, bool isLeader)
@@ -198,7 +202,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
                 : $"{call.Place} had {(isAlone ? "a replica" : "replicas")} {state}",
             outage,
             faults.Find(outage.Start, outage.Start, fault => fault.Affects(process))
-        );
+        ) { Leader = UnavailableIf(isLeader || wasLeader) };
     }
 
     /// <summary>Names a caller, with its region unless all replicas of its component are there.</summary>
@@ -298,7 +302,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
             $"{article} {role} of {call.Place} was cut off from other nodes",
             cut,
             cut
-        );
+        ) { Leader = UnavailableIf(LedAt(call.Middle) || LedAt(cut.Start)) };
     }
 
     /// <summary>Finds a partition that leaves the serving replica without a majority.</summary>
@@ -329,7 +333,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
             cut
         )
         {
-            IsMinority = true,
+            IsMinority = true, Leader = UnavailableIf(IsLeader(server, leadership)),
         };
     }
 

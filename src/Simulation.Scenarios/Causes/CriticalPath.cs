@@ -66,7 +66,7 @@ internal sealed class CriticalPath(ProcessGroups groups, RunHistory history)
         while (hasFailed && LatestFailure(parent, from, to) is >= 0 and int child)
         {
             ref readonly WaitEntry entry = ref Entries[child];
-            if (FailureReason.IsTimeout(entry.Failure!))
+            if (FailureReason.Of(entry.Failure!).Class == ErrorClass.Timeout)
             {
                 origin = null;
                 break;

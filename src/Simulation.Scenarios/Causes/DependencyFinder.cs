@@ -1,3 +1,4 @@
+using Simulation.Scenarios.Running;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -49,7 +50,7 @@ internal sealed class DependencyFinder(
         return new Diagnosis(
             best.Condition?.IsolatedCaller ?? best.Call.Group.Component,
             best.Call.CauseOf(
-                direct.IsUnexplained ? "waiting for" : "failed calling",
+                direct.IsUnexplained ? CauseVerb.WaitingFor : CauseVerb.FailedCalling,
                 best.Condition?.Detail ?? (best.IsBlocked ? "connection lost" : "slow or no reply")
             ),
             best.Fault

@@ -58,7 +58,7 @@ internal static class DesignMechanisms
             )
             {
                 Count = count,
-                Explains = [new(component.Name, Symptom.Difference)],
+                Explains = Symptom.Difference,
             };
     }
 
@@ -113,7 +113,7 @@ internal static class DesignMechanisms
             {
                 Count = 0,
                 Weight = LatencyOf(operation).Nanoseconds,
-                Explains = [new(record.Data, Symptom.Difference)],
+                Explains = Symptom.Difference,
             };
     }
 

@@ -8,7 +8,7 @@ namespace Simulation.Scenarios.Causes;
 /// <param name="Component">The component that is responsible.</param>
 /// <param name="Cause">See <see cref="CauseOutcome.Cause"/>.</param>
 /// <param name="Fault">The fault that brought the cause about or may have, or null.</param>
-internal sealed record Diagnosis(string Component, string Cause, FaultFootprint? Fault)
+internal sealed record Diagnosis(string Component, Cause Cause, FaultFootprint? Fault)
 {
     /// <summary>The state that made the request wait, or null if it is not known.</summary>
     public Condition? Condition { get; init; }
@@ -106,7 +106,7 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
                 entry.End > to ? "still waiting"
                 : entry.Failure is { } error ? FailureReason.Describe(error)
                 : "ok";
-            waits.Add(new WaitOutcome(depth + 1, label, from, to, status, index == diagnosis.Entry));
+            waits.Add(new WaitOutcome(depth + 1, label, from, to, status, index == diagnosis.Entry) { Component = groups.Of(entry.Target).Component, IsAttempt = entry.Kind == WaitKind.Attempt });
         }
 
         return waits;
@@ -157,15 +157,15 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
         WaitEntry entry = _path.Entries[segment.Entry];
         if (entry.Detail is QueueBacklog backlog)
         {
-            return OfQueue(segment.Entry, backlog, "queued at", error: null, segment.From, segment.To);
+            return OfQueue(segment.Entry, backlog, CauseVerb.QueuedAt, error: null, segment.From, segment.To);
         }
 
         var call = GroupCall.Of(entry, GroupBehind(entry), segment.From, segment.To);
         (Condition? condition, FaultFootprint? suspect) = _conditions.Find(call);
-        string verb = entry.Detail is string what ? $"waiting for {what} at" : "waiting for";
+        Cause CauseOf(string? state) => entry.Detail is string what ? call.CauseOf(what == RequestWaits.Lock ? CauseVerb.WaitingForLock : CauseVerb.WaitingFor, state) with { Resource = what } : call.CauseOf(CauseVerb.WaitingFor, state);
         if (condition is null || (entry.Kind == WaitKind.Named && !condition.PreventsReply))
         {
-            return new(call.Group.Component, call.CauseOf(verb, detail: null), suspect)
+            return new(call.Group.Component, CauseOf(state: null), suspect)
             {
                 IsUnexplained = entry.Detail is null,
                 Entry = segment.Entry,
@@ -174,7 +174,7 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
 
         return new(
             condition.IsolatedCaller ?? call.Group.Component,
-            call.CauseOf(verb, condition.Detail),
+            CauseOf(condition.Detail),
             condition.Fault
         )
         {
@@ -188,14 +188,14 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
     private Diagnosis OfError(int index)
     {
         WaitEntry entry = _path.Entries[index];
-        string reason = FailureReason.Describe(entry.Failure!);
-        if (FailureReason.IsOverload(reason))
+        var reason = FailureReason.Of(entry.Failure!);
+        if (reason.Class == ErrorClass.Overload)
         {
             for (int queue = _path.Entries.Length - 1; queue > index; queue--)
             {
                 if (_path.Entries[queue].Detail is QueueBacklog backlog)
                 {
-                    return OfQueue(index, backlog, "rejected by", reason, entry.Start, entry.End);
+                    return OfQueue(index, backlog, CauseVerb.RejectedBy, reason, entry.Start, entry.End);
                 }
             }
         }
@@ -209,10 +209,10 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
         var call = GroupCall.Of(entry, GroupBehind(entry), entry.Start, entry.End);
         Finding finding = _conditions.Find(call);
         Condition? condition = finding.Condition is { PreventsReply: true } ? finding.Condition : null;
-        string cause =
+        Cause cause =
             entry.Kind == WaitKind.Attempt
-                ? call.CauseOf("failed at", condition is { IsMinority: false } ? condition.Detail : reason)
-                : call.CauseOf("failed calling", reason);
+                ? call.CauseOf(CauseVerb.FailedAt, condition is { IsMinority: false } ? condition.Detail : null, reason)
+                : call.CauseOf(CauseVerb.FailedCalling, state: null, reason);
         return new(
             condition?.IsolatedCaller ?? call.Group.Component,
             cause,
@@ -228,8 +228,7 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
     private Diagnosis OfQueue(
         int index,
         QueueBacklog backlog,
-        string verb,
-        string? error,
+        CauseVerb verb, FailureReason? error,
         SimTime from,
         SimTime to
     )
@@ -238,10 +237,10 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
         GroupCall? blocked = backlog.BlockedOn is { } callee
             ? new GroupCall(backlog.Owner, Target: null, groups.Of(callee), Partition: null, from, to)
             : null;
-        string detail = (blocked?.Group.Component ?? backlog.BlockingResource) is { } blocker
+        string? state = (blocked?.Group.Component ?? backlog.BlockingResource) is { } blocker
             ? $"{backlog.WorkersName} waiting for {blocker}"
-            : error ?? (backlog.Workers > 0 ? $"{backlog.WorkersName} busy" : "at capacity");
-        var diagnosis = new Diagnosis(owner.Component, owner.CauseOf(verb, detail), Fault: null)
+            : error is not null ? null : backlog.Workers > 0 ? $"{backlog.WorkersName} busy" : "at capacity";
+        var diagnosis = new Diagnosis(owner.Component, owner.CauseOf(verb, state, error), Fault: null)
         {
             Backlog = backlog,
             Entry = index,

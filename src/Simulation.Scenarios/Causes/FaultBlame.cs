@@ -70,8 +70,8 @@ internal sealed class FaultBlame(
     private static CauseOutcome WithDetail(CauseOutcome outcome, string detail) =>
         outcome with
         {
-            Cause = $"{outcome.Cause} ({detail})",
-            Description = $"{outcome.Cause} ({detail})",
+            Cause = outcome.Cause with { State = detail },
+            Description = outcome.Cause with { State = detail },
         };
 
     private static CauseOutcome Merge(List<CauseOutcome> same) =>

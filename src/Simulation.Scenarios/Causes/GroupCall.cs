@@ -1,3 +1,4 @@
+using Simulation.Scenarios.Running;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -26,11 +27,12 @@ internal readonly record struct GroupCall(
             ? FormattableString.Invariant($"{Group.Place} partition {partition}")
             : Group.Place;
 
-    /// <summary>Returns a text such as <c>waiting for pg shard 0 (no primary)</c>.</summary>
-    public string CauseOf(string verb, string? detail) =>
-        Partition is null ? Group.CauseOf(verb, detail)
-        : detail is null ? $"{verb} {Place}"
-        : $"{verb} {Place} ({detail})";
+    /// <summary>Returns a cause at the called group and partition.</summary>
+public Cause CauseOf(CauseVerb verb, string? state, FailureReason? error = null)
+{
+Cause cause = Group.CauseOf(verb, state, error);
+return Partition is { } partition ? cause with { Shard = $"partition {partition}" } : cause;
+}
 
     public SimTime Middle => From + (To - From) / 2;
 

@@ -40,7 +40,10 @@ internal static class MechanismFinder
                 Count = episode.Count,
                 Weight = episode.Weight,
                 Example = episode.Example,
-                Explains = [.. SymptomsOf(episode.Symptoms, component, groups.ReachableFrom(component))],
+                Explains = (Symptom)episode.Explained.Symptoms,
+Error = episode.Explained.Error is { } error ? FailureReason.Of(error) : null,
+WrongData = episode.Explained.WrongData ?? [],
+Reach = groups.ReachableFrom(component),
             },
         ];
 
@@ -91,7 +94,7 @@ internal static class MechanismFinder
             granted
         )
         {
-            Explains = [new(check.Component, check.Mechanism)],
+            WrongData = [check.Mechanism],
         };
 
     /// <summary>Returns the failures at a cache that its callers could not reach at all.</summary>
@@ -105,7 +108,7 @@ internal static class MechanismFinder
         where cause is { Failed: > 0, Condition: not null, QueueOwner: null } && cause.Component == cache.Name
         where
             cause
-                .Example.Where(wait => wait.Label.StartsWith($"{cache.Name} on ", StringComparison.Ordinal))
+                .Example.Where(wait => wait.IsAttempt && wait.Component == cache.Name)
                 .DistinctBy(wait => wait.Depth)
                 .Count() == 1
         select new MechanismOutcome(
@@ -117,7 +120,7 @@ internal static class MechanismFinder
             cause.Last
         )
         {
-            Explains = [new(cache.Name, Symptom.Requests)],
+            Explains = Symptom.Failures,
         };
 
     /// <summary>Returns the hot keys of each workload whose requests queued at a shard.</summary>
@@ -126,7 +129,7 @@ internal static class MechanismFinder
         IEnumerable<WorkloadRecord> records
     ) =>
         from cause in causes
-            .Where(one => one.QueueOwner is not null && CauseOutcome.FamilyOf(one.Cause) != one.Cause)
+            .Where(one => one.QueueOwner is not null && one.Cause.Shard is not null)
             .DistinctBy(one => (one.Workload, one.QueueOwner))
         from record in records
         where record.History.Name == cause.Workload
@@ -140,7 +143,7 @@ internal static class MechanismFinder
             cause.Last
         )
         {
-            Explains = [new(cause.QueueOwner!, Symptom.QueuedRequests)],
+            Explains = Symptom.OverloadBehind,
         };
 
     /// <summary>Returns why each burn rate alert fired when it did, or did not fire.</summary>
@@ -163,7 +166,8 @@ internal static class MechanismFinder
             fired ?? end
         )
         {
-            Explains = [new($"alert {alert.Name}", Symptom.Metrics)],
+            Alert = alert.Name,
+Explains = Symptom.Metrics,
         };
 
     private static string? DescribeHotKeys(IReadOnlyList<Operation> operations, CauseOutcome cause)
@@ -194,38 +198,5 @@ internal static class MechanismFinder
         };
     }
 
-    private static IEnumerable<Symptom> SymptomsOf(
-        Symptoms symptoms,
-        string component,
-        IReadOnlyList<string> reachable
-    )
-    {
-        (Symptoms Flag, IReadOnlyList<string> Components, string[] Kinds)[] rules =
-        [
-            (Symptoms.Failures, [component], [Symptom.Requests]),
-            (Symptoms.FailuresBehind, reachable, [Symptom.ForwardedRequests]),
-            (Symptoms.OverloadBehind, reachable, [Symptom.QueuedRequests]),
-            (Symptoms.UsualFailures, [component], [Symptom.UsualRequests]),
-            (Symptoms.Duplicates, reachable, ["duplicated", "twice"]),
-            (Symptoms.Undelivered, reachable, ["missed", "pending", "half-done"]),
-            (Symptoms.StaleReads, reachable, ["old-entry", "not-stored", "older-version"]),
-            (Symptoms.StaleReads, [component], ["query-misses", "query-shows-gone"]),
-            (Symptoms.DeposedReads, [component], ["deposed-leader"]),
-            (Symptoms.LaggingReads, [component], ["replica-behind"]),
-            (Symptoms.RefusedCalls, reachable, ["circuit breaker open"]),
-            (Symptoms.ApplicationErrors, [component], ["application error"]),
-            (Symptoms.FailoverLosses, [component], ["failover"]),
-            (Symptoms.Difference, [component], [Symptom.Difference]),
-            (Symptoms.LockWaits, [component], [Symptom.LockWaits]),
-            (Symptoms.SingleFailures, [component], [Symptom.SingleRequests]),
-            (Symptoms.Metrics, [component], [Symptom.Metrics]),
-            (Symptoms.EarlyRequests, [component], ["replica still starting"]),
-            (Symptoms.LateRequests, [component], ["replica shutting down"]),
-        ];
-        return from rule in rules
-            where symptoms.HasFlag(rule.Flag)
-            from name in rule.Components
-            from kind in rule.Kinds
-            select new Symptom(name, kind);
-    }
+    
 }

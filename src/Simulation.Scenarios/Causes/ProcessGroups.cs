@@ -1,3 +1,4 @@
+using Simulation.Scenarios.Running;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
@@ -7,17 +8,17 @@ namespace Simulation.Scenarios.Causes;
 
 /// <summary>The processes that share a name, such as the replicas of one shard.</summary>
 /// <param name="component">The component's name, or an empty string for clients.</param>
-/// <param name="place">The name in reports, such as <c>pg shard 0</c>.</param>
+/// <param name="title">The name in reports, without the shard.</param>
+/// <param name="shard">The shard in reports, such as <c>shard 0</c>, or null.</param>
 /// <param name="holdsData">Whether the members replicate data, so that each depends on the others.</param>
-internal sealed class ProcessGroup(string component, string place, bool holdsData)
+internal sealed class ProcessGroup(string component, string title, string? shard, bool holdsData)
 {
-    private const int CausesMax = 32;
-
-    private readonly List<(string Verb, string? Detail, string Text)> _causes = [];
+    
 
     public string Component => component;
 
-    public string Place => place;
+    /// <summary>The name in reports, such as <c>pg shard 0</c>.</summary>
+public string Place { get; } = shard is null ? title : $"{title} {shard}";
 
     public bool HoldsData => holdsData;
 
@@ -26,25 +27,8 @@ internal sealed class ProcessGroup(string component, string place, bool holdsDat
 
     public List<ProcessRef> Members { get; } = [];
 
-    /// <summary>Returns a text such as <c>queued at api (workers busy)</c>, which is built only once.</summary>
-    public string CauseOf(string verb, string? detail)
-    {
-        foreach ((string knownVerb, string? knownDetail, string text) in _causes)
-        {
-            if (knownVerb == verb && knownDetail == detail)
-            {
-                return text;
-            }
-        }
-
-        string cause = detail is null ? $"{verb} {place}" : $"{verb} {place} ({detail})";
-        if (_causes.Count < CausesMax)
-        {
-            _causes.Add((verb, detail, cause));
-        }
-
-        return cause;
-    }
+    /// <summary>Returns a cause at this group.</summary>
+public Cause CauseOf(CauseVerb verb, string? state, FailureReason? error) => new(verb, title) { Shard = shard, State = state, Error = state is null ? error : null };
 }
 
 /// <summary>Finds the group and the component of a process, including processes that start during the run.</summary>
@@ -91,8 +75,8 @@ internal sealed class ProcessGroups(
     public IEnumerable<ProcessGroup> GroupsOf(string component) =>
         _groups.Where(group => group.Component == component);
 
-    /// <inheritdoc cref="ComponentGraph.RootOf"/>
-    public string RootOf(string component) => ComponentGraph.RootOf(components, component);
+    /// <inheritdoc cref="PlannedComponent.Parent"/>
+public string? ParentOf(string component) => ComponentGraph.Find(components, component)?.Parent;
 
     /// <summary>Returns a component and all components that it uses, directly or not.</summary>
     public IReadOnlyList<string> ReachableFrom(string component)
@@ -108,13 +92,7 @@ internal sealed class ProcessGroups(
     private ProcessGroup Create(ProcessRef first)
     {
         string component = (first.SidecarOf ?? first).Owner?.Component ?? "";
-        string place =
-            first.SidecarOf is not null ? $"the sidecar of {component}"
-            : first.Shard is { } shard && isSharded(component) ? $"{component} shard {shard}"
-            : component;
-        return new ProcessGroup(
-            component,
-            place,
+        return new ProcessGroup(component, first.SidecarOf is null ? component : $"the sidecar of {component}", first.Shard is { } shard && isSharded(component) ? $"shard {shard}" : null,
             ComponentGraph.Find(components, component)?.Kind.HoldsData == true
                 && Links.ApplicationOf(first) is null
         )

@@ -12,8 +12,7 @@ namespace Simulation.Scenarios.Causes;
 /// <summary>Diagnoses the failed and slow requests of one workload as they end, and counts them by cause.</summary>
 internal sealed class WorkloadCauses
 {
-    private const string OtherCause = "other causes";
-    private const string ClientCrashed = "lost with a crashed client";
+    
     private const int TalliesMax = 200;
 
     /// <summary>How many times as often a cause must occur with a fault as without one to be rare without.</summary>
@@ -38,10 +37,10 @@ internal sealed class WorkloadCauses
     private readonly WaitLog _log;
     private readonly string[] _regions;
     private readonly List<CauseTally> _tallies = [];
-    private readonly Dictionary<(string Cause, string? Fault), CauseTally> _talliesByKey = [];
+    private readonly Dictionary<(Cause Cause, string? Fault), CauseTally> _talliesByKey = [];
 
     /// <summary>The last blamed tally of each cause that is rare without a fault.</summary>
-    private readonly Dictionary<string, CauseTally> _lastBlamed = new(StringComparer.Ordinal);
+    private readonly Dictionary<Cause, CauseTally> _lastBlamed = [];
 
     /// <summary>The latest counted requests, of which an early stop excludes some.</summary>
     private readonly Queue<(SimTime Start, SimTime End, CauseTally Tally, bool HasFailed)> _latest = new();
@@ -215,7 +214,7 @@ internal sealed class WorkloadCauses
     }
 
     private Diagnosis OfCrashedClient(ProcessRef client, SimTime start) =>
-        new(_options.Target, ClientCrashed, _faults.Find(start, _loop.Now, fault => fault.Affects(client)));
+        new(_options.Target, new Cause(CauseVerb.LostWithClient), _faults.Find(start, _loop.Now, fault => fault.Affects(client)));
 
     /// <summary>
     /// Diagnoses a request. A wait that nothing explains may be behind other requests, so its suspect is the only fault
@@ -270,10 +269,10 @@ internal sealed class WorkloadCauses
             && !_talliesByKey.ContainsKey((diagnosis.Cause, diagnosis.Fault?.Id))
         )
         {
-            diagnosis = new Diagnosis(_options.Target, OtherCause, Fault: null);
+            diagnosis = new Diagnosis(_options.Target, new Cause(CauseVerb.Other), Fault: null);
         }
 
-        (string Cause, string? Fault) key = (diagnosis.Cause, diagnosis.Fault?.Id);
+        (Cause Cause, string? Fault) key = (diagnosis.Cause, diagnosis.Fault?.Id);
         if (!_talliesByKey.TryGetValue(key, out CauseTally? tally))
         {
             _talliesByKey.Add(key, tally = new CauseTally(diagnosis, _regions));

@@ -180,6 +180,7 @@ internal sealed class HeadlineMeasurer
         Headline headline = declared.Headline;
         string label = declared.Qualify(headline.Label);
         var outcome = new HeadlineOutcome(label, label, MetricUnit.Count) { IsAnomaly = headline.IsAnomaly };
+outcome = OwnedBy(declared.IsBuiltIn ? null : declared.Component.Name, outcome);
         if (headline.Metric is null)
         {
             return _facts.Happenings is null
@@ -219,7 +220,9 @@ internal sealed class HeadlineMeasurer
         return Measure(expression, window, outcome with { Key = expression.Text });
     }
 
-    private static HeadlineOutcome WithShortfall(
+    private HeadlineOutcome OwnedBy(string? component, HeadlineOutcome outcome) => component is null ? outcome : outcome with { Component = component, Parent = ComponentGraph.Find(_cell.Components, component)?.Parent };
+
+private static HeadlineOutcome WithShortfall(
         HeadlineOutcome outcome,
         Headline headline,
         Shortfall? shortfall
@@ -246,9 +249,7 @@ internal sealed class HeadlineMeasurer
             window is { } known && known.Start < known.End
                 ? expression.Evaluate(MeasurementsFor(expression), known)
                 : default;
-        return outcome with
-        {
-            Claim =
+        return OwnedBy(_cell.OwnerOf(expression.Call) ?? claim.Component, outcome) with { Claim =
                 window?.Start <= _measured.Start && window?.End >= _measured.End
                     ? claim
                     : claim with
@@ -323,7 +324,7 @@ internal sealed class HeadlineMeasurer
         SimDuration? delay = window is { } known ? _builtIn.FirstFired(alert, known) - known.Start : null;
         _values[key] = new HeadlineOutcome(key, $"time until alert {alert}{part}", MetricUnit.Duration)
         {
-            Value = delay?.Nanoseconds,
+            Alert = alert, Value = delay?.Nanoseconds,
             Text = window is not null && delay is null ? Never : null,
             IsExpected = true,
         };

@@ -40,7 +40,7 @@ internal sealed record ReplicaContext(
         if (name == PolicyPipeline.CircuitOpened)
         {
             MechanismLog
-                .Record(Self, "open-circuit", Symptoms.RefusedCalls)
+                .Record(Self, "open-circuit", new Explained(Error: ServiceErrors.CircuitOpen))
                 ?.Text =
                     "its circuit breaker opened; it covers all replicas of a dependency, also healthy ones";
         }

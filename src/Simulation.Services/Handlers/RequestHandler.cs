@@ -56,9 +56,9 @@ internal abstract class RequestHandler(
         }
         else if (ErrorsOf(job).Happens(_errorRandom))
         {
-            job.FailureReason = "a defect of the service";
+            job.FailureReason = ServiceErrors.Application;
             MechanismLog
-                .Record(replica.Self, "configured-errors", Symptoms.ApplicationErrors)
+                .Record(replica.Self, "configured-errors", new Explained(Error: ServiceErrors.Application))
                 ?.Text =
                     (options.Version.Length == 0 ? "it" : $"version {options.Version}")
                     + $" fails {ErrorsOf(job)} of its requests, as 'errors' specifies";

@@ -86,7 +86,7 @@ internal sealed class CallPolicy
             case TimeoutRejectedException or OperationCanceledException:
                 return null;
             case BrokenCircuitException:
-                return KvReply.Refused(call.Request.Operation, "the circuit is open");
+                return KvReply.Refused(call.Request.Operation, ServiceErrors.CircuitOpen);
             case RateLimiterRejectedException rejection:
                 // Only the token bucket can report a retry time, which distinguishes it from the bulkhead.
                 string reason = rejection.RetryAfter is null

@@ -101,7 +101,7 @@ internal sealed class LogShipper
                 ?.Add(
                     _self.Context.Address.GroupName,
                     "batched-replication",
-                    Symptoms.FailoverLosses,
+                    new Explained(WrongData: ["failover"]),
                     count: 0
                 )
                 ?.Text = "the primary shipped its writes only after the delay that 'lag' specifies";

@@ -25,9 +25,9 @@ public sealed class ApplicationCauseTests
         RunResult run = Run(Outage(server, fault));
 
         CauseOutcome[] causes = [.. run.Causes.Where(cause => cause.Failed > 0)];
-        Assert.Contains(detail, causes[0].Cause, StringComparison.Ordinal);
+        Assert.Contains(detail, causes[0].Cause.ToString(), StringComparison.Ordinal);
         Assert.All(causes, cause => Assert.Equal("outage", cause.Fault));
-        Assert.All(causes, cause => Assert.Contains(" db (", cause.Cause, StringComparison.Ordinal));
+        Assert.All(causes, cause => Assert.Contains(" db (", cause.Cause.ToString(), StringComparison.Ordinal));
     }
 
     [SlowFact]

@@ -87,7 +87,7 @@ public sealed class CauseLinesTests
 
         Assert.Equal(
             "isolate",
-            Assert.Single(run.Causes, one => one.Cause == "waiting for db (no primary)").Fault
+            Assert.Single(run.Causes, one => one.Cause.ToString() == "waiting for db (no primary)").Fault
         );
     }
 

@@ -78,7 +78,7 @@ public sealed class CauseTests
             """
         );
 
-        Assert.StartsWith("queued at api", run.Causes[0].Cause, StringComparison.Ordinal);
+        Assert.StartsWith("queued at api", run.Causes[0].Cause.ToString(), StringComparison.Ordinal);
         Assert.Null(run.Causes[0].Fault);
         Assert.Equal(run.Workloads[0].Failures.Sum(one => one.Count), run.Causes.Sum(one => one.Failed));
     }

@@ -85,7 +85,7 @@ public sealed class ConnectionPoolTests
         CauseOutcome main = run.Causes[0];
         Assert.Equal(
             ("slow", "pay", "rejected by shop (3 of 3 connections to db waiting for pay)"),
-            (main.Fault, main.Component, main.Description)
+            (main.Fault, main.Component, main.Description.ToString())
         );
     }
 

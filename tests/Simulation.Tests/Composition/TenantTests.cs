@@ -51,7 +51,7 @@ public sealed class TenantTests
 
         Assert.Equal(
             "queued at api (5 of 5 workers waiting for b)",
-            run.Causes.First(one => one.Workload == "on-a").Description
+            run.Causes.First(one => one.Workload == "on-a").Description.ToString()
         );
     }
 

@@ -92,7 +92,7 @@ public sealed class DesignContrastTests
             Assert
                 .Single(
                     TestScenario.Run(TestScenario.LoadFile("swarm-of-platforms.yaml")[0]).Causes,
-                    one => one.Cause.EndsWith("(application error)", StringComparison.Ordinal)
+                    one => one.Cause.Error?.Label == "application error"
                 )
                 .Fault
         );

@@ -219,7 +219,7 @@ internal sealed class ReadServer(RaftReplica replica, IReadOnlyList<ProcessRef> 
             ProcessRef leader = replicas[Core.State.Self];
             MechanismLog
                 .In(leader.World)
-                ?.Add(leader.GroupName, "lease-read", Symptoms.DeposedReads, count: 0)
+                ?.Add(leader.GroupName, "lease-read", new Explained(WrongData: ["deposed-leader"]), count: 0)
                 ?.Text =
                     "the former leader answered reads without a majority, because its lease had not expired "
                     + "by its own clock";

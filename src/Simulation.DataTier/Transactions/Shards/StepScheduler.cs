@@ -313,7 +313,7 @@ internal sealed class StepScheduler
                 if (isFirstTime)
                 {
                     _waitingSteps.Add(step, DependsOnlyOnLock(transaction, step.Request.Step));
-                    transaction.Start.Waits.Begin(_context.Context.Address, "a lock");
+                    transaction.Start.Waits.Begin(_context.Context.Address, RequestWaits.Lock);
                     _deadlockDetector?.Watch(step);
                 }
                 else if (

@@ -40,7 +40,7 @@ internal sealed class StreamMechanisms(World world, string name, StreamSetting s
     /// <summary>Records that the job starts again from a checkpoint, which is 0 if there is none.</summary>
     public void RecordRestart(long checkpoint) =>
         Log
-            ?.Add(name, "checkpoint-replay", Symptoms.Duplicates | Symptoms.Metrics)
+            ?.Add(name, "checkpoint-replay", Explained.Duplicates with { Symptoms = Symptoms.Metrics })
             ?.Text =
                 $"the job restarted from {(checkpoint == 0 ? "the beginning" : $"checkpoint {checkpoint}")} and "
                 + "processed the later records again; "

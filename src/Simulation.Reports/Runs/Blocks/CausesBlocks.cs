@@ -187,7 +187,7 @@ internal sealed class CausesBlocks
         [
             .. _explanations
                 .Where(one =>
-                    one.Cause == shown.Cause && (one.Views.Count > 0 || one.Origin == Symptom.Metrics)
+                    one.Cause == shown.Cause && (one.Views.Count > 0 || one.Origin == nameof(Symptom.Metrics))
                 )
                 .SelectMany(one => one.Designs)
                 .Except(alike.SelectMany(one => one.Designs)),

@@ -49,7 +49,7 @@ internal sealed class ExplanationOrder
 
     /// <summary>What protected a design does not explain what harmed it, so each is counted separately.</summary>
     private static IEnumerable<(Design, bool)> DesignsOf(Explanation one) =>
-        one.Designs.Select(design => (design, one.Origin == Symptom.Difference));
+        one.Designs.Select(design => (design, one.Origin == nameof(Symptom.Difference)));
 
     private bool Adds(Explanation one, Novelty level)
     {

@@ -149,7 +149,7 @@ internal static class Explanations
                 [.. same.Select(one => one.Design)],
                 first.Lines[0],
                 first.Lines[1..],
-                Symptom.Metrics,
+                nameof(Symptom.Metrics),
                 PatternOf(first.Mechanisms.Select(one => one.Text))
             )
             {
@@ -177,7 +177,7 @@ internal static class Explanations
             [.. same.Select(one => one.Design)],
             lines[0],
             lines[1..],
-            Symptom.Difference,
+            nameof(Symptom.Difference),
             PatternOf([same.Key])
         );
 
@@ -207,7 +207,7 @@ internal static class Explanations
         HashSet<(Design, MechanismOutcome)> seen = [];
         foreach (
             Explanation one in explanations.Where(one =>
-                one.Origin != Symptom.Metrics || !one.Mechanisms.All(seen.Contains)
+                one.Origin != nameof(Symptom.Metrics) || !one.Mechanisms.All(seen.Contains)
             )
         )
         {
@@ -234,7 +234,7 @@ internal static class Explanations
             first.Lines[0],
             [.. first.Lines.Skip(1)],
             OriginOf(first.Fault),
-            PatternOf([first.Causes[0].Cause, .. first.Reasons])
+            PatternOf([$"{first.Causes[0].Cause}", .. first.Reasons])
         )
         {
             Summary = first.Summary,

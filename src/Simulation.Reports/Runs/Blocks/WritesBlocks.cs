@@ -86,7 +86,7 @@ internal static class WritesBlocks
                 same.Key.Kind == "lost"
                     ? first.Row.Lost
                     : Array.Find(Counts, one => one.Kind == same.Key.Kind).Count(first.Row) ?? 0,
-            Mechanisms = MechanismView.Of(first.Run, new Symptom(same.Key.Component, same.Key.Kind)),
+            Mechanisms = MechanismView.Of(first.Run, same.Key.Component, same.Key.Kind),
         };
 
     /// <summary>Returns why some counts are lower bounds.</summary>
