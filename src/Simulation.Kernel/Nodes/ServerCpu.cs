@@ -23,6 +23,7 @@ internal sealed class ServerCpu(EventLoop loop, Node node, int threads, Admissio
 {
     private readonly Queue<CpuJob>[] _queues = [new(), new(), new()];
     private long _jobCount;
+private long _offeredJobs;
     private long _startedParts;
     private long _startedJobs;
     private int _busyThreads;
@@ -38,12 +39,13 @@ internal sealed class ServerCpu(EventLoop loop, Node node, int threads, Admissio
     public bool IsOnlyUserOfCores => node.Processor?.Read().Jobs == _startedParts;
 
     public ResourceReading Read() =>
-        new(BusyNanoseconds(), _jobCount, WaitingCount) { Started = _startedJobs };
+        new(BusyNanoseconds(), _jobCount, WaitingCount) { Offered = _offeredJobs, Started = _startedJobs };
 
     /// <summary>Starts, queues or refuses a job.</summary>
     public void Submit(CpuJob job)
     {
         _jobCount++;
+_offeredJobs += job.IsOverhead ? 0 : 1;
         job.Parts = Math.Min(job.Demand.Operations, threads);
         if (job.Demand.MayRefuse && limits.MaxWait is { Nanoseconds: var wait })
         {
@@ -143,7 +145,7 @@ internal sealed class ServerCpu(EventLoop loop, Node node, int threads, Admissio
     {
         while (job.StartedParts < job.Parts && _busyThreads < threads)
         {
-            _startedJobs += job.StartedParts == 0 ? 1 : 0;
+            _startedJobs += job is { StartedParts: 0, IsOverhead: false } ? 1 : 0;
             job.StartedParts++;
             _startedParts++;
             AddBusyThreads(1);

@@ -64,7 +64,7 @@ public sealed class RecordedFactsTests
         Assert.NotEqual(run.Faults[0].Hits[0].Nodes, run.Faults[0].Hits[1].Nodes);
     }
 
-    // One thread that needs 5 ms for a request serves 200 a second.
+    // One thread that needs 5 ms for a request serves 200 a second. The leader also pays for sending the writes.
     [Fact]
     public void An_overloaded_cpu_gets_its_offered_load_and_capacity()
     {
@@ -82,7 +82,7 @@ public sealed class RecordedFactsTests
 
         OverloadOutcome overload = Assert.IsType<OverloadOutcome>(run.Causes[0].Overload);
         Assert.InRange(overload.Offered, 360, 440);
-        Assert.InRange(overload.Capacity, 180, 220);
+        Assert.InRange(overload.Capacity, 170, 200);
     }
 
     [Theory]
