@@ -161,7 +161,7 @@ internal sealed class ApplicationHost
 
     public void AddLine(ProcessRef process, string text, bool isError)
     {
-        var line = new LogLine(_world.Loop.Now, process.Node.Name, process.Name, text, isError);
+        var line = new LogLine(_world.Loop.Now, process.Node.Name, process.Name, text, isError) { Component = process.Owner?.Component };
         Append(line);
         if (LineLogged is { } handler)
         {

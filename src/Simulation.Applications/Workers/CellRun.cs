@@ -142,7 +142,7 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
 
     private static ApplicationOutput OutputOf(ApplicationHost host) =>
         new(
-            [.. host.Log.Select(line => new ApplicationLogLine(line.Time, line.Process, line.Text))],
+            [.. host.Log.Select(line => new ApplicationLogLine(line.Time, line.Process, line.Text) { Component = line.Component })],
             host.DroppedLogLines,
             host.UnsupportedApis,
             host.UnknownHosts

@@ -24,8 +24,8 @@ internal static class Outage
         LoadOutcome healthy
     )
     {
-        ILookup<string, double> busy = healthy.Resources.ToLookup(
-            one => one.Location.Split(',')[0],
+        ILookup<string?, double> busy = healthy.Resources.ToLookup(
+            one => one.Node,
             one => one.Utilization,
             StringComparer.Ordinal
         );

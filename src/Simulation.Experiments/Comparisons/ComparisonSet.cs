@@ -35,7 +35,7 @@ internal sealed record ComparisonSet(IReadOnlyList<Comparison> Comparisons)
                 )
                 .Select(group =>
                     ComparePooled(
-                        $"{runs[0].Scenario} by {by}{WhereSuffix(group.Key)}",
+                        $"{runs[0].Scenario} by {by}", WhereSuffix(group.Key),
                         [
                             .. group
                                 .GroupBy(
@@ -62,7 +62,7 @@ internal sealed record ComparisonSet(IReadOnlyList<Comparison> Comparisons)
         int named = inputs.ToList().FindIndex(input => input.Name == baseline);
         if (inputs.Count == 1 || (baseline is not null && named < 0))
         {
-            return new([ComparePooled(title, all, baseline)]);
+            return new([ComparePooled(title, where: "", all, baseline)]);
         }
 
         int first = Math.Max(named, 0);
@@ -92,7 +92,7 @@ internal sealed record ComparisonSet(IReadOnlyList<Comparison> Comparisons)
             if (matches.Count > 0)
             {
                 string where = own.Count > 1 ? WhereSuffix(FormatLabel(cell.Values)) : "";
-                comparisons.Add(new Comparison(title + where, BuildDesigns(inputs, [cell, .. matches]), 0));
+                comparisons.Add(new Comparison(title + where, BuildDesigns(inputs, [cell, .. matches]), 0) { Subject = title });
             }
         }
 
@@ -139,13 +139,13 @@ internal sealed record ComparisonSet(IReadOnlyList<Comparison> Comparisons)
         return unique;
     }
 
-    private static Comparison ComparePooled(string title, List<ComparedDesign> designs, string? baseline)
+    private static Comparison ComparePooled(string title, string where, List<ComparedDesign> designs, string? baseline)
     {
         if (designs.Count < 2)
         {
             throw new CommandFailure(
                 ExitCode.WrongCommand,
-                $"{title} has one design only, so there is nothing to compare"
+                $"{title}{where} has one design only, so there is nothing to compare"
             );
         }
 
@@ -158,7 +158,7 @@ internal sealed record ComparisonSet(IReadOnlyList<Comparison> Comparisons)
                 || design.Runs.Any(run => run.Id == baseline)
             );
         return index >= 0
-            ? new Comparison(title, designs, index)
+            ? new Comparison(title + where, designs, index) { Subject = title }
             : throw new CommandFailure(
                 ExitCode.WrongCommand,
                 $"--baseline: no design '{baseline}'; the designs are: "

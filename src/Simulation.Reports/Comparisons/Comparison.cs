@@ -60,7 +60,7 @@ public sealed class Comparison
     /// <param name="baseline">The index of the baseline design.</param>
     public Comparison(string title, IReadOnlyList<ComparedDesign> designs, int baseline)
     {
-        Title = title;
+        Title = Subject = title;
         Designs = designs = WithScriptChecks(WithMissedWrites(designs));
         Baseline = designs[baseline].Label;
         Seeds = [.. designs.SelectMany(design => design.Runs).Select(run => run.Seed).Distinct()];
@@ -91,6 +91,9 @@ public sealed class Comparison
 
     /// <summary>The heading of the comparison.</summary>
     public string Title { get; }
+
+/// <summary>The title without the cell, which all comparisons of one command share.</summary>
+internal string Subject { get; init; }
 
     /// <summary>The compared designs, including the baseline.</summary>
     public IReadOnlyList<ComparedDesign> Designs { get; }

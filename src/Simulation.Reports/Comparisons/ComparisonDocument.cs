@@ -49,7 +49,7 @@ internal static class ComparisonDocument
     {
         bool isAlone = comparisons.Count == 1;
         return new Document(
-            isAlone ? comparisons[0].Title : comparisons[0].Title.Split(", where ")[0],
+            isAlone ? comparisons[0].Title : comparisons[0].Subject,
             [
                 verdict,
                 .. comparisons.Select(

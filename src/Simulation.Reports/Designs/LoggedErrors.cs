@@ -15,7 +15,7 @@ internal static partial class LoggedErrors
         ApplicationLogLine[][] groups =
         [
             .. from error in Find(log)
-            group error by (error.Process.Split('@')[0], VaryingPart().Replace(error.Text, "0")) into same
+            group error by (error.Component, VaryingPart().Replace(error.Text, "0")) into same
             select same.ToArray(),
         ];
         List<string> lines =

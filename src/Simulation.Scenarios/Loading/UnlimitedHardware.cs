@@ -234,7 +234,7 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
                 $"set 'kind: database' and 'capacity' to the rate of one partition, which is at most {limit}",
             _ when component.Options is ICpuOptions =>
                 $"set 'cpu' on {component.Name}, such as 'cpu: {{read: 140us, write: 260us, threads: 8}}'",
-            { HoldsData: true } or { Programs: not null } => "set 'topology.message-cost', such as 100us",
+            { HoldsData: true } or { Programs: not null } => UnlimitedComponent.SetMessageCost,
             _ when keys["service-time"] is not null && component.Endpoints is [] && component.Uses is [] =>
                 $"set the 'service-time' of {component.Name} above zero",
             _ => null,

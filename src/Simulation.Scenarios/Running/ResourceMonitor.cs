@@ -133,10 +133,11 @@ internal sealed class ResourceMonitor
             double busy = _last.Reading.BusyNanoseconds - before.BusyNanoseconds;
             double blocked = _last.Reading.BlockedNanoseconds - before.BlockedNanoseconds;
             double Fraction(double time) => available > 0 ? Math.Clamp(time / available, 0, 1) : 0;
-            string location = resource.Location ?? (resource.Node ?? resource.Process!.Node).Name;
+            string? node = (resource.Node ?? resource.Process?.Node)?.Name;
+string location = resource.Location ?? node!;
             return new ResourceLoad(component, resource.Kind, location, resource.Setting, resource.Size)
             {
-                Utilization = Fraction(busy),
+                Node = node, Utilization = Fraction(busy),
                 OwnUtilization = Fraction(busy - blocked),
                 HottestKeyUtilization =
                     resource.Size == 0 && busy > 0 ? busy / (_last.At - start).Nanoseconds : 0,
