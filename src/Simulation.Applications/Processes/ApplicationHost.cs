@@ -161,7 +161,10 @@ internal sealed class ApplicationHost
 
     public void AddLine(ProcessRef process, string text, bool isError)
     {
-        var line = new LogLine(_world.Loop.Now, process.Node.Name, process.Name, text, isError) { Component = process.Owner?.Component };
+        var line = new LogLine(_world.Loop.Now, process.Node.Name, process.Name, text, isError)
+        {
+            Component = process.Owner?.Component,
+        };
         Append(line);
         if (LineLogged is { } handler)
         {

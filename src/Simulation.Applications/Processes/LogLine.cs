@@ -10,8 +10,8 @@ namespace Simulation.Applications.Processes;
 /// <param name="IsError">Whether the line went to standard error.</param>
 internal sealed record LogLine(SimTime Time, string Node, string Process, string Text, bool IsError)
 {
-/// <summary>The component of the process, or null if it has none.</summary>
-public string? Component { get; init; }
+    /// <summary>The component of the process, or null if it has none.</summary>
+    public string? Component { get; init; }
 
     /// <summary>Whether simlab wrote the line, and not the application.</summary>
     public bool IsNote { get; init; }

@@ -142,7 +142,12 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
 
     private static ApplicationOutput OutputOf(ApplicationHost host) =>
         new(
-            [.. host.Log.Select(line => new ApplicationLogLine(line.Time, line.Process, line.Text) { Component = line.Component })],
+            [
+                .. host.Log.Select(line => new ApplicationLogLine(line.Time, line.Process, line.Text)
+                {
+                    Component = line.Component,
+                }),
+            ],
             host.DroppedLogLines,
             host.UnsupportedApis,
             host.UnknownHosts

@@ -4,8 +4,6 @@ using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Waits;
 
-
-
 /// <summary>
 /// Records for the report what components did that can explain a result, such as resuming at an old offset. No process
 /// reads it. Repeated occurrences are counted, and only the most significant one is described.
@@ -49,8 +47,13 @@ internal sealed class MechanismLog
     /// <param name="explained">What it can explain.</param>
     /// <param name="weight">The size of the occurrence. The first of the largest is described.</param>
     /// <param name="count">The number of occurrences, or 0 if their number means nothing.</param>
-    public Episode? Add(string subject, string name, Explained explained, double weight = 0, long count = 1) =>
-        Extend(subject, name, explained, _world.Loop.Now, _gap)?.Add(_world.Loop.Now, weight, count);
+    public Episode? Add(
+        string subject,
+        string name,
+        Explained explained,
+        double weight = 0,
+        long count = 1
+    ) => Extend(subject, name, explained, _world.Loop.Now, _gap)?.Add(_world.Loop.Now, weight, count);
 
     /// <summary>Like <see cref="Add"/>, for a state that has lasted from a time until now.</summary>
     /// <remarks>A period that overlaps the last one extends it. The weight is the duration by default.</remarks>

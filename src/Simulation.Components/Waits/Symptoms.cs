@@ -34,7 +34,11 @@ internal enum Symptoms
 /// <summary>All that a mechanism can explain. The report shows it only beside those results that occurred.</summary>
 /// <param name="Error">The error that the component returns or raises because of it, or null.</param>
 /// <param name="WrongData">The kinds of wrong data, by the names that results store, or null.</param>
-internal readonly record struct Explained(Symptoms Symptoms = Symptoms.None, string? Error = null, IReadOnlyList<string>? WrongData = null)
+internal readonly record struct Explained(
+    Symptoms Symptoms = Symptoms.None,
+    string? Error = null,
+    IReadOnlyList<string>? WrongData = null
+)
 {
     /// <summary>Writes that took effect more than once.</summary>
     public static readonly Explained Duplicates = new(WrongData: ["duplicated", "twice"]);
@@ -43,7 +47,9 @@ internal readonly record struct Explained(Symptoms Symptoms = Symptoms.None, str
     public static readonly Explained Undelivered = new(WrongData: ["missed", "pending", "half-done"]);
 
     /// <summary>Stale reads from a cache or a derived store.</summary>
-    public static readonly Explained StaleCopies = new(WrongData: ["old-entry", "not-stored", "older-version"]);
+    public static readonly Explained StaleCopies = new(
+        WrongData: ["old-entry", "not-stored", "older-version"]
+    );
 
     public static implicit operator Explained(Symptoms symptoms) => new(symptoms);
 }

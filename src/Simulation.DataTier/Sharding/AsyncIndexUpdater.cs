@@ -20,7 +20,7 @@ namespace Simulation.Components.Sharding;
 /// </remarks>
 internal sealed class AsyncIndexUpdater
 {
-private static readonly string[] StaleQueries = ["query-misses", "query-shows-gone"];
+    private static readonly string[] StaleQueries = ["query-misses", "query-shows-gone"];
 
     /// <summary>The client id of index updates, which belong to no client session.</summary>
     private const int IndexClientId = -2;

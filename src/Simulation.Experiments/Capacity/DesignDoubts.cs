@@ -18,8 +18,7 @@ internal sealed class DesignDoubts(ScenarioCell cell)
     public string NoLimit =>
         "Nothing in the scenario limits throughput. "
         + (
-            UnlimitedIn(null)
-                .FirstOrDefault(one => one.Remedy != UnlimitedComponent.SetMessageCost)
+            UnlimitedIn(null).FirstOrDefault(one => one.Remedy != UnlimitedComponent.SetMessageCost)
                 is { } first
                 ? $"To limit {first.Name}, {first.Remedy}. Alternatively, set "
                 : "Set "
@@ -65,7 +64,9 @@ internal sealed class DesignDoubts(ScenarioCell cell)
         resource.Size > 0
         && !cell.Options.Assumptions.Any(one =>
             one is { Marks: AssumptionMark.LowerBound, Path: { } path }
-            && resource.Component is { } name && Assumptions.ComponentOf(one, cell) == name && path.Split('.').Contains(resource.Setting, StringComparer.Ordinal)
+            && resource.Component is { } name
+            && Assumptions.ComponentOf(one, cell) == name
+            && path.Split('.').Contains(resource.Setting, StringComparer.Ordinal)
         );
 
     /// <summary>Lists the ids of the assumptions with a mark that affect a workload, or returns null.</summary>

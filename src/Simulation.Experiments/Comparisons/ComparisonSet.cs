@@ -35,7 +35,8 @@ internal sealed record ComparisonSet(IReadOnlyList<Comparison> Comparisons)
                 )
                 .Select(group =>
                     ComparePooled(
-                        $"{runs[0].Scenario} by {by}", WhereSuffix(group.Key),
+                        $"{runs[0].Scenario} by {by}",
+                        WhereSuffix(group.Key),
                         [
                             .. group
                                 .GroupBy(
@@ -92,7 +93,12 @@ internal sealed record ComparisonSet(IReadOnlyList<Comparison> Comparisons)
             if (matches.Count > 0)
             {
                 string where = own.Count > 1 ? WhereSuffix(FormatLabel(cell.Values)) : "";
-                comparisons.Add(new Comparison(title + where, BuildDesigns(inputs, [cell, .. matches]), 0) { Subject = title });
+                comparisons.Add(
+                    new Comparison(title + where, BuildDesigns(inputs, [cell, .. matches]), 0)
+                    {
+                        Subject = title,
+                    }
+                );
             }
         }
 
@@ -139,7 +145,12 @@ internal sealed record ComparisonSet(IReadOnlyList<Comparison> Comparisons)
         return unique;
     }
 
-    private static Comparison ComparePooled(string title, string where, List<ComparedDesign> designs, string? baseline)
+    private static Comparison ComparePooled(
+        string title,
+        string where,
+        List<ComparedDesign> designs,
+        string? baseline
+    )
     {
         if (designs.Count < 2)
         {

@@ -35,9 +35,9 @@ internal class CpuJob(ProcessCpu owner, CpuDemand demand)
     public CpuDemand Demand { get; set; } = demand;
 
     /// <summary>Whether the job is a cost of other jobs, such as sending their writes, and not load of its own.</summary>
-public bool IsOverhead { get; init; }
+    public bool IsOverhead { get; init; }
 
-/// <summary>The number of equal parts that run on separate threads.</summary>
+    /// <summary>The number of equal parts that run on separate threads.</summary>
     public int Parts { get; set; }
 
     public int StartedParts { get; set; }

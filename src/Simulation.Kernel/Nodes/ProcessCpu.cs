@@ -98,7 +98,12 @@ internal abstract class ProcessCpu(Process process, ServerCpu server)
         }
         else if (time > SimDuration.Zero)
         {
-            server.Submit(_backgroundJob = new CpuJob(this, new CpuDemand(time, CpuPriority.Replication)) { IsOverhead = true });
+            server.Submit(
+                _backgroundJob = new CpuJob(this, new CpuDemand(time, CpuPriority.Replication))
+                {
+                    IsOverhead = true,
+                }
+            );
         }
     }
 

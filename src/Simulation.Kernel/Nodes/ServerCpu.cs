@@ -23,7 +23,7 @@ internal sealed class ServerCpu(EventLoop loop, Node node, int threads, Admissio
 {
     private readonly Queue<CpuJob>[] _queues = [new(), new(), new()];
     private long _jobCount;
-private long _offeredJobs;
+    private long _offeredJobs;
     private long _startedParts;
     private long _startedJobs;
     private int _busyThreads;
@@ -45,7 +45,7 @@ private long _offeredJobs;
     public void Submit(CpuJob job)
     {
         _jobCount++;
-_offeredJobs += job.IsOverhead ? 0 : 1;
+        _offeredJobs += job.IsOverhead ? 0 : 1;
         job.Parts = Math.Min(job.Demand.Operations, threads);
         if (job.Demand.MayRefuse && limits.MaxWait is { Nanoseconds: var wait })
         {

@@ -92,8 +92,8 @@ public sealed class Comparison
     /// <summary>The heading of the comparison.</summary>
     public string Title { get; }
 
-/// <summary>The title without the cell, which all comparisons of one command share.</summary>
-internal string Subject { get; init; }
+    /// <summary>The title without the cell, which all comparisons of one command share.</summary>
+    internal string Subject { get; init; }
 
     /// <summary>The compared designs, including the baseline.</summary>
     public IReadOnlyList<ComparedDesign> Designs { get; }

@@ -164,7 +164,8 @@ internal static class CausesView
                 .Take(1),
         ];
 
-    private static string Sentence(Cause cause) => cause.Verb is CauseVerb.FailedAt or CauseVerb.FailedCalling ? $"{cause}" : $"were {cause}";
+    private static string Sentence(Cause cause) =>
+        cause.Verb is CauseVerb.FailedAt or CauseVerb.FailedCalling ? $"{cause}" : $"were {cause}";
 
     /// <summary>Returns a line on what the controllers did or did not do in a period, if there is anything.</summary>
     private static string[] Controllers(RunResult run, List<CauseOutcome> causes, SimTime first, SimTime last)

@@ -40,24 +40,31 @@ internal static class MechanismView
         // A cluster explains the requests to its deployments, such as shop.web.
         string?[] components = [cause.Component, cause.Parent, cause.QueueOwner];
         bool IsAt(MechanismOutcome one) => components.Contains(one.Component, StringComparer.Ordinal);
-bool IsBehind(MechanismOutcome one) => one.Reach.Intersect(components, StringComparer.Ordinal).Any();
-bool ProducesError(MechanismOutcome one) => one.Error is { } error && error == cause.Cause.Error && (cause.Cause.Verb == CauseVerb.FailedCalling ? IsBehind(one) : IsAt(one));
-bool Shows(MechanismOutcome one, Symptom symptom) => symptom switch
-{
-Symptom.Failures => IsAt(one),
-Symptom.SingleFailures => IsAt(one) && RarityMax * one.Count >= cause.Failed,
-Symptom.LockWaits => IsAt(one) && cause.Cause.Verb == CauseVerb.WaitingForLock,
-Symptom.UsualFailures => IsAt(one) && cause.Fault is null,
-Symptom.OverloadBehind => IsBehind(one) && cause.QueueOwner is not null,
-Symptom.FailuresBehind => IsBehind(one) && cause.Example.Any(wait => wait.Component == one.Component),
-_ => false,
-};
+        bool IsBehind(MechanismOutcome one) => one.Reach.Intersect(components, StringComparer.Ordinal).Any();
+        bool ProducesError(MechanismOutcome one) =>
+            one.Error is { } error
+            && error == cause.Cause.Error
+            && (cause.Cause.Verb == CauseVerb.FailedCalling ? IsBehind(one) : IsAt(one));
+        bool Shows(MechanismOutcome one, Symptom symptom) =>
+            symptom switch
+            {
+                Symptom.Failures => IsAt(one),
+                Symptom.SingleFailures => IsAt(one) && RarityMax * one.Count >= cause.Failed,
+                Symptom.LockWaits => IsAt(one) && cause.Cause.Verb == CauseVerb.WaitingForLock,
+                Symptom.UsualFailures => IsAt(one) && cause.Fault is null,
+                Symptom.OverloadBehind => IsBehind(one) && cause.QueueOwner is not null,
+                Symptom.FailuresBehind => IsBehind(one)
+                    && cause.Example.Any(wait => wait.Component == one.Component),
+                _ => false,
+            };
 
-// A mechanism that produces the requests' own error leaves nothing for others to explain.
-MechanismOutcome[] active = [.. run.Mechanisms.Where(one => one.First <= last && one.Last >= first)];
-IEnumerable<MechanismOutcome> matching = active.Any(ProducesError) ? active.Where(ProducesError) : active.Where(one => Enum.GetValues<Symptom>().Any(flag => Shows(one, flag & one.Explains)));
-return [.. Merge(matching).Take(AttachedMax)];
-}
+        // A mechanism that produces the requests' own error leaves nothing for others to explain.
+        MechanismOutcome[] active = [.. run.Mechanisms.Where(one => one.First <= last && one.Last >= first)];
+        IEnumerable<MechanismOutcome> matching = active.Any(ProducesError)
+            ? active.Where(ProducesError)
+            : active.Where(one => Enum.GetValues<Symptom>().Any(flag => Shows(one, flag & one.Explains)));
+        return [.. Merge(matching).Take(AttachedMax)];
+    }
 
     /// <summary>
     /// Returns the mechanisms that explain a design's metrics, each with the first row of the table that it concerns.
@@ -164,11 +171,7 @@ return [.. Merge(matching).Take(AttachedMax)];
     }
 
     private static MechanismOutcome[] OfDifferences(RunResult run) =>
-        [
-            .. Merge(
-                run.Mechanisms.Where(one => one.Explains.HasFlag(Symptom.Difference))
-            ),
-        ];
+        [.. Merge(run.Mechanisms.Where(one => one.Explains.HasFlag(Symptom.Difference)))];
 
     /// <summary>Omits the episodes of the start-up, if the same occurred later.</summary>
     private static MechanismOutcome[] OfMetrics(RunResult run)
@@ -204,7 +207,11 @@ return [.. Merge(matching).Take(AttachedMax)];
 
     private static bool Concerns(HeadlineOutcome? metric, MechanismOutcome mechanism) =>
         metric is { Text: not null } or { Value: not (null or 0) }
-        && (mechanism.Alert is { } alert ? metric.Alert == alert : mechanism.Component == metric.Component || mechanism.Component == metric.Parent);
+        && (
+            mechanism.Alert is { } alert
+                ? metric.Alert == alert
+                : mechanism.Component == metric.Component || mechanism.Component == metric.Parent
+        );
 
     /// <summary>Joins the episodes of each kind and component, and keeps the largest example.</summary>
     private static IEnumerable<MechanismOutcome> Merge(IEnumerable<MechanismOutcome> episodes) =>

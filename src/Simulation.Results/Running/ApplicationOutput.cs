@@ -71,8 +71,8 @@ internal sealed record ListedRoutes(
 /// <param name="Text">The line, without its line ending.</param>
 internal sealed record ApplicationLogLine(SimTime Time, string Process, string Text)
 {
-/// <summary>The component of the process, or null if it has none.</summary>
-public string? Component { get; init; }
+    /// <summary>The component of the process, or null if it has none.</summary>
+    public string? Component { get; init; }
 
     /// <summary>Returns whether a line is a frame or a separator of a stack trace.</summary>
     public static bool IsStackFrame(string text) =>

@@ -42,7 +42,9 @@ internal sealed record Cause(CauseVerb Verb, string Group = "")
     public override string ToString() =>
         Verb switch
         {
-            CauseVerb.WaitingFor or CauseVerb.WaitingForLock => Resource is null ? $"waiting for {Group}" : $"waiting for {Resource} at {Group}",
+            CauseVerb.WaitingFor or CauseVerb.WaitingForLock => Resource is null
+                ? $"waiting for {Group}"
+                : $"waiting for {Resource} at {Group}",
             CauseVerb.QueuedAt => $"queued at {Group}",
             CauseVerb.RejectedBy => $"rejected by {Group}",
             CauseVerb.FailedAt => $"failed at {Group}",

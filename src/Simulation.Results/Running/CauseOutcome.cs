@@ -25,8 +25,8 @@ internal sealed record CauseOutcome(
     /// <summary>The cause with counts, such as <c>queued at api (20 of 20 workers waiting for pg)</c>.</summary>
     public required Cause Description { get; init; }
 
-/// <summary>The component that contains <see cref="Component"/>, such as its cluster, or null.</summary>
-public string? Parent { get; init; }
+    /// <summary>The component that contains <see cref="Component"/>, such as its cluster, or null.</summary>
+    public string? Parent { get; init; }
 
     /// <summary>
     /// The latency above which a request is slow. It is twice the 99th percentile before the first fault, and at most
@@ -57,8 +57,6 @@ public string? Parent { get; init; }
 
     /// <summary>The waits of one request in the order of a waterfall, starting with the request itself.</summary>
     public IReadOnlyList<WaitOutcome> Example { get; init; } = [];
-
-    
 }
 
 /// <summary>The load on a resource while it was full. Rates are per second.</summary>
@@ -97,13 +95,13 @@ internal sealed record RegionCount(string Region, int Failed, int Slow);
 /// <summary>The part that a group's leader or primary has in a condition.</summary>
 internal enum LeaderState
 {
-Uninvolved,
+    Uninvolved,
 
-/// <summary>The current or a former one was absent, down, cut off or starting.</summary>
-Unavailable,
+    /// <summary>The current or a former one was absent, down, cut off or starting.</summary>
+    Unavailable,
 
-/// <summary>A group that elects its leader by majority had lost it.</summary>
-NotElected,
+    /// <summary>A group that elects its leader by majority had lost it.</summary>
+    NotElected,
 }
 
 /// <summary>A state of the system that made requests wait.</summary>
@@ -116,7 +114,7 @@ internal sealed record ConditionOutcome(string Text, SimTime Start, SimTime? End
     /// <summary>The rise in load that preceded it, such as <c>workload rush started at 20s</c>, or null.</summary>
     public string? Trigger { get; init; }
 
-public LeaderState Leader { get; init; }
+    public LeaderState Leader { get; init; }
 }
 
 /// <summary>One wait on the critical path of a request.</summary>
@@ -132,13 +130,14 @@ internal sealed record WaitOutcome(
     SimTime Start,
     SimTime End,
     string Status,
-    bool IsCause)
+    bool IsCause
+)
 {
-/// <summary>The component at which the request waited, or null for the request itself.</summary>
-public string? Component { get; init; }
+    /// <summary>The component at which the request waited, or null for the request itself.</summary>
+    public string? Component { get; init; }
 
-/// <summary>Whether the wait is an attempt at one process of the component.</summary>
-public bool IsAttempt { get; init; }
+    /// <summary>Whether the wait is an attempt at one process of the component.</summary>
+    public bool IsAttempt { get; init; }
 }
 
 /// <summary>A period in which an autoscaler or another controller did not act for one reason.</summary>

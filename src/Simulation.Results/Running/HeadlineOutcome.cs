@@ -41,14 +41,14 @@ public sealed record HeadlineOutcome(string Key, string Label, MetricUnit Unit)
     /// <summary>What is measured.</summary>
     internal Claim Claim { get; init; } = new();
 
-/// <summary>The component whose metric or events are measured, or null.</summary>
-internal string? Component { get; init; }
+    /// <summary>The component whose metric or events are measured, or null.</summary>
+    internal string? Component { get; init; }
 
-/// <summary>The component that contains <see cref="Component"/>, such as its cluster, or null.</summary>
-internal string? Parent { get; init; }
+    /// <summary>The component that contains <see cref="Component"/>, such as its cluster, or null.</summary>
+    internal string? Parent { get; init; }
 
-/// <summary>The alert whose delay is measured, or null.</summary>
-internal string? Alert { get; init; }
+    /// <summary>The alert whose delay is measured, or null.</summary>
+    internal string? Alert { get; init; }
 
     /// <summary>The models that <see cref="Text"/> names, or null unless this is the observed consistency.</summary>
     internal ObservedModels? Observed { get; init; }

@@ -56,7 +56,11 @@ internal sealed record KnownError(ErrorClass Class, string Text, string? Label =
         new(ErrorClass.Refusal, "the sidecar is down", "sidecar down"),
         new(ErrorClass.Refusal, "the keys for tokens cannot be fetched", "token signing keys unavailable"),
         new(ErrorClass.Refusal, "too few replicas are up", "quorum unavailable"),
-        new(ErrorClass.Refusal, "the sink is behind what the client has written", "sink behind the client's writes"),
+        new(
+            ErrorClass.Refusal,
+            "the sink is behind what the client has written",
+            "sink behind the client's writes"
+        ),
         new(ErrorClass.Refusal, "shards keep moving", "too many shard redirects"),
         new(ErrorClass.Refusal, "wrong-version", "version conflict"),
         new(ErrorClass.Refusal, "a rule of the mesh refuses it", "rejected by a mesh rule"),

@@ -92,9 +92,9 @@ internal sealed record ResourceLoad(
 )
 {
     /// <summary>The name of its node, or null for a link.</summary>
-public string? Node { get; init; }
+    public string? Node { get; init; }
 
-/// <summary>The fraction of the time for which its servers were occupied.</summary>
+    /// <summary>The fraction of the time for which its servers were occupied.</summary>
     public double Utilization { get; init; }
 
     /// <summary>The utilization without the time that was spent waiting for other components.</summary>

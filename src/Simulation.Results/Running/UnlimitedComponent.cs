@@ -6,8 +6,8 @@ namespace Simulation.Scenarios.Running;
 /// <param name="IsHeavilyLoaded">Whether its clients send so much that a real server might not keep up.</param>
 internal sealed record UnlimitedComponent(string Name, string Remedy, bool IsHeavilyLoaded)
 {
-/// <summary>The remedy for a component that has no setting of its own.</summary>
-public const string SetMessageCost = "set 'topology.message-cost', such as 100us";
+    /// <summary>The remedy for a component that has no setting of its own.</summary>
+    public const string SetMessageCost = "set 'topology.message-cost', such as 100us";
 
     /// <summary>Returns the warning about a result, without the remedy.</summary>
     public string DoubtAbout(string subject) =>

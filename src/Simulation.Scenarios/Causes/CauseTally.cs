@@ -148,10 +148,14 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
         new(workload, Fault, _shown.Component, Cause, Failed, Slow, First, Last)
         {
             Description = _shown.Backlog is { } backlog ? WithCounts(backlog) : Cause,
-            Parent = groups.ParentOf(_shown.Component),SlowAfter = slowAfter,
+            Parent = groups.ParentOf(_shown.Component),
+            SlowAfter = slowAfter,
             Condition =
                 _firstCondition is { Period: var period } condition
-                    ? new(condition.Text, period.Start, _lastPeriod!.End, _lastPeriod.Start > period.End) { Leader = condition.Leader }
+                    ? new(condition.Text, period.Start, _lastPeriod!.End, _lastPeriod.Start > period.End)
+                    {
+                        Leader = condition.Leader,
+                    }
                 : _shown.Backlog is { } queue
                     ? new(Describe(queue, groups), _backlogSince!.Value, Last, _hasBreak)
                 : null,
@@ -179,10 +183,15 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
             : $"{groups.Of(backlog.Owner).Place} was overloaded";
 
     /// <summary>Adds the number of workers to a state that describes them.</summary>
-private Cause WithCounts(QueueBacklog backlog)
-{
-bool isBlocked = backlog is not { BlockedOn: null, BlockingResource: null };
-int count = isBlocked ? backlog.BlockedWorkers : backlog.Workers;
-return Cause.State is { } state && (isBlocked || count > 0) ? Cause with { State = FormattableString.Invariant($"{count} of {backlog.Workers} {state}") } : Cause;
-}
+    private Cause WithCounts(QueueBacklog backlog)
+    {
+        bool isBlocked = backlog is not { BlockedOn: null, BlockingResource: null };
+        int count = isBlocked ? backlog.BlockedWorkers : backlog.Workers;
+        return Cause.State is { } state && (isBlocked || count > 0)
+            ? Cause with
+            {
+                State = FormattableString.Invariant($"{count} of {backlog.Workers} {state}"),
+            }
+            : Cause;
+    }
 }

@@ -1,4 +1,5 @@
 using Simulation.Scenarios.Running;
+
 namespace Simulation.Scenarios.Causes;
 
 /// <summary>A state of a replica group that can make a call wait or fail.</summary>
@@ -21,7 +22,7 @@ internal sealed record Condition(
     /// <summary>Whether the called replica was reachable but lacked a majority, so its own error says most.</summary>
     public bool IsMinority { get; init; }
 
-public LeaderState Leader { get; init; }
+    public LeaderState Leader { get; init; }
 }
 
 /// <summary>What is known about why a call was not served.</summary>

@@ -1,6 +1,6 @@
-using Simulation.Scenarios.Running;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Causes;
 
@@ -108,12 +108,12 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
     /// <summary>The servers that applications call have primaries, but no role while they are down.</summary>
     private bool HasPrimary(GroupCall call) =>
         groups.Links.ApplicationOf(call.Caller) is not null
-        || call.Group.Members.Exists(member => member.World.Roles.Of(member) is "primary" or "backup")
-            ;
+        || call.Group.Members.Exists(member => member.World.Roles.Of(member) is "primary" or "backup");
 
-private string LeaderWord(GroupCall call) => HasPrimary(call) ? "primary" : "leader";
+    private string LeaderWord(GroupCall call) => HasPrimary(call) ? "primary" : "leader";
 
-private static LeaderState UnavailableIf(bool isLeader) => isLeader ? LeaderState.Unavailable : LeaderState.Uninvolved;
+    private static LeaderState UnavailableIf(bool isLeader) =>
+        isLeader ? LeaderState.Unavailable : LeaderState.Uninvolved;
 
     private static bool Applies(FaultFootprint fault, GroupCall call) =>
         (
@@ -135,13 +135,19 @@ private static LeaderState UnavailableIf(bool isLeader) => isLeader ? LeaderStat
             ?? FindDeposing(call, period.Start - StepDownDelayMax, period.Start);
         bool isStartUp = period.Start == SimTime.Zero;
         return isStartUp && fault is null
-            ? new($"no {word} yet", $"{call.Place} was electing its first {word}", period, Fault: null){ Leader = LeaderState.Unavailable }
+            ? new($"no {word} yet", $"{call.Place} was electing its first {word}", period, Fault: null)
+            {
+                Leader = LeaderState.Unavailable,
+            }
             : new(
                 $"no {word}",
                 $"{call.Place} had no {word}",
                 isStartUp ? new Overlap(period, fault!) : period,
                 fault
-            ) { Leader = HasPrimary(call) ? LeaderState.Unavailable : LeaderState.NotElected };
+            )
+            {
+                Leader = HasPrimary(call) ? LeaderState.Unavailable : LeaderState.NotElected,
+            };
     }
 
     /// <summary>Finds a fault that stopped the previous leader, or cut it off from other members.</summary>
@@ -171,7 +177,10 @@ private static LeaderState UnavailableIf(bool isLeader) => isLeader ? LeaderStat
             $"the new {word} of {call.Place} was starting",
             new Overlap(startUp, leadership),
             faults.Find(startUp.Start - Aftermath, startUp.Start, one => one.Affects(call.Group.Component))
-        ){ Leader = LeaderState.Unavailable };
+        )
+        {
+            Leader = LeaderState.Unavailable,
+        };
     }
 
     private Condition? FindOutage(GroupCall call, ProcessRef process, bool isLeader)
@@ -202,7 +211,10 @@ private static LeaderState UnavailableIf(bool isLeader) => isLeader ? LeaderStat
                 : $"{call.Place} had {(isAlone ? "a replica" : "replicas")} {state}",
             outage,
             faults.Find(outage.Start, outage.Start, fault => fault.Affects(process))
-        ) { Leader = UnavailableIf(isLeader || wasLeader) };
+        )
+        {
+            Leader = UnavailableIf(isLeader || wasLeader),
+        };
     }
 
     /// <summary>Names a caller, with its region unless all replicas of its component are there.</summary>
@@ -302,7 +314,10 @@ private static LeaderState UnavailableIf(bool isLeader) => isLeader ? LeaderStat
             $"{article} {role} of {call.Place} was cut off from other nodes",
             cut,
             cut
-        ) { Leader = UnavailableIf(LedAt(call.Middle) || LedAt(cut.Start)) };
+        )
+        {
+            Leader = UnavailableIf(LedAt(call.Middle) || LedAt(cut.Start)),
+        };
     }
 
     /// <summary>Finds a partition that leaves the serving replica without a majority.</summary>
@@ -333,7 +348,8 @@ private static LeaderState UnavailableIf(bool isLeader) => isLeader ? LeaderStat
             cut
         )
         {
-            IsMinority = true, Leader = UnavailableIf(IsLeader(server, leadership)),
+            IsMinority = true,
+            Leader = UnavailableIf(IsLeader(server, leadership)),
         };
     }
 

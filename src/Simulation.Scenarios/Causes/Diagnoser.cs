@@ -106,7 +106,13 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
                 entry.End > to ? "still waiting"
                 : entry.Failure is { } error ? FailureReason.Describe(error)
                 : "ok";
-            waits.Add(new WaitOutcome(depth + 1, label, from, to, status, index == diagnosis.Entry) { Component = groups.Of(entry.Target).Component, IsAttempt = entry.Kind == WaitKind.Attempt });
+            waits.Add(
+                new WaitOutcome(depth + 1, label, from, to, status, index == diagnosis.Entry)
+                {
+                    Component = groups.Of(entry.Target).Component,
+                    IsAttempt = entry.Kind == WaitKind.Attempt,
+                }
+            );
         }
 
         return waits;
@@ -162,7 +168,16 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
 
         var call = GroupCall.Of(entry, GroupBehind(entry), segment.From, segment.To);
         (Condition? condition, FaultFootprint? suspect) = _conditions.Find(call);
-        Cause CauseOf(string? state) => entry.Detail is string what ? call.CauseOf(what == RequestWaits.Lock ? CauseVerb.WaitingForLock : CauseVerb.WaitingFor, state) with { Resource = what } : call.CauseOf(CauseVerb.WaitingFor, state);
+        Cause CauseOf(string? state) =>
+            entry.Detail is string what
+                ? call.CauseOf(
+                    what == RequestWaits.Lock ? CauseVerb.WaitingForLock : CauseVerb.WaitingFor,
+                    state
+                ) with
+                {
+                    Resource = what,
+                }
+                : call.CauseOf(CauseVerb.WaitingFor, state);
         if (condition is null || (entry.Kind == WaitKind.Named && !condition.PreventsReply))
         {
             return new(call.Group.Component, CauseOf(state: null), suspect)
@@ -211,7 +226,11 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
         Condition? condition = finding.Condition is { PreventsReply: true } ? finding.Condition : null;
         Cause cause =
             entry.Kind == WaitKind.Attempt
-                ? call.CauseOf(CauseVerb.FailedAt, condition is { IsMinority: false } ? condition.Detail : null, reason)
+                ? call.CauseOf(
+                    CauseVerb.FailedAt,
+                    condition is { IsMinority: false } ? condition.Detail : null,
+                    reason
+                )
                 : call.CauseOf(CauseVerb.FailedCalling, state: null, reason);
         return new(
             condition?.IsolatedCaller ?? call.Group.Component,
@@ -228,7 +247,8 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
     private Diagnosis OfQueue(
         int index,
         QueueBacklog backlog,
-        CauseVerb verb, FailureReason? error,
+        CauseVerb verb,
+        FailureReason? error,
         SimTime from,
         SimTime to
     )
@@ -237,9 +257,12 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
         GroupCall? blocked = backlog.BlockedOn is { } callee
             ? new GroupCall(backlog.Owner, Target: null, groups.Of(callee), Partition: null, from, to)
             : null;
-        string? state = (blocked?.Group.Component ?? backlog.BlockingResource) is { } blocker
-            ? $"{backlog.WorkersName} waiting for {blocker}"
-            : error is not null ? null : backlog.Workers > 0 ? $"{backlog.WorkersName} busy" : "at capacity";
+        string? state =
+            (blocked?.Group.Component ?? backlog.BlockingResource) is { } blocker
+                ? $"{backlog.WorkersName} waiting for {blocker}"
+            : error is not null ? null
+            : backlog.Workers > 0 ? $"{backlog.WorkersName} busy"
+            : "at capacity";
         var diagnosis = new Diagnosis(owner.Component, owner.CauseOf(verb, state, error), Fault: null)
         {
             Backlog = backlog,

@@ -1,7 +1,7 @@
-using Simulation.Scenarios.Running;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Causes;
 
@@ -28,11 +28,11 @@ internal readonly record struct GroupCall(
             : Group.Place;
 
     /// <summary>Returns a cause at the called group and partition.</summary>
-public Cause CauseOf(CauseVerb verb, string? state, FailureReason? error = null)
-{
-Cause cause = Group.CauseOf(verb, state, error);
-return Partition is { } partition ? cause with { Shard = $"partition {partition}" } : cause;
-}
+    public Cause CauseOf(CauseVerb verb, string? state, FailureReason? error = null)
+    {
+        Cause cause = Group.CauseOf(verb, state, error);
+        return Partition is { } partition ? cause with { Shard = $"partition {partition}" } : cause;
+    }
 
     public SimTime Middle => From + (To - From) / 2;
 

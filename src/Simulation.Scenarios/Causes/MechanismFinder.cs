@@ -41,9 +41,9 @@ internal static class MechanismFinder
                 Weight = episode.Weight,
                 Example = episode.Example,
                 Explains = (Symptom)episode.Explained.Symptoms,
-Error = episode.Explained.Error is { } error ? FailureReason.Of(error) : null,
-WrongData = episode.Explained.WrongData ?? [],
-Reach = groups.ReachableFrom(component),
+                Error = episode.Explained.Error is { } error ? FailureReason.Of(error) : null,
+                WrongData = episode.Explained.WrongData ?? [],
+                Reach = groups.ReachableFrom(component),
             },
         ];
 
@@ -167,7 +167,7 @@ Reach = groups.ReachableFrom(component),
         )
         {
             Alert = alert.Name,
-Explains = Symptom.Metrics,
+            Explains = Symptom.Metrics,
         };
 
     private static string? DescribeHotKeys(IReadOnlyList<Operation> operations, CauseOutcome cause)
@@ -197,6 +197,4 @@ Explains = Symptom.Metrics,
                     + $"got {percent}% of the requests",
         };
     }
-
-    
 }

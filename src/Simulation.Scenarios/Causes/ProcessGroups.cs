@@ -1,8 +1,8 @@
-using Simulation.Scenarios.Running;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Causes;
 
@@ -13,12 +13,10 @@ namespace Simulation.Scenarios.Causes;
 /// <param name="holdsData">Whether the members replicate data, so that each depends on the others.</param>
 internal sealed class ProcessGroup(string component, string title, string? shard, bool holdsData)
 {
-    
-
     public string Component => component;
 
     /// <summary>The name in reports, such as <c>pg shard 0</c>.</summary>
-public string Place { get; } = shard is null ? title : $"{title} {shard}";
+    public string Place { get; } = shard is null ? title : $"{title} {shard}";
 
     public bool HoldsData => holdsData;
 
@@ -28,7 +26,13 @@ public string Place { get; } = shard is null ? title : $"{title} {shard}";
     public List<ProcessRef> Members { get; } = [];
 
     /// <summary>Returns a cause at this group.</summary>
-public Cause CauseOf(CauseVerb verb, string? state, FailureReason? error) => new(verb, title) { Shard = shard, State = state, Error = state is null ? error : null };
+    public Cause CauseOf(CauseVerb verb, string? state, FailureReason? error) =>
+        new(verb, title)
+        {
+            Shard = shard,
+            State = state,
+            Error = state is null ? error : null,
+        };
 }
 
 /// <summary>Finds the group and the component of a process, including processes that start during the run.</summary>
@@ -76,7 +80,7 @@ internal sealed class ProcessGroups(
         _groups.Where(group => group.Component == component);
 
     /// <inheritdoc cref="PlannedComponent.Parent"/>
-public string? ParentOf(string component) => ComponentGraph.Find(components, component)?.Parent;
+    public string? ParentOf(string component) => ComponentGraph.Find(components, component)?.Parent;
 
     /// <summary>Returns a component and all components that it uses, directly or not.</summary>
     public IReadOnlyList<string> ReachableFrom(string component)
@@ -92,7 +96,10 @@ public string? ParentOf(string component) => ComponentGraph.Find(components, com
     private ProcessGroup Create(ProcessRef first)
     {
         string component = (first.SidecarOf ?? first).Owner?.Component ?? "";
-        return new ProcessGroup(component, first.SidecarOf is null ? component : $"the sidecar of {component}", first.Shard is { } shard && isSharded(component) ? $"shard {shard}" : null,
+        return new ProcessGroup(
+            component,
+            first.SidecarOf is null ? component : $"the sidecar of {component}",
+            first.Shard is { } shard && isSharded(component) ? $"shard {shard}" : null,
             ComponentGraph.Find(components, component)?.Kind.HoldsData == true
                 && Links.ApplicationOf(first) is null
         )

@@ -12,7 +12,6 @@ namespace Simulation.Scenarios.Causes;
 /// <summary>Diagnoses the failed and slow requests of one workload as they end, and counts them by cause.</summary>
 internal sealed class WorkloadCauses
 {
-    
     private const int TalliesMax = 200;
 
     /// <summary>How many times as often a cause must occur with a fault as without one to be rare without.</summary>
@@ -214,7 +213,11 @@ internal sealed class WorkloadCauses
     }
 
     private Diagnosis OfCrashedClient(ProcessRef client, SimTime start) =>
-        new(_options.Target, new Cause(CauseVerb.LostWithClient), _faults.Find(start, _loop.Now, fault => fault.Affects(client)));
+        new(
+            _options.Target,
+            new Cause(CauseVerb.LostWithClient),
+            _faults.Find(start, _loop.Now, fault => fault.Affects(client))
+        );
 
     /// <summary>
     /// Diagnoses a request. A wait that nothing explains may be behind other requests, so its suspect is the only fault

@@ -180,7 +180,7 @@ internal sealed class HeadlineMeasurer
         Headline headline = declared.Headline;
         string label = declared.Qualify(headline.Label);
         var outcome = new HeadlineOutcome(label, label, MetricUnit.Count) { IsAnomaly = headline.IsAnomaly };
-outcome = OwnedBy(declared.IsBuiltIn ? null : declared.Component.Name, outcome);
+        outcome = OwnedBy(declared.IsBuiltIn ? null : declared.Component.Name, outcome);
         if (headline.Metric is null)
         {
             return _facts.Happenings is null
@@ -220,9 +220,16 @@ outcome = OwnedBy(declared.IsBuiltIn ? null : declared.Component.Name, outcome);
         return Measure(expression, window, outcome with { Key = expression.Text });
     }
 
-    private HeadlineOutcome OwnedBy(string? component, HeadlineOutcome outcome) => component is null ? outcome : outcome with { Component = component, Parent = ComponentGraph.Find(_cell.Components, component)?.Parent };
+    private HeadlineOutcome OwnedBy(string? component, HeadlineOutcome outcome) =>
+        component is null
+            ? outcome
+            : outcome with
+            {
+                Component = component,
+                Parent = ComponentGraph.Find(_cell.Components, component)?.Parent,
+            };
 
-private static HeadlineOutcome WithShortfall(
+    private static HeadlineOutcome WithShortfall(
         HeadlineOutcome outcome,
         Headline headline,
         Shortfall? shortfall
@@ -249,7 +256,9 @@ private static HeadlineOutcome WithShortfall(
             window is { } known && known.Start < known.End
                 ? expression.Evaluate(MeasurementsFor(expression), known)
                 : default;
-        return OwnedBy(_cell.OwnerOf(expression.Call) ?? claim.Component, outcome) with { Claim =
+        return OwnedBy(_cell.OwnerOf(expression.Call) ?? claim.Component, outcome) with
+        {
+            Claim =
                 window?.Start <= _measured.Start && window?.End >= _measured.End
                     ? claim
                     : claim with
@@ -324,7 +333,8 @@ private static HeadlineOutcome WithShortfall(
         SimDuration? delay = window is { } known ? _builtIn.FirstFired(alert, known) - known.Start : null;
         _values[key] = new HeadlineOutcome(key, $"time until alert {alert}{part}", MetricUnit.Duration)
         {
-            Alert = alert, Value = delay?.Nanoseconds,
+            Alert = alert,
+            Value = delay?.Nanoseconds,
             Text = window is not null && delay is null ? Never : null,
             IsExpected = true,
         };

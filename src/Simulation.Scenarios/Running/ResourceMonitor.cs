@@ -134,10 +134,11 @@ internal sealed class ResourceMonitor
             double blocked = _last.Reading.BlockedNanoseconds - before.BlockedNanoseconds;
             double Fraction(double time) => available > 0 ? Math.Clamp(time / available, 0, 1) : 0;
             string? node = (resource.Node ?? resource.Process?.Node)?.Name;
-string location = resource.Location ?? node!;
+            string location = resource.Location ?? node!;
             return new ResourceLoad(component, resource.Kind, location, resource.Setting, resource.Size)
             {
-                Node = node, Utilization = Fraction(busy),
+                Node = node,
+                Utilization = Fraction(busy),
                 OwnUtilization = Fraction(busy - blocked),
                 HottestKeyUtilization =
                     resource.Size == 0 && busy > 0 ? busy / (_last.At - start).Nanoseconds : 0,

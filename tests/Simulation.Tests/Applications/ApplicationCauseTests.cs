@@ -27,7 +27,10 @@ public sealed class ApplicationCauseTests
         CauseOutcome[] causes = [.. run.Causes.Where(cause => cause.Failed > 0)];
         Assert.Contains(detail, causes[0].Cause.ToString(), StringComparison.Ordinal);
         Assert.All(causes, cause => Assert.Equal("outage", cause.Fault));
-        Assert.All(causes, cause => Assert.Contains(" db (", cause.Cause.ToString(), StringComparison.Ordinal));
+        Assert.All(
+            causes,
+            cause => Assert.Contains(" db (", cause.Cause.ToString(), StringComparison.Ordinal)
+        );
     }
 
     [SlowFact]
@@ -126,7 +129,11 @@ public sealed class ApplicationCauseTests
         ApplicationLogLine[] lines =
         [
             .. log.Select(
-                (line, index) => new ApplicationLogLine(SimTime.Zero + index.Seconds, line.Process, line.Text)
+                (line, index) =>
+                    new ApplicationLogLine(SimTime.Zero + index.Seconds, line.Process, line.Text)
+                    {
+                        Component = line.Process.Split('@')[0],
+                    }
             ),
         ];
 

@@ -41,7 +41,10 @@ public sealed class RecordedFactsTests
     }
 
     [Theory]
-    [InlineData("partition, groups: [[EU - West], [US | East]]", "one-way partition from US | East to EU - West")]
+    [InlineData(
+        "partition, groups: [[EU - West], [US | East]]",
+        "one-way partition from US | East to EU - West"
+    )]
     [InlineData("blackhole, link: [EU - West, US | East]", "one-way blackhole from US | East to EU - West")]
     public void A_one_way_fault_names_sides_that_contain_separators(string fault, string expected)
     {
@@ -54,17 +57,21 @@ public sealed class RecordedFactsTests
     public void Each_activation_records_the_leader_that_it_hit()
     {
         RunResult run = Run(
-            Store.MustReplace("6s", "20s") + "faults: [{id: f, at: 6s, for: 6s, every: 8s, inject: crash, roles: [leader]}]"
+            Store.MustReplace("6s", "20s")
+                + "faults: [{id: f, at: 6s, for: 6s, every: 8s, inject: crash, roles: [leader]}]"
         );
 
         Assert.Equal(
-            run.Faults[0].Activations.Select(active => run.Happened.Last(one => one.Name == "leader-elected" && one.Time < active.Start).Node),
+            run.Faults[0]
+                .Activations.Select(active =>
+                    run.Happened.Last(one => one.Name == "leader-elected" && one.Time < active.Start).Node
+                ),
             run.Faults[0].Hits.Select(hit => Assert.Single(hit.Nodes))
         );
         Assert.NotEqual(run.Faults[0].Hits[0].Nodes, run.Faults[0].Hits[1].Nodes);
     }
 
-    // One thread that needs 5 ms for a request serves 200 a second. The leader also pays for sending the writes.
+    // A request takes 5 ms, and sending a write to two followers adds 1 ms. So one thread serves 167 to 200 a second.
     [Fact]
     public void An_overloaded_cpu_gets_its_offered_load_and_capacity()
     {
@@ -82,7 +89,7 @@ public sealed class RecordedFactsTests
 
         OverloadOutcome overload = Assert.IsType<OverloadOutcome>(run.Causes[0].Overload);
         Assert.InRange(overload.Offered, 360, 440);
-        Assert.InRange(overload.Capacity, 170, 200);
+        Assert.InRange(overload.Capacity, 167, 200);
     }
 
     [Theory]
@@ -91,7 +98,8 @@ public sealed class RecordedFactsTests
     public void An_error_keeps_its_class_behind_a_gateway(string error) =>
         Assert.Equal(new("queue full", ErrorClass.Overload), FailureReason.Of(error));
 
-    private static string Read(string name) => File.ReadAllText(Repository.PathOf("tests", "data", "names", name + ".yaml"));
+    private static string Read(string name) =>
+        File.ReadAllText(Repository.PathOf("tests", "data", "names", name + ".yaml"));
 
     private static RunResult Run(string text) => TestScenario.RunWithNamedModels(TestScenario.Load(text)[0]);
 }

@@ -117,8 +117,14 @@ public sealed class FingerprintTests
             exit == expected,
             $"{scenario} ends as {exit}, not {expected}\n{UnmetExpectations(runs)}"
         );
-        AssertDeclared(scenario, from run in runs from workload in run.GetProperty("workloads").EnumerateArray() from failure in workload.GetProperty("failures").EnumerateArray() select failure.GetProperty("error").GetString());
-PinnedRun[] actual = [.. runs.Select(run => RowOf(scenario, run))];
+        AssertDeclared(
+            scenario,
+            from run in runs
+            from workload in run.GetProperty("workloads").EnumerateArray()
+            from failure in workload.GetProperty("failures").EnumerateArray()
+            select failure.GetProperty("error").GetString()
+        );
+        PinnedRun[] actual = [.. runs.Select(run => RowOf(scenario, run))];
         string[] flipped =
         [
             .. from before in recorded
@@ -141,13 +147,21 @@ PinnedRun[] actual = [.. runs.Select(run => RowOf(scenario, run))];
     }
 
     /// <summary>Asserts that each error has a class, unless the scenario's own script raises it.</summary>
-private static void AssertDeclared(string scenario, IEnumerable<string> errors)
-{
-string text = File.ReadAllText(Repository.PathOf("scenarios", scenario + ".yaml"));
-Assert.All(errors, error => Assert.True(FailureReason.Find(error) is not null || text.Contains($"fail(\"{error}\"", StringComparison.Ordinal), $"declare '{error}' in KnownError"));
-}
+    private static void AssertDeclared(string scenario, IEnumerable<string> errors)
+    {
+        string text = File.ReadAllText(Repository.PathOf("scenarios", scenario + ".yaml"));
+        Assert.All(
+            errors,
+            error =>
+                Assert.True(
+                    FailureReason.Find(error) is not null
+                        || text.Contains($"fail(\"{error}\"", StringComparison.Ordinal),
+                    $"declare '{error}' in KnownError"
+                )
+        );
+    }
 
-private static bool FailsOnPurpose(string scenario) =>
+    private static bool FailsOnPurpose(string scenario) =>
         scenario == "hello-partition" || scenario.StartsWith("negative/", StringComparison.Ordinal);
 
     private static string[] Matching(string pattern)
@@ -188,7 +202,10 @@ private static bool FailsOnPurpose(string scenario) =>
     private static PinnedRun RunInThisProcess(string scenario, ScenarioCell cell)
     {
         RunResult result = TestScenario.RunWithNamedModels(cell);
-AssertDeclared(scenario, result.Workloads.SelectMany(one => one.Failures, (_, failure) => failure.Error));
+        AssertDeclared(
+            scenario,
+            result.Workloads.SelectMany(one => one.Failures, (_, failure) => failure.Error)
+        );
         return new PinnedRun(
             scenario,
             PinnedRun.CellOf(result.Cell),
