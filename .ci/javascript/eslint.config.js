@@ -14,11 +14,6 @@ export default [
     },
   },
   {
-    // A report is one file, so its scripts share a scope. They list their shared names in /* exported */.
-    files: ["src/Simulation.Reports/**"],
-    languageOptions: { sourceType: "script" },
-  },
-  {
     // TypeScript resolves the names in the product's source, and simlab those in a scenario's script.
     files: ["src/**", "scenarios/**", "tests/data/**"],
     rules: { "no-undef": "off" },

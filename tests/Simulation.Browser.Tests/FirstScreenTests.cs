@@ -18,13 +18,13 @@ public sealed class FirstScreenTests(Browser browser) : IClassFixture<Browser>
     }
 
     [SlowFact]
-    public async Task A_chart_and_every_navigation_link_are_visible_at_1280_pixels()
+    public async Task The_player_and_every_navigation_link_are_visible_at_1280_pixels()
     {
         OpenReport report = await browser.OpenAsync();
         await report.Page.SetViewportSizeAsync(1280, 800);
 
         await Assertions
-            .Expect(report.Page.Locator(".answer canvas").First)
+            .Expect(report.Page.Locator(".player-transport").First)
             .ToBeInViewportAsync(new() { Ratio = 0.99f });
         await Assertions
             .Expect(report.Page.Locator("nav a").Last)

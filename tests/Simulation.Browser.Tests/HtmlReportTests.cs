@@ -19,7 +19,7 @@ public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
     [SlowFact]
     public async Task Report_opens_without_errors_or_network_requests()
     {
-        OpenReport report = await browser.OpenAsync();
+        OpenReport report = await OpenTimelineAsync();
 
         await report.Page.WaitForSelectorAsync(".uplot canvas");
 
@@ -33,7 +33,7 @@ public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
     [SlowFact]
     public async Task Every_chart_is_drawn_with_a_series_per_design()
     {
-        OpenReport report = await browser.OpenAsync();
+        OpenReport report = await OpenTimelineAsync();
 
         int charts = await report.Page.Locator(".chart").CountAsync();
         int inked = await report.Page.EvaluateAsync<int>(
@@ -54,7 +54,7 @@ public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
     [SlowFact]
     public async Task Hovering_over_one_chart_updates_the_legends_of_the_others()
     {
-        OpenReport report = await browser.OpenAsync();
+        OpenReport report = await OpenTimelineAsync();
         ILocator first = report.Page.Locator("#timeline .chart").First;
         ILocator last = report.Page.Locator("#timeline .chart").Last;
         string before = await last.Locator(".u-legend").InnerTextAsync();
@@ -68,7 +68,7 @@ public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
     [SlowFact]
     public async Task Arrow_keys_move_the_cursor_and_plus_zooms_in()
     {
-        OpenReport report = await browser.OpenAsync();
+        OpenReport report = await OpenTimelineAsync();
         ILocator chart = report.Page.Locator("#timeline .chart").First;
         ILocator time = chart.Locator(".u-legend .u-value").First;
         await chart.FocusAsync();
@@ -123,5 +123,12 @@ public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
         int width = await report.Page.EvaluateAsync<int>("document.documentElement.scrollWidth");
 
         Assert.True(width <= 420, $"{width}");
+    }
+
+    private async Task<OpenReport> OpenTimelineAsync()
+    {
+        OpenReport report = await browser.OpenAsync();
+        await report.Page.Locator("#timeline summary").First.ClickAsync();
+        return report;
     }
 }

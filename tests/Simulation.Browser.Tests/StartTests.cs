@@ -122,17 +122,17 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
         OpenReport open = await browser.OpenAsync(lab.Address + "new#hello-partition");
         ILocator text = open.Page.GetByRole(AriaRole.Textbox, new() { Name = "Scenario" });
         ILocator diagram = open.Page.Locator("#diagram");
-        ILocator nodes = diagram.Locator(".node text");
-        await Expect(diagram).ToContainTextAsync("cut: partition");
+        ILocator nodes = diagram.Locator(".chip title");
+        await Expect(diagram).ToContainTextAsync("cut: A partition cuts");
 
         await ReplaceAsync(text, Scenario);
-        await Expect(nodes).ToHaveTextAsync(["clients", "eu-1", "eu-2"]);
+        await Expect(nodes).ToHaveTextAsync(["checkout on eu-1", "checkout on eu-2"]);
         await open.Page.GetByLabel("Design in the diagram").SelectOptionAsync("nodes=3");
-        await Expect(nodes).ToHaveTextAsync(["clients", "eu-1", "eu-2", "eu-3"]);
+        await Expect(nodes).ToHaveTextAsync(["checkout on eu-1", "checkout on eu-2", "checkout on eu-3"]);
         await ReplaceAsync(text, Scenario + "\nunknown: 1");
 
         await Expect(diagram).ToHaveClassAsync("old");
-        await Expect(nodes).ToHaveCountAsync(4);
+        await Expect(nodes).ToHaveCountAsync(3);
         // The content security policy would log an error for a blocked style, and the layout would be missing.
         await Expect(open.Page.Locator(".cm-scroller")).ToHaveCSSAsync("display", "flex");
         Assert.Empty(open.ConsoleErrors);

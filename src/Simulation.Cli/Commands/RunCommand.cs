@@ -307,7 +307,10 @@ internal sealed class RunCommand : Command
                 "--summary",
                 folder,
             ]);
-            FileOutput.WriteTo(root, () => SummaryFolder.Write(report, root, command));
+            FileOutput.WriteTo(
+                root,
+                () => SummaryFolder.Write(report, root, command, [PlaybackPicture.Draw(report)])
+            );
         }
     }
 

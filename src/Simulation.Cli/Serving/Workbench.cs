@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
-using Simulation.Reports.Topologies;
+using Simulation.Reports.Html.Sections;
 using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Server.Lab;
@@ -121,7 +121,7 @@ internal sealed partial class Workbench(
             ? new ScenarioDiagram(
                 [.. designs.Select(NameOf)],
                 index,
-                TopologyDiagram.OfPreview(TopologyRecorder.Preview(cell)).ToHtml()
+                TopologySection.Preview(TopologyRecorder.Preview(cell))
             )
             : null;
     }

@@ -44,6 +44,11 @@ internal sealed class MoveProgress
 
     public string Change { get; }
 
+    /// <summary>The shard that the move fills or removes, or null if it does neither.</summary>
+    public int? Shard { get; init; }
+
+    public bool IsRemoval { get; init; }
+
     public SimTime Requested { get; }
 
     /// <summary>When the move left the queue, or null if it is still waiting for an earlier one.</summary>

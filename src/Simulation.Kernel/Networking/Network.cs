@@ -38,6 +38,9 @@ public sealed class Network
     /// <summary>The message and byte counts by time, or null unless <see cref="CountByTime"/> was called.</summary>
     public MessageCounts? Counts { get; private set; }
 
+    /// <summary>Called with the source and the target of every message, for reports. May be null.</summary>
+    internal Action<ProcessRef, ProcessRef>? MessageSent { get; set; }
+
     internal Counter DeliveredCounter { get; }
 
     /// <summary>Starts counting messages per node and bytes per link by time.</summary>
@@ -154,6 +157,7 @@ public sealed class Network
         _sentCounter.Add();
         _sentBytes.Add(sizeBytes);
         Counts?.CountSent(source.Node);
+        MessageSent?.Invoke(source, target);
         _world.RecordPacket(TraceKind.Sent, source, target, message);
     }
 

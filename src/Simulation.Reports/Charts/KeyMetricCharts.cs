@@ -43,12 +43,15 @@ internal static class KeyMetricCharts
     }
 
     /// <summary>Returns the factor that converts a value for an axis, and the suffix of the axis labels.</summary>
-    public static (double Factor, string Suffix) AxisOf(MetricUnit unit) =>
+    private static (double Factor, string Suffix) AxisOf(MetricUnit unit, double largest) =>
         unit switch
         {
+            MetricUnit.Duration when largest >= 2e9 => (1e-9, " s"),
             MetricUnit.Duration => (1e-6, " ms"),
             MetricUnit.Ratio => (100, "%"),
             MetricUnit.Rate => (1, "/s"),
+            MetricUnit.Bytes when largest >= 1e9 => (1e-9, " GB"),
+            MetricUnit.Bytes when largest >= 1e6 => (1e-6, " MB"),
             MetricUnit.Bytes => (1e-3, " KB"),
             MetricUnit.Money => (1e-6, " USD"),
             _ => (1, ""),
@@ -57,10 +60,7 @@ internal static class KeyMetricCharts
     private static Panel ToPanel(SeriesView series)
     {
         double largest = series.Known.Max();
-        (double factor, string suffix) =
-            series.Metric.Unit == MetricUnit.Duration && largest >= 2e9
-                ? (1e-9, " s")
-                : AxisOf(series.Metric.Unit);
+        (double factor, string suffix) = AxisOf(series.Metric.Unit, largest);
         IReadOnlyList<double?>[] Convert(IReadOnlyList<IReadOnlyList<double?>> lines) =>
             [.. lines.Select(line => line.Select(value => value * factor).ToArray())];
         return new Panel(series.Title, Scale.Linear(largest * factor, suffix), Convert(series.Values))

@@ -18,7 +18,8 @@ internal static class Disturbance
                 run.Faults.Count > 0 && run.Series.Any(one => one.Key == seriesKey && Affects(run, one))
             );
 
-    private static bool Affects(RunResult run, SeriesOutcome series)
+    /// <summary>Returns whether the faults changed a series of a run that has faults.</summary>
+    public static bool Affects(RunResult run, SeriesOutcome series)
     {
         int start = (int)(run.Faults.Min(fault => fault.Start.TotalSeconds) / series.Step.TotalSeconds);
         double?[] values = series.IsCumulative

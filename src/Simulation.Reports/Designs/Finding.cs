@@ -54,6 +54,15 @@ public sealed record Finding(
                 .OrderBy(key => key.Line),
         ];
 
+    /// <summary>The verdict as a word at the start of a line.</summary>
+    internal string Word =>
+        Expectation switch
+        {
+            { Judgement: Judgement.Unknown } => "Unknown",
+            { IsWarning: true } => "Warning",
+            _ => "Failed",
+        };
+
     /// <summary>The expectation's text, followed by the part of the run that it covers.</summary>
     public string Sentence =>
         Expectation.Part.Length == 0 ? Expectation.That : $"{Expectation.That} {Expectation.Part}";

@@ -17,6 +17,9 @@ internal sealed record Document(string Title, IReadOnlyList<Block?> Blocks)
     /// <summary>The embedded style sheets of the HTML page, in order.</summary>
     public IReadOnlyList<string> Styles { get; init; } = ["report.css"];
 
+    /// <summary>The embedded JavaScript modules, which run with their imports before the scripts.</summary>
+    public IReadOnlyList<string> Modules { get; init; } = [];
+
     /// <summary>The embedded scripts of the HTML page, in order.</summary>
     public IReadOnlyList<string> Scripts { get; init; } = ["report.js"];
 }

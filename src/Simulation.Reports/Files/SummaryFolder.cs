@@ -13,9 +13,17 @@ public static class SummaryFolder
     /// <param name="root">The parent folder. It is created if necessary.</param>
     /// <param name="command">The command that regenerates the files.</param>
     /// <exception cref="IOException">The files cannot be written.</exception>
-    public static void Write(Report report, string root, string command)
+    public static void Write(Report report, string root, string command) => Write(report, root, command, []);
+
+    /// <summary>Writes the summary with additional pictures.</summary>
+    internal static void Write(Report report, string root, string command, IEnumerable<Chart> pictures)
     {
-        IReadOnlyList<Chart> charts = [.. TopologyCharts.Draw(report), .. ChartCatalog.Draw(report)];
+        IReadOnlyList<Chart> charts =
+        [
+            .. pictures,
+            .. TopologyCharts.Draw(report),
+            .. ChartCatalog.Draw(report),
+        ];
 
         // An XML comment cannot contain two dashes, so only the summary has the command's options.
         string begins = command.Split("--")[0].TrimEnd(' ', '\'');

@@ -15,7 +15,12 @@ public static class HtmlReport
     public static string Style =>
         HtmlPage.ReadAsset("report.css")
         + HtmlPage.ReadAsset("comparison.css")
-        + HtmlPage.ReadAsset("topology.css");
+        + HtmlPage.ReadAsset("topology.css")
+        + HtmlPage.ReadAsset("stage.css")
+        + HtmlPage.ReadAsset("player.css");
+
+    /// <summary>The script that defines <c>SimlabPlayer</c>, for other pages that play runs.</summary>
+    public static string PlayerScript => ScriptBundle.Of("player/index.js");
 
     /// <summary>Returns the HTML page.</summary>
     public static string Write(Report report) => HtmlRenderer.Render(RunDocument.Of(report, Formats.Html));

@@ -45,9 +45,13 @@ internal static class HtmlPage
         }
 
         page.Raw("</main>\n");
-        foreach (string script in document.Scripts)
+        foreach (
+            string script in document
+                .Modules.Select(ScriptBundle.Of)
+                .Concat(document.Scripts.Select(ReadAsset))
+        )
         {
-            page.Raw("<script>\n").Raw(ReadAsset(script)).Raw("</script>\n");
+            page.Raw("<script>\n").Raw(script).Raw("</script>\n");
         }
 
         return page.Raw("</body>\n</html>\n").ToString();
@@ -58,7 +62,7 @@ internal static class HtmlPage
     {
         using Stream stream = Assembly
             .GetExecutingAssembly()
-            .GetManifestResourceStream($"Simulation.Reports.Html.Assets.{name}")!;
+            .GetManifestResourceStream($"Simulation.Reports.Html.Assets.{name.Replace('/', '.')}")!;
         using var reader = new StreamReader(stream);
         string text = reader.ReadToEnd().ReplaceLineEndings("\n");
         return text.EndsWith('\n') ? text : text + "\n";

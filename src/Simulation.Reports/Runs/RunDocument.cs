@@ -3,6 +3,7 @@ using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Html.Parts;
 using Simulation.Reports.Html.Sections;
+using Simulation.Reports.Playbacks;
 using Simulation.Reports.Runs.Blocks;
 using Simulation.Reports.Topologies;
 
@@ -19,6 +20,8 @@ internal static class RunDocument
         "report.css",
         "spacetime.css",
         "topology.css",
+        "stage.css",
+        "player.css",
     ];
 
     /// <summary>Returns the document. Only the sections of one format are computed.</summary>
@@ -32,18 +35,20 @@ internal static class RunDocument
         Section Drawn(string id, string title, Action<HtmlText, Report> write) =>
             new(title, [Draw(write)]) { Id = id };
         ILookup<bool, ImageFile> isLead = (charts ?? []).ToLookup(one =>
-            one.File == KeyMetricCharts.LeadFile
+            one.File is KeyMetricCharts.LeadFile or PlayedRuns.PictureFile
         );
         Block?[] blocks =
         [
             Drawn("verdict", "Verdict", VerdictSection.Write),
             In(FullText, _ => ResultsBlocks.Of(report, isLead[true])),
             In(Formats.Html, ScriptBlocks.Timelines),
+            Drawn("watch", "Watch", PlayerSection.Write),
             In(FullText, _ => ScriptBlocks.Expected(report, format)),
             In(FullText, ResultsBlocks.Events),
             In(Formats.Full, ReshardingBlocks.Of),
+            .. ContainedBlocks.BuildAll(report, TablesSection.Of),
             In(FullText, CausesBlocks.Of),
-            In(Formats.Html, VerdictSection.MoreCauses),
+            In(Formats.Html, VerdictSection.Causes),
             In(Formats.Full, ScriptBlocks.ErrorSection),
             In(Formats.Text, WarningBlocks.Stopped),
             In(Formats.Terminal, WarningBlocks.Of),
@@ -52,7 +57,7 @@ internal static class RunDocument
             In(Formats.Full, _ => AssumptionView.Section(AssumptionView.Of(report))),
             Drawn("key-metrics", "Key metrics", KeyMetricsSection.Write),
             In(Formats.Files, ExpectationBlocks.Of),
-            In(Formats.Full, _ => RequestBlocks.Of(report, format, Draw(RequestsSection.Write))),
+            In(Formats.Full, _ => RequestBlocks.Of(report, format)),
             In(Formats.Full, WritesBlocks.Of),
             In(Formats.Full, _ => ConsistencyBlocks.Of(report, Draw(ModelMap.Write))),
             In(Formats.Full, DesignTables.Recovery),
@@ -64,7 +69,6 @@ internal static class RunDocument
             Drawn("anomalies", "Anomalies", AnomaliesSection.Write),
             Drawn("space-time", "Space-time", SpaceTimeSection.Write),
             Drawn("logs", "Application logs", LogsSection.Write),
-            .. ContainedBlocks.BuildAll(report, TablesSection.Of),
             Drawn("trade-off", "Trade-off", TradeOffSection.Write),
             In(Formats.Full, PlacementBlocks.Of),
             In(Formats.Full, FaultBlocks.Of),
@@ -77,30 +81,18 @@ internal static class RunDocument
             In(Formats.Terminal, WarningBlocks.LastLogLines),
             In(Formats.Terminal, ExpectationBlocks.Of),
         ];
-        return new Document(report.Title, [.. blocks.Select(block => Fold(block, report))])
+        return new Document(
+            report.Title,
+            format == Formats.Html ? SectionFolding.Apply(blocks, report) : blocks
+        )
         {
             TitleIn = Formats.Html,
             Kind = report.Scenario,
             Styles = report.Runs.Any(run => run.Script is not null) ? [.. Styles, "steps.css"] : Styles,
-            Scripts = ["uPlot.iife.min.js", "report.js", "spacetime.js", "topology.js"],
+            Scripts = ["uPlot.iife.min.js", "report.js", "spacetime.js"],
+            Modules = ["player/report-page.js"],
         };
     }
-
-    /// <summary>Folds reference material, and the details of checks if none of them needs attention.</summary>
-    private static Block? Fold(Block? block, Report report) =>
-        block is Section section
-        && (section.Id ?? section.Title) switch
-        {
-            "latency" or "trade-off" or "components" or "reproduce" or "words" => true,
-            "Expectations" => Finding.Of(report).Count == 0,
-            "guarantees" or "anomalies" => report.Exit == ExitCode.Held,
-            _ => false,
-        }
-            ? section with
-            {
-                IsFolded = true,
-            }
-            : block;
 
     private static bool IsTopology(ImageFile chart) =>
         chart.File.StartsWith(TopologyDiagram.FilePrefix, StringComparison.Ordinal);

@@ -8,10 +8,10 @@ internal sealed class CallPanel(TopologyView view, DiagramCanvas canvas)
     private const int NameLengthMax = 26;
     private const double ArrowLength = 7;
 
-    /// <summary>Returns the panel.</summary>
+    /// <summary>Returns the diagram.</summary>
     /// <param name="widthMax">The width above which the layout is from top to bottom.</param>
     /// <param name="layouts">The layouts computed so far, which designs with the same graph share.</param>
-    public DiagramPanel Draw(double widthMax, Dictionary<string, GraphLayout> layouts)
+    public TopologyDiagram Draw(double widthMax, Dictionary<string, GraphLayout> layouts)
     {
         double[] widths = [.. Enumerable.Range(0, view.Members.Count).Select(WidthOf)];
         (int, int)[] arrows = [.. view.Calls.Select(call => (call.From, call.To))];
@@ -29,14 +29,15 @@ internal sealed class CallPanel(TopologyView view, DiagramCanvas canvas)
         foreach ((int member, (double x, double y)) in layout.Centres.Index())
         {
             DrawBox(member, x, y, widths[member]);
-            DrawBadges(member, x + (widths[member] / 2) - 2, y - (GraphLayout.BoxHeight / 2) + 1);
         }
 
-        return canvas.Finish(
-            "Calls",
+        bool hasControl = view.Calls.Any(call => call.Role == CallRole.Control);
+        return new TopologyDiagram(
             TopologyView.List(view.Calls.Select(Describe), 20),
-            layout.Width,
-            layout.Height
+            $"{(hasControl ? "Dotted arrow: manages or monitors." : "")} {view.Omitted}".Trim(),
+            (int)Math.Ceiling(layout.Width),
+            (int)Math.Ceiling(layout.Height),
+            canvas.ToString()
         );
     }
 
@@ -44,23 +45,13 @@ internal sealed class CallPanel(TopologyView view, DiagramCanvas canvas)
     {
         double name =
             1.14 * DiagramCanvas.WidthOf(DiagramCanvas.Shorten(view.Members[member].Name, NameLengthMax));
-
-        // The caption gets longer when instances fail, as in "2/3".
-        string fraction = $"/{view.Overview.Count(member, view.NodesOf(member)).Fraction}";
-        double caption = 0.88 * DiagramCanvas.WidthOf(AppearanceOf(member, view.Overview).Text + fraction);
-        return Math.Ceiling(Math.Max(name, caption) + 14);
+        return Math.Ceiling(Math.Max(name, DiagramCanvas.WidthOf(CaptionOf(member))) + 14);
     }
 
-    private Appearance AppearanceOf(int member, TopologyState state)
-    {
-        InstanceTally tally = state.Count(member, view.NodesOf(member));
-        bool isGone = tally.Total == 0 && view.NodesOf(member).Count > 0;
-        string caption =
-            view.Members[member].Role == MemberRole.Clients
-                ? $"{tally.Fraction} {(tally.Total == 1 ? "client" : "clients")}"
-                : $"{DiagramCanvas.Shorten(view.Members[member].Kind, NameLengthMax)} \u00d7{tally.Fraction}";
-        return new Appearance(isGone ? "down" : tally.Health, caption);
-    }
+    private string CaptionOf(int member) =>
+        view.Members[member].Role == MemberRole.Clients
+            ? Figures.Some(view.InitialCountOf(member), "client")
+            : $"{DiagramCanvas.Shorten(view.Members[member].Kind, NameLengthMax)} \u00d7{Figures.Count(view.InitialCountOf(member))}";
 
     private void DrawBox(int index, double x, double y, double width)
     {
@@ -68,8 +59,7 @@ internal sealed class CallPanel(TopologyView view, DiagramCanvas canvas)
         TopologyMember member = view.Members[index];
         string tooltip = $"{member.Name} ({member.Kind}) {member.Description}".TrimEnd();
         (double left, double top, double radius) = (x - (width / 2), y - (Height / 2), width / 2);
-        canvas.Open(TopologyView.StyleOf(member.Role));
-        string caption = canvas.Open("member", tooltip, state => AppearanceOf(index, state));
+        canvas.Open(TopologyView.StyleOf(member.Role), tooltip);
         if (member.Role == MemberRole.Stateful)
         {
             canvas.Path(
@@ -85,28 +75,8 @@ internal sealed class CallPanel(TopologyView view, DiagramCanvas canvas)
 
         double middle = member.Role == MemberRole.Stateful ? y + 2.5 : y;
         canvas.Text(x, middle - 7, DiagramCanvas.Shorten(member.Name, NameLengthMax), "centre bold");
-        canvas.Text(x, middle + 7, caption, "value centre minor");
+        canvas.Text(x, middle + 7, CaptionOf(index), "centre minor");
         canvas.Close();
-        canvas.Close();
-    }
-
-    /// <summary>Marks a member with the number of each fault that targets it, from right to left.</summary>
-    private void DrawBadges(int member, double x, double y)
-    {
-        foreach ((int index, TopologyFault fault) in view.Faults.Index().Reverse())
-        {
-            if (fault.Activations.Any(activation => activation.Members.Contains(member)))
-            {
-                canvas.Open(
-                    "fault",
-                    $"{fault.Id} ({fault.Kind})",
-                    state => new(state.IsOverview || state.ActivationOf(index) is not null ? "" : "idle")
-                );
-                canvas.Badge(x, y, index);
-                canvas.Close();
-                x -= 17;
-            }
-        }
     }
 
     private void DrawArrow(TopologyCall call, IReadOnlyList<(double X, double Y)> points)
@@ -124,38 +94,10 @@ internal sealed class CallPanel(TopologyView view, DiagramCanvas canvas)
             (x - before.X) * ArrowLength / length,
             (y - before.Y) * ArrowLength / length
         );
-        canvas.Open("call", Describe(call), state => new Appearance(CutStateOf(call, state)));
+        canvas.Open("call", Describe(call));
         canvas.Curve(points, call.Role == CallRole.Control ? "wire control" : "wire");
         canvas.Path($"M{x} {y}l{-dx - (dy / 2)} {-dy + (dx / 2)}l{dy} {-dx}z", "head");
         canvas.Close();
-    }
-
-    /// <summary>Returns whether a cut separates all, some or none of the callers from the called instances.</summary>
-    private string CutStateOf(TopologyCall call, TopologyState state)
-    {
-        string result = "";
-        foreach (TopologyLink link in state.Cuts)
-        {
-            int[] callers =
-            [
-                .. view.NodesOf(call.From).Where(node => state.InstancesOf(call.From, node) > 0),
-            ];
-            int[] called = [.. view.NodesOf(call.To).Where(node => state.InstancesOf(call.To, node) > 0)];
-            foreach ((int[] one, int[] other) in new[] { (callers, called), (called, callers) })
-            {
-                if (link.From.Overlaps(one) && link.To.Overlaps(other))
-                {
-                    if (link.From.IsSupersetOf(one) && link.To.IsSupersetOf(other))
-                    {
-                        return "down";
-                    }
-
-                    result = "partial";
-                }
-            }
-        }
-
-        return result;
     }
 
     private string Describe(TopologyCall call)

@@ -5,15 +5,8 @@ using Simulation.Scenarios.Problems;
 
 namespace Simulation.Reports.Topologies;
 
-/// <summary>The appearance of a group of shapes at one time.</summary>
-/// <param name="State">The CSS class of the state, or an empty string.</param>
-/// <param name="Text">The content of the group's text element of class <c>value</c>.</param>
-internal sealed record Appearance(string State, string Text = "");
-
-/// <summary>Builds the content of one SVG panel, and collects the groups whose appearance depends on time.</summary>
-/// <param name="overview">The state that the static picture shows.</param>
-/// <param name="tracks">Receives the appearance function of each group. The markup refers to it by index.</param>
-internal sealed class DiagramCanvas(TopologyState overview, List<Func<TopologyState, Appearance>> tracks)
+/// <summary>Builds the content of an SVG diagram.</summary>
+internal sealed class DiagramCanvas
 {
     private readonly StringBuilder _body = new();
 
@@ -42,23 +35,9 @@ internal sealed class DiagramCanvas(TopologyState overview, List<Func<TopologySt
 
     public static string Escape(string text) => SecurityElement.Escape(VisibleText.Of(text));
 
-    /// <summary>Opens a group with one CSS class, and returns its text in the static picture.</summary>
-    /// <param name="style">The CSS class.</param>
-    /// <param name="tooltip">The tooltip, or an empty string.</param>
-    /// <param name="track">Returns the appearance in a state. Null if the appearance is constant.</param>
-    public string Open(string style, string tooltip = "", Func<TopologyState, Appearance>? track = null)
-    {
-        Appearance initial = track?.Invoke(overview) ?? new Appearance("");
-        _body.Append($"<g class=\"{$"{style} {initial.State}".TrimEnd()}\"");
-        if (track is not null)
-        {
-            _body.Append($" data-track=\"{Number(tracks.Count)}\"");
-            tracks.Add(track);
-        }
-
-        _body.Append(tooltip.Length == 0 ? ">" : $"><title>{Escape(tooltip)}</title>");
-        return initial.Text;
-    }
+    /// <summary>Opens a group with a CSS class and a tooltip.</summary>
+    public void Open(string style, string tooltip) =>
+        _body.Append($"<g class=\"{style}\"><title>{Escape(tooltip)}</title>");
 
     public void Close() => _body.Append("</g>\n");
 
@@ -98,27 +77,10 @@ internal sealed class DiagramCanvas(TopologyState overview, List<Func<TopologySt
             style
         );
 
-    /// <summary>Draws the number of a fault in a circle, given its zero-based index.</summary>
-    public void Badge(double x, double y, int fault)
-    {
-        Box(x - 8, y - 8, 16, 16, 8, "badge");
-        Text(x, y - 0.5, Figures.Count(fault + 1), "badge-number");
-    }
-
-    /// <summary>Returns the finished panel.</summary>
-    public DiagramPanel Finish(string name, string description, double width, double height) =>
-        new(name, description, (int)Math.Ceiling(width), (int)Math.Ceiling(height), _body.ToString());
+    public override string ToString() => _body.ToString();
 
     private void AppendPath(string data, string style) =>
         _body.Append($"<path{ClassOf(style)} d=\"{data}\"/>");
 
     private static string ClassOf(string style) => style.Length == 0 ? "" : $" class=\"{style}\"";
 }
-
-/// <summary>One of the two pictures in a topology diagram.</summary>
-/// <param name="Name">The heading.</param>
-/// <param name="Description">The content in words, for screen readers.</param>
-/// <param name="Width">The width in pixels.</param>
-/// <param name="Height">The height in pixels.</param>
-/// <param name="Body">The SVG elements.</param>
-internal sealed record DiagramPanel(string Name, string Description, int Width, int Height, string Body);

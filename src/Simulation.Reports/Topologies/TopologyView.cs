@@ -7,39 +7,21 @@ internal sealed class TopologyView
 {
     private const int MembersMax = 48;
     private const int CallsMax = 120;
-    private const int FaultsMax = 10;
-
-    private readonly int[][] _nodesByMember;
 
     public TopologyView(TopologyOutcome topology)
     {
         Topology = topology;
-        Overview = TopologyState.Overview(topology);
         Members = [.. topology.Members.Take(MembersMax)];
         Calls = [.. topology.Calls.Where(call => Math.Max(call.From, call.To) < MembersMax).Take(CallsMax)];
-        Faults = [.. topology.Faults.Take(FaultsMax)];
-        ILookup<int, int> nodes = topology
-            .Changes.Where(change => change.Quantity != TopologyQuantity.Status)
-            .ToLookup(change => change.Member, change => change.Node);
-        _nodesByMember =
-        [
-            .. topology.Members.Select((_, member) => nodes[member].Distinct().Order().ToArray()),
-        ];
     }
 
     public TopologyOutcome Topology { get; }
-
-    /// <summary>The state that the static picture shows.</summary>
-    public TopologyState Overview { get; }
 
     /// <summary>The members that are drawn. They have the same indexes as in <see cref="Topology"/>.</summary>
     public IReadOnlyList<TopologyMember> Members { get; }
 
     /// <summary>The calls that are drawn.</summary>
     public IReadOnlyList<TopologyCall> Calls { get; }
-
-    /// <summary>The faults that are drawn. They have the same indexes as in <see cref="Topology"/>.</summary>
-    public IReadOnlyList<TopologyFault> Faults { get; }
 
     /// <summary>A sentence that counts what is not drawn, or an empty string if everything is drawn.</summary>
     public string Omitted
@@ -50,7 +32,6 @@ internal sealed class TopologyView
             [
                 (Topology.Members.Count - Members.Count, "component"),
                 (Topology.Calls.Count - Calls.Count, "call"),
-                (Topology.Faults.Count - Faults.Count, "fault"),
             ];
             string list = string.Join(
                 ", ",
@@ -77,10 +58,12 @@ internal sealed class TopologyView
             _ => "stateless",
         };
 
-    /// <summary>Returns the nodes that host a member at any time.</summary>
-    public IReadOnlyList<int> NodesOf(int member) => _nodesByMember[member];
-
-    /// <summary>Returns the names of the first few nodes, and the number of the others.</summary>
-    public string NamesOf(IEnumerable<int> nodes, int countMax = 6) =>
-        List(nodes.Select(node => Topology.Nodes[node].Name), countMax);
+    /// <summary>Returns the number of replicas or clients with which a member started.</summary>
+    public int InitialCountOf(int member) =>
+        Topology
+            .Units.Where(unit => unit.Member == member)
+            .GroupBy(unit => unit.States[0].Time, unit => unit.States[0].Total)
+            .MinBy(counts => counts.Key)
+            ?.Sum()
+        ?? 0;
 }

@@ -80,6 +80,9 @@ public sealed record SeriesOutcome(
     /// <summary>The component that declares the chart, or an empty string.</summary>
     public string Component { get; init; } = "";
 
+    /// <summary>The title without the name of <see cref="Component"/>, or an empty string.</summary>
+    internal string Caption { get; init; } = "";
+
     /// <summary>The values that the metric should reach, such as desired pods. Empty if there is no target.</summary>
     public IReadOnlyList<double?> Target { get; init; } = [];
 

@@ -63,7 +63,13 @@ internal sealed record MoveOutcome(
     long CopiedBytes,
     SimDuration Blocked,
     SimDuration LongestBlocked
-);
+)
+{
+    /// <summary>The shard that the move fills or removes, or null if it does neither.</summary>
+    public int? Shard { get; init; }
+
+    public bool IsRemoval { get; init; }
+}
 
 /// <summary>The state of a component's moves in a slice of time.</summary>
 /// <param name="Phase">The phase in the middle of the slice, or null if no move was in progress.</param>

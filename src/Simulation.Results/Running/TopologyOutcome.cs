@@ -3,32 +3,48 @@ using Simulation.Kernel.Topologies;
 
 namespace Simulation.Scenarios.Running;
 
-/// <summary>The data of a topology diagram. Nodes and members are referred to by their indexes.</summary>
+/// <summary>The data of the player and the call graph. Nodes and members are referred to by their indexes.</summary>
 /// <param name="Nodes">All nodes, including those of clients.</param>
 /// <param name="Members">The workloads, each followed by the components that it reaches, and then the rest.</param>
 /// <param name="Calls">The connections between members.</param>
 /// <param name="Faults">The faults, in file order.</param>
-/// <param name="Changes">The initial state and every later change, in chronological order.</param>
+/// <param name="Units">The replicas and clients, by member.</param>
 internal sealed record TopologyOutcome(
     IReadOnlyList<TopologyNode> Nodes,
     IReadOnlyList<TopologyMember> Members,
     IReadOnlyList<TopologyCall> Calls,
     IReadOnlyList<TopologyFault> Faults,
-    IReadOnlyList<TopologyChange> Changes
-);
+    IReadOnlyList<TopologyUnit> Units
+)
+{
+    /// <summary>What happened in each step, or null if it was not recorded.</summary>
+    public ActivityOutcome? Activity { get; init; }
+
+    /// <summary>The shard of each process that replicates one, by name. Single shards are left out.</summary>
+    public IReadOnlyDictionary<string, int> ShardByProcess { get; init; } =
+        new Dictionary<string, int>(StringComparer.Ordinal);
+}
 
 /// <summary>A node in a topology diagram.</summary>
 /// <param name="Name">The node's name.</param>
 /// <param name="Place">The node's location, or null if it is outside the scenario's regions.</param>
 /// <param name="IsClient">Whether the node hosts clients.</param>
-internal sealed record TopologyNode(string Name, Place? Place, bool IsClient);
+internal sealed record TopologyNode(string Name, Place? Place, bool IsClient)
+{
+    /// <summary>The periods in which the node was down. Empty for a spare, which is down until it is needed.</summary>
+    public IReadOnlyList<(SimTime Start, SimTime? End)> Outages { get; init; } = [];
+}
 
 /// <summary>A workload or a component.</summary>
 /// <param name="Name">The name in the scenario.</param>
 /// <param name="Kind">The component's or workload's kind.</param>
 /// <param name="Role">The function of the member, which selects its shape.</param>
 /// <param name="Description">A summary of the deployment, such as <c>raft on n1 n2 n3</c>.</param>
-internal sealed record TopologyMember(string Name, string Kind, MemberRole Role, string Description);
+internal sealed record TopologyMember(string Name, string Kind, MemberRole Role, string Description)
+{
+    /// <summary>The name of the member's leading role, which is <c>leader</c> or <c>primary</c>.</summary>
+    public string LeaderRole { get; init; } = "leader";
+}
 
 /// <summary>The function of a workload or component.</summary>
 internal enum MemberRole
@@ -60,66 +76,26 @@ internal enum CallRole
 /// <param name="Activations">The activations, in chronological order. Empty if the fault was not injected.</param>
 internal sealed record TopologyFault(string Id, string Kind, IReadOnlyList<FaultActivation> Activations);
 
-/// <summary>One period in which a fault was active.</summary>
-/// <param name="Start">The time of injection.</param>
-/// <param name="Target">The fault's own description of the target.</param>
+/// <summary>What one activation of a fault hit.</summary>
 /// <param name="Nodes">The targeted nodes. Empty if the fault targets links.</param>
 /// <param name="Members">The targeted workloads and components.</param>
 /// <param name="Links">The targeted links.</param>
 internal sealed record FaultActivation(
-    SimTime Start,
-    string Target,
     IReadOnlyList<int> Nodes,
     IReadOnlyList<int> Members,
     IReadOnlyList<TopologyLink> Links
-)
-{
-    /// <summary>The time of repair, or null if the fault lasted to the end of the run.</summary>
-    public SimTime? End { get; init; }
-}
+);
 
 /// <summary>The network path between two sets of nodes, which a fault cuts or only degrades.</summary>
 internal sealed record TopologyLink(IReadOnlySet<int> From, IReadOnlySet<int> To, bool IsOneWay, bool IsCut);
 
-/// <summary>A new value of one quantity on one node.</summary>
-/// <param name="Time">The time of the change.</param>
-/// <param name="Quantity">The quantity that changed.</param>
-/// <param name="Member">The member that the value belongs to. Unused for the status of a node.</param>
-/// <param name="Value">The new value.</param>
-internal sealed record TopologyChange(
-    SimTime Time,
-    TopologyQuantity Quantity,
-    int Node,
-    int Member,
-    int Value
-);
+/// <summary>The replicas, pods or clients of one member, or of one of its shards, on one node.</summary>
+/// <param name="States">Every change of state, in order. The unit is absent before the first.</param>
+internal sealed record TopologyUnit(int Member, int? Shard, int Node, IReadOnlyList<UnitState> States);
 
-/// <summary>A quantity that changes during a run.</summary>
-internal enum TopologyQuantity
-{
-    /// <summary>The node's <see cref="NodeStatus"/>.</summary>
-    Status,
-
-    /// <summary>The number of a member's replicas, pods or clients on the node.</summary>
-    Instances,
-
-    /// <summary>The number of those instances that a fault has crashed without their node.</summary>
-    CrashedInstances,
-
-    /// <summary>The number of those instances that a fault has paused without their node.</summary>
-    PausedInstances,
-
-    /// <summary>The number of a member's replica groups or partitions whose leader is on the node.</summary>
-    Leaders,
-}
-
-/// <summary>The state of a node in a topology diagram.</summary>
-internal enum NodeStatus
-{
-    Up,
-    Down,
-    Paused,
-
-    /// <summary>The node is a spare that an autoscaler has not started, or has stopped again.</summary>
-    Off,
-}
+/// <summary>The state of a unit from a time on.</summary>
+/// <param name="Total">The number of instances that should be running.</param>
+/// <param name="Down">The number of those that have crashed.</param>
+/// <param name="Paused">The number of those that are paused.</param>
+/// <param name="IsStarting">Whether the unit is an elected leader that does not serve yet.</param>
+internal readonly record struct UnitState(SimTime Time, int Total, int Down, int Paused, bool IsStarting);

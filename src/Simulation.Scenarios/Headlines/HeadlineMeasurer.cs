@@ -427,6 +427,7 @@ internal sealed class HeadlineMeasurer
         _series[key] = _series[key] with
         {
             Component = declared.IsBuiltIn ? "" : declared.Component.Name,
+            Caption = title,
             Target = declared.Target is { } target ? _sampler.Sample(target, MeasurementsFor(target)) : [],
         };
         return key;

@@ -32,6 +32,7 @@ internal sealed class LiveRun : IDisposable
     private IReadOnlyList<PlaceTraffic> _trafficBefore = [];
     private SagaAuditor[]? _sagaAuditors;
     private bool _isWarmupOver;
+    private (SimTime Next, SimDuration Length, Action Ended)? _steps;
 
     /// <summary>Builds the world of a cell on this thread's simulator.</summary>
     public LiveRun(ScenarioCell cell, RunOptions options)
@@ -87,6 +88,10 @@ internal sealed class LiveRun : IDisposable
     /// <summary>A hash of the load of all workloads.</summary>
     public ulong LoadFingerprint =>
         _load.Workloads.Aggregate(0UL, (hash, one) => unchecked(hash * 31 + one.LoadFingerprint));
+
+    /// <summary>Calls an observer at the last instant of each step, without adding events to the run.</summary>
+    public void ObserveSteps(SimDuration length, Action ended) =>
+        _steps = (new SimTime(length.Nanoseconds - 1), length, ended);
 
     /// <summary>Runs to the end or to the time set in the options. Returns true if the run was cancelled.</summary>
     public bool Run(RunOptions options)
@@ -158,10 +163,22 @@ internal sealed class LiveRun : IDisposable
             _isWarmupOver = true;
             if (last > SimTime.Zero)
             {
-                World.RunUntil(last);
+                RunSteps(last);
                 World.Metrics.BeginAnew();
                 _trafficBefore = [.. World.Topology.Traffic()];
             }
+        }
+
+        RunSteps(to);
+    }
+
+    private void RunSteps(SimTime to)
+    {
+        while (_steps is var (next, length, ended) && next <= to && next < _cell.End)
+        {
+            World.RunUntil(next);
+            ended();
+            _steps = (next + length, length, ended);
         }
 
         World.RunUntil(to);

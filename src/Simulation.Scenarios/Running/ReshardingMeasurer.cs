@@ -97,7 +97,11 @@ internal static class ReshardingMeasurer
             move.Samples is [.., var last] ? last.CopiedBytes : 0,
             total,
             longest
-        );
+        )
+        {
+            Shard = move.Shard,
+            IsRemoval = move.IsRemoval,
+        };
     }
 
     private static ReshardingSlice[] Slice(IEnumerable<MoveProgress> moves, SimTime runEnd)

@@ -1,5 +1,6 @@
 using Simulation.Components;
 using Simulation.Components.Workloads;
+using Simulation.Kernel.Nodes;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Scenarios.Running;
@@ -11,9 +12,16 @@ internal sealed class TopologyMembers
     private readonly List<TopologyCall> _calls = [];
     private readonly Dictionary<string, int> _componentIndexes = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _workloadIndexes = new(StringComparer.Ordinal);
+    private readonly Dictionary<int, int> _workloadByNode = [];
+    private readonly Dictionary<string, Component> _deployed;
 
-    public TopologyMembers(ScenarioCell cell, IReadOnlyList<Component> deployed)
+    public TopologyMembers(
+        ScenarioCell cell,
+        IReadOnlyList<Component> deployed,
+        IEnumerable<Workload> workloads
+    )
     {
+        _deployed = deployed.ToDictionary(one => one.Name, StringComparer.Ordinal);
         HashSet<string> called =
         [
             .. cell.Workloads.SelectMany(workload => workload.Callees),
@@ -29,13 +37,14 @@ internal sealed class TopologyMembers
             select Consumes(component, used) ? (used, component.Name, true) : (component.Name, used, false),
         ];
         ILookup<string, string> next = arrows.ToLookup(arrow => arrow.From, arrow => arrow.To);
-        Dictionary<string, string> descriptions = deployed.ToDictionary(
-            one => one.Name,
-            one => one.Description
-        );
-        foreach (WorkloadOptions workload in cell.Workloads)
+        foreach ((WorkloadOptions workload, Workload running) in cell.Workloads.Zip(workloads))
         {
             int index = _workloadIndexes[workload.Name] = _members.Count;
+            foreach (ProcessRef client in running.Clients)
+            {
+                _workloadByNode[client.Node.Index] = index;
+            }
+
             _members.Add(
                 new TopologyMember(
                     workload.Name,
@@ -46,7 +55,7 @@ internal sealed class TopologyMembers
             );
             foreach (string target in workload.Callees.Append(workload.Guards).OfType<string>().Distinct())
             {
-                AddFrom(target, cell, next, descriptions);
+                AddFrom(target, cell, next);
                 _calls.Add(new TopologyCall(index, _componentIndexes[target], CallRole.Request));
             }
         }
@@ -54,7 +63,7 @@ internal sealed class TopologyMembers
         int onRequestPathCount = _members.Count;
         foreach (PlannedComponent component in cell.Components.OrderBy(one => called.Contains(one.Name)))
         {
-            AddFrom(component.Name, cell, next, descriptions);
+            AddFrom(component.Name, cell, next);
         }
 
         foreach ((string from, string to, bool isDelivery) in arrows)
@@ -75,6 +84,19 @@ internal sealed class TopologyMembers
 
     public IReadOnlyList<TopologyCall> Calls => _calls;
 
+    /// <summary>Returns the index of the workload or component that a process belongs to, or null.</summary>
+    public int? Of(ProcessRef process) =>
+        process.Node.IsClient
+            ? (_workloadByNode.TryGetValue(process.Node.Index, out int index) ? index : null)
+        : process.Owner is { } owner ? FindComponent(owner.Component)
+        : null;
+
+    /// <summary>Returns the deployed component of a member, or null for a workload.</summary>
+    public Component? ComponentAt(int member) =>
+        _members[member].Role == MemberRole.Clients
+            ? null
+            : _deployed.GetValueOrDefault(_members[member].Name);
+
     /// <summary>Returns the index of a component, or null if the name is unknown.</summary>
     public int? FindComponent(string name) =>
         _componentIndexes.TryGetValue(name, out int index) ? index : null;
@@ -83,12 +105,7 @@ internal sealed class TopologyMembers
     public int? FindWorkload(string name) => _workloadIndexes.TryGetValue(name, out int index) ? index : null;
 
     /// <summary>Adds a component and those that it leads to, depth first.</summary>
-    private void AddFrom(
-        string start,
-        ScenarioCell cell,
-        ILookup<string, string> next,
-        Dictionary<string, string> descriptions
-    )
+    private void AddFrom(string start, ScenarioCell cell, ILookup<string, string> next)
     {
         Stack<string> pending = new([start]);
         while (pending.TryPop(out string? name))
@@ -100,7 +117,14 @@ internal sealed class TopologyMembers
 
             ComponentKind kind = ComponentGraph.Find(cell.Components, name)!.Kind;
             MemberRole role = kind.HoldsData ? MemberRole.Stateful : MemberRole.Stateless;
-            _members.Add(new TopologyMember(name, kind.Name, role, descriptions.GetValueOrDefault(name, "")));
+            _members.Add(
+                new TopologyMember(
+                    name,
+                    kind.Name,
+                    role,
+                    _deployed.GetValueOrDefault(name)?.Description ?? ""
+                )
+            );
             foreach (string target in next[name].Reverse())
             {
                 pending.Push(target);

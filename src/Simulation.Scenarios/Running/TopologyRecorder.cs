@@ -1,67 +1,58 @@
 using Simulation.Components.Waits;
-using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Causes;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Scenarios.Running;
 
 /// <summary>
-/// Records the data of the topology diagram without affecting the run. Node states, leaders and faults have exact
-/// times. Instance counts are sampled after each time slice of the run.
+/// Records the data of the player without affecting the run. Node states, leaders and faults have exact
+/// times. Instance counts are sampled after each step of the run.
 /// </summary>
 internal sealed class TopologyRecorder
 {
     private const int ActivationsMax = 1_000;
     private const int LinksMax = 64;
 
-    private static readonly char[] TargetSeparators = [' ', ',', ':', '|', '@'];
-
     private readonly ScenarioCell _cell;
     private readonly LiveRun _live;
     private readonly TopologyMembers _members;
-    private readonly InstanceCounter _instances;
-    private readonly List<TopologyChange> _changes = [];
-    private readonly Dictionary<string, List<FaultActivation>> _activations = new(StringComparer.Ordinal);
-    private bool _hasSampled;
+    private readonly UnitRecorder _units;
+    private readonly ActivityRecorder _activity;
+    private readonly Dictionary<int, string> _leaderRoles = [];
+    private readonly Dictionary<string, List<TopologyLink[]>> _linksByFault = new(StringComparer.Ordinal);
 
     /// <summary>Starts to observe a run that has been built and has not started.</summary>
     public TopologyRecorder(ScenarioCell cell, LiveRun live)
     {
         _cell = cell;
         _live = live;
-        _members = new TopologyMembers(cell, live.Components);
-        _instances = new InstanceCounter(live, _members);
-        foreach (Node node in live.World.Topology.Nodes)
+        _members = new TopologyMembers(cell, live.Components, live.Workloads);
+        _units = new UnitRecorder(live.World, _members);
+        _activity = new ActivityRecorder(live.World, _members, cell.Options.Duration);
+        live.ObserveSteps(
+            _activity.Step,
+            () =>
+            {
+                _units.Sample();
+                _activity.EndStep();
+            }
+        );
+        live.World.Roles.LeaderChanged += change =>
         {
-            Observe(node);
-        }
-
-        foreach ((WorkloadOptions options, Workload workload) in cell.Workloads.Zip(live.Workloads))
-        {
-            int member = _members.FindWorkload(options.Name)!.Value;
-            _changes.AddRange(
-                workload.Clients.Select(client => new TopologyChange(
-                    SimTime.Zero,
-                    TopologyQuantity.Instances,
-                    client.Node.Index,
-                    member,
-                    1
-                ))
-            );
-        }
-
+            if (change is { Leads: true, Partition: null } && _members.Of(change.Process) is { } member)
+            {
+                _leaderRoles[member] = live.World.Roles.Of(change.Process);
+            }
+        };
         foreach (ScheduledFault scheduled in live.Faults)
         {
             Observe(scheduled);
         }
-
-        live.SliceEnded += SampleInstances;
     }
-
-    private SimTime Now => _live.World.Loop.Now;
 
     /// <summary>
     /// Returns the topology of a cell without running it. Faults whose targets depend on the run have no activation.
@@ -69,8 +60,8 @@ internal sealed class TopologyRecorder
     public static TopologyOutcome Preview(ScenarioCell cell) =>
         cell.UserCode.Enforce(() =>
         {
-            // Injecting a fault resolves its targets, so all faults start just after the components.
-            SimTime start = SimTime.Zero + 1.Milliseconds;
+            // Injecting a fault resolves its targets, so all faults start just after the drawn instant.
+            SimTime start = SimTime.Zero + 2.Milliseconds;
             PlannedFault[] faults =
             [
                 .. cell
@@ -80,24 +71,39 @@ internal sealed class TopologyRecorder
             var options = new RunOptions { Until = start };
             using var live = new LiveRun(cell with { Faults = faults, Stops = [] }, options);
             var recorder = new TopologyRecorder(cell, live);
+            live.ObserveSteps(1.Milliseconds, recorder._units.Sample);
             live.Run(options);
-            return recorder.ToOutcome();
+            return recorder.Finish([]) with { Activity = null };
         });
 
     /// <summary>Returns everything recorded so far.</summary>
-    public TopologyOutcome ToOutcome()
+    /// <param name="resources">The resources that were full at some time.</param>
+    public TopologyOutcome Finish(IEnumerable<ResourceHistory.Track> resources)
     {
         HashSet<string> regions = [.. _cell.Options.Topology.Regions.Select(region => region.Key)];
+        TopologyCall[] calls = [.. _members.Calls, .. ObservedCalls().Except(_members.Calls)];
         return new TopologyOutcome(
             [
-                .. _live.World.Topology.Nodes.Select(node => new TopologyNode(
+                .. from node in _live.World.Topology.Nodes
+                select new TopologyNode(
                     node.Name,
                     regions.Contains(node.Place.Region) ? node.Place : null,
                     node.IsClient
-                )),
+                )
+                {
+                    Outages = _units.IsSpare(node) ? [] : [.. node.Outages],
+                },
             ],
-            _members.All,
-            [.. _members.Calls, .. ObservedCalls().Except(_members.Calls)],
+            [
+                .. _members.All.Select(
+                    (member, index) =>
+                        member with
+                        {
+                            LeaderRole = _leaderRoles.GetValueOrDefault(index, member.LeaderRole),
+                        }
+                ),
+            ],
+            calls,
             [
                 .. _cell.Faults.Select(fault => new TopologyFault(
                     fault.Id,
@@ -105,8 +111,22 @@ internal sealed class TopologyRecorder
                     ActivationsOf(fault)
                 )),
             ],
-            [.. _changes.Concat(LeaderChanges()).OrderBy(change => change.Time)]
-        );
+            [.. _units.ToUnits().Concat(ClientUnits())]
+        )
+        {
+            Activity = _activity.Finish(calls, resources),
+            ShardByProcess = _live
+                .World.Processes.Where(process => process.Shard is not null)
+                .GroupBy(_members.Of)
+                .Where(replicas => replicas.Any(process => process.Shard > 0))
+                .SelectMany(replicas => replicas)
+                .DistinctBy(process => process.Name, StringComparer.Ordinal)
+                .ToDictionary(
+                    process => process.Name,
+                    process => process.Shard!.Value,
+                    StringComparer.Ordinal
+                ),
+        };
     }
 
     private static bool HasFixedTargets(PlannedFault fault) =>
@@ -125,126 +145,57 @@ internal sealed class TopologyRecorder
     /// <summary>Returns the connections from applications to other components.</summary>
     private IEnumerable<TopologyCall> ObservedCalls() =>
         from link in _live.World.Processes.SelectMany(ObservedLinks.Of(_live.World).From)
-        let caller = _instances.MemberOf(link.Caller)
-        let target = _instances.MemberOf(link.Target)
-        where caller is not null && target is not null && caller != target
+        let caller = _members.Of(link.Caller)
+        let target = _members.Of(link.Target)
+        where caller is not null && target is not null && caller != target && !link.Caller.Node.IsClient
         select new TopologyCall(caller.Value, target.Value, CallRole.Request);
 
-    private void Observe(Node node)
-    {
-        NodeStatus whenDown = node.State == NodeState.Down ? NodeStatus.Off : NodeStatus.Down;
-        void Record()
-        {
-            NodeStatus status = node.State switch
-            {
-                NodeState.Up => NodeStatus.Up,
-                NodeState.Paused => NodeStatus.Paused,
-                _ => whenDown,
-            };
-            _changes.Add(new TopologyChange(Now, TopologyQuantity.Status, node.Index, 0, (int)status));
-        }
-
-        node.StateChanged += Record;
-        if (node.State != NodeState.Up)
-        {
-            Record();
-        }
-    }
+    private IEnumerable<TopologyUnit> ClientUnits() =>
+        from client in _live.Workloads.SelectMany(workload => workload.Clients).DistinctBy(one => one.Node)
+        let member = _members.Of(client)
+        where member is not null && client.Node.IsClient
+        select new TopologyUnit(member.Value, Shard: null, client.Node.Index, [new UnitState { Total = 1 }]);
 
     private void Observe(ScheduledFault scheduled)
     {
-        List<FaultActivation> activations = _activations[scheduled.Plan.Id] = [];
-        void SampleReplicas()
-        {
-            if (
-                scheduled.Plan.Options is IReplicaTarget { Service: not null }
-                && activations.Count < ActivationsMax
-            )
-            {
-                _instances.Sample(Now, _changes);
-                _hasSampled = true;
-            }
-        }
-
-        scheduled.Healed += SampleReplicas;
+        List<TopologyLink[]> activations = _linksByFault[scheduled.Plan.Id] = [];
         scheduled.Injected += fault =>
         {
-            SampleReplicas();
             if (activations.Count < ActivationsMax)
             {
-                activations.Add(Describe(fault, scheduled.Plan));
+                _units.Sample();
+                activations.Add([
+                    .. fault
+                        .LinksIn(_live.World)
+                        .Where(link => link.From.Count > 0 && link.To.Count > 0)
+                        .Take(LinksMax)
+                        .Select(link => new TopologyLink(
+                            IndexesOf(link.From),
+                            IndexesOf(link.To),
+                            link.IsOneWay,
+                            link.IsCut
+                        )),
+                ]);
             }
         };
     }
 
-    /// <summary>Records the instance counts. The sample of the first slice serves as the initial state.</summary>
-    private void SampleInstances()
-    {
-        _instances.Sample(_hasSampled ? Now : SimTime.Zero, _changes);
-        _hasSampled = true;
-    }
-
-    private IEnumerable<TopologyChange> LeaderChanges()
-    {
-        Dictionary<(int Member, int Node), int> counts = [];
-        foreach ((SimTime time, ProcessRef process, bool leads) in _live.World.Roles.LeaderChanges)
-        {
-            if (_instances.MemberOf(process) is { } member)
-            {
-                int node = process.Node.Index;
-                int count = counts[(member, node)] =
-                    counts.GetValueOrDefault((member, node)) + (leads ? 1 : -1);
-                yield return new TopologyChange(time, TopologyQuantity.Leaders, node, member, count);
-            }
-        }
-    }
-
     private FaultActivation[] ActivationsOf(PlannedFault plan) =>
-        _live.Faults.FirstOrDefault(fault => fault.Plan.Id == plan.Id) is { } scheduled
-            ?
-            [
-                .. _activations[plan.Id]
-                    .Zip(scheduled.Activations, (one, period) => one with { End = period.End }),
-            ]
-            : [];
-
-    /// <summary>Resolves the names in a fault's target to members, or else to nodes.</summary>
-    private FaultActivation Describe(Fault fault, PlannedFault plan)
-    {
-        HashSet<string> names =
         [
-            .. fault.Target.Split(TargetSeparators, StringSplitOptions.RemoveEmptyEntries),
+            .. from scheduled in _live.Faults
+            where scheduled.Plan.Id == plan.Id
+            from activation in scheduled.Hits.Zip(
+                _linksByFault[plan.Id],
+                (hit, links) => (Hit: hit, Links: links)
+            )
+            let member = _members.FindComponent(activation.Hit.Component ?? "")
+                ?? _members.FindWorkload(activation.Hit.Workload ?? "")
+            select activation.Links.Length > 0
+                ? new FaultActivation([], [], activation.Links)
+                : new FaultActivation(
+                    [.. IndexesOf(activation.Hit.Nodes).Order()],
+                    member is null ? [] : [member.Value],
+                    []
+                ),
         ];
-        TopologyLink[] links =
-        [
-            .. fault
-                .LinksIn(_live.World)
-                .Where(link => link.From.Count > 0 && link.To.Count > 0)
-                .Take(LinksMax)
-                .Select(link => new TopologyLink(
-                    IndexesOf(link.From),
-                    IndexesOf(link.To),
-                    link.IsOneWay,
-                    link.IsCut
-                )),
-        ];
-        if (links.Length > 0)
-        {
-            return new FaultActivation(Now, fault.Target, [], [], links);
-        }
-
-        bool selectsNodes =
-            plan.Options is (NodeTarget and not IReplicaTarget { Service: not null })
-            || plan.Kind.Class == FaultClass.Place;
-        int? FindMember(string name) =>
-            plan.Kind.Class == FaultClass.Client
-                ? _members.FindWorkload(name)
-                : _members.FindComponent(name) ?? _members.FindComponent(name.Split('.')[0]);
-        int[] members = selectsNodes ? [] : [.. names.Select(FindMember).OfType<int>().Distinct().Order()];
-        IEnumerable<Node> nodes = _live.World.Topology.Nodes.Where(node =>
-            names.Contains(node.Name)
-            || (selectsNodes && names.Overlaps([node.Place.Cloud, node.Place.Region, node.Place.Zone]))
-        );
-        return new FaultActivation(Now, fault.Target, [.. nodes.Select(node => node.Index)], members, []);
-    }
 }

@@ -69,14 +69,7 @@ public sealed class ApplicationCauseTests
             ["buyers app", "app db"],
             topology.Calls.Select(call => $"{NameOf(call.From)} {NameOf(call.To)}")
         );
-        Assert.Equal(
-            2,
-            topology
-                .Changes.Where(one =>
-                    one.Quantity == TopologyQuantity.Instances && NameOf(one.Member) == "db"
-                )
-                .Sum(one => one.Value)
-        );
+        Assert.Equal(2, topology.Units.Count(one => NameOf(one.Member) == "db"));
     }
 
     [SlowTheory]

@@ -158,7 +158,7 @@ public sealed class ImportTests
                 "Runtime",
                 "Applications",
             ],
-            ["System.CommandLine", "Spectre.Console"]
+            ["Jint", "System.CommandLine", "Spectre.Console"]
         ),
     ];
 

@@ -7,6 +7,7 @@ using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using Simulation.Tests.Cli;
+using Simulation.Tests.Reports.Playbacks;
 
 namespace Simulation.Tests.Contracts;
 
@@ -206,6 +207,7 @@ public sealed class FingerprintTests
             scenario,
             result.Workloads.SelectMany(one => one.Failures, (_, failure) => failure.Error)
         );
+        PlaybackContract.AssertMatches(result);
         return new PinnedRun(
             scenario,
             PinnedRun.CellOf(result.Cell),
@@ -261,6 +263,20 @@ public sealed class FingerprintTests
             if (isSummarized)
             {
                 AssertSummaryIsCurrent(scenario, summaries);
+            }
+
+            foreach (
+                FileInfo playback in folder.EnumerateFiles(
+                    "playback.json",
+                    new EnumerationOptions
+                    {
+                        RecurseSubdirectories = true,
+                        AttributesToSkip = FileAttributes.ReparsePoint,
+                    }
+                )
+            )
+            {
+                PlaybackContract.AssertDraws(File.ReadAllText(playback.FullName), times: 3);
             }
 
             return ((ExitCode)exit, [.. JsonElement.Parse(output).GetProperty("runs").EnumerateArray()]);

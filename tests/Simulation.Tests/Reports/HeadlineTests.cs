@@ -133,9 +133,9 @@ public sealed class HeadlineTests
     }
 
     [Theory]
-    [InlineData("cache: hit ratio&quot;")]
-    [InlineData("cache.misses, cumulative&quot;")]
-    [InlineData("&quot;availability&quot;")]
+    [InlineData("cache: hit ratio\"")]
+    [InlineData("cache.misses, cumulative\"")]
+    [InlineData("\"failed\":[")]
     [InlineData("<figure class=\"bars\"><h4>unavailability</h4>")]
     public void Every_metric_of_an_expectation_has_a_chart(string title) =>
         Assert.Contains(title, HtmlReport.Write(Caches.Value), StringComparison.Ordinal);

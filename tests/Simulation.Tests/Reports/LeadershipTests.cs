@@ -2,8 +2,10 @@ using Simulation.Kernel.Time;
 using Simulation.Reports.Charts;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Html;
+using Simulation.Reports.Playbacks;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
+using Simulation.Tests.Reports.Playbacks;
 
 namespace Simulation.Tests.Reports;
 
@@ -70,47 +72,16 @@ public sealed class LeadershipTests
     }
 
     [Fact]
-    public void Losses_are_drawn_on_the_isolated_primary_and_a_quiet_group_is_folded()
+    public void The_player_shows_two_primaries_only_while_the_metric_counts_them()
     {
-        string[] lanes = Page.Value.Split('\n');
+        var player = new PlayerEngine(PlaybackJson.Write(Split.Value));
 
-        Assert.StartsWith(
-            "<span title=\"a\">",
-            Assert.Single(lanes, lane => lane.Contains("<i class=\"loss\"", StringComparison.Ordinal)),
-            StringComparison.Ordinal
+        Assert.DoesNotContain(
+            player.BadgesAt(1.9),
+            badge => badge.Contains("primaries", StringComparison.Ordinal)
         );
-        Assert.Equal(2, lanes.Count(lane => lane.Contains("<i class=\"both\"", StringComparison.Ordinal)));
-        Assert.Matches("1 more replica group, 0 with.*\n<figure><h4>single<", Page.Value);
-    }
-
-    [Fact]
-    public void Overlapping_faults_have_separate_rows() =>
-        Assert.Matches(
-            ">faults</span><div><i [^>]*>cut</i></div>\n<span title=\"faults\">faults</span><div><i [^>]*>flush</i></div>",
-            Page.Value
-        );
-
-    [Fact]
-    public void Many_shards_are_folded()
-    {
-        RunResult run = Split.Value with
-        {
-            LeaderTerms =
-            [
-                .. from term in Split.Value.LeaderTerms
-                where term.Group == "db"
-                from shard in Enumerable.Range(0, 100)
-                select term with
-                {
-                    Group = $"db.{shard}",
-                },
-            ],
-        };
-
-        Assert.Matches(
-            "96 more replica groups, 96 with .* first 44 are drawn",
-            HtmlReport.Write(new Report([run]))
-        );
+        Assert.Contains("db: two primaries (+1 more)", player.BadgesAt(7));
+        Assert.Contains("db on a, primary, cut off", player.TooltipsAt(7));
     }
 
     [Fact]

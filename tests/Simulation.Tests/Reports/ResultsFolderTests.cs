@@ -117,6 +117,7 @@ public sealed class ResultsFolderTests : IDisposable
                 "meta.json",
                 "metrics.csv",
                 "openmetrics.txt",
+                "playback.json",
                 "report.html",
                 "result.json",
                 "scenario.resolved.yaml",

@@ -6,28 +6,15 @@
   const colour = name => getComputedStyle(root).getPropertyValue(name).trim();
   // Matches DesignColour.Of.
   const designColour = index => (index < 8 ? colour("--d" + index) : `hsl(${(index * 137 + 45) % 360} 60% 52%)`);
-  const heightOf = figure => (figure.closest(".lead") ? 180 : 210);
+  const height = 210;
   const plots = [];
 
   const number = text => (text === "-" ? null : Number(text));
-  const short = (value, unit) => {
-    if (value === null || value === undefined) return "–";
-    if (unit === "ms" && value >= 1000) return Number((value / 1000).toPrecision(3)) + " s";
-    if (Math.abs(value) >= 10000) return Number((value / 1000).toPrecision(3)) + "k" + unit;
-    const digits = Math.abs(value) >= 100 ? 0 : Math.abs(value) >= 10 ? 1 : 2;
-    return Number(value.toFixed(digits)) + (unit === "ms" ? " ms" : unit);
-  };
+  const units = { ms: "duration", "/s": "rate", "%": "ratio" };
+  const short = (value = null, unit) => SimlabPlayer.formatQuantity(unit === "%" && value ? value / 100 : value, units[unit]);
 
-  // Tick intervals in seconds. Long runs use clock-style labels, such as 1:20 min or 1:30 h.
+  // Tick intervals in seconds.
   const steps = [0.001, 0.01, 0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 43200, 86400];
-  const clock = (seconds, tick) => {
-    if (seconds <= 240) return Number(tick.toFixed(3)) + " s";
-    const [large, small, unit] = seconds > 7200 ? [3600, 60, "h"] : [60, 1, "min"];
-    const rest = Number(((tick % large) / small).toFixed(3));
-    return `${Math.floor(tick / large)}:${rest < 10 ? "0" : ""}${rest} ${unit}`;
-  };
-
-  const wholeSteps = Array.from({ length: 12 }, (_, power) => [1, 2, 5].map(digit => digit * 10 ** power)).flat();
 
   const powers = (min, max) => {
     const splits = [];
@@ -148,17 +135,12 @@
     ctx.restore();
   };
 
-  // Gives the leadership strips the time range of the charts below them.
-  const scaleStrips = (strips, min, max) => {
-    strips.style.setProperty("--from", min);
-    strips.style.setProperty("--to", max);
-    const step = steps.find(one => (one * (strips.clientWidth - 94)) / (max - min) >= 80) ?? max - min;
-    let ticks = "";
-    for (let at = Math.ceil(min / step) * step; step > 0 && at <= max; at += step) ticks += `<i style="--a:${at}">${clock(max, at)}</i>`;
-    for (const axis of strips.querySelectorAll(".ticks")) axis.innerHTML = ticks;
+  // Tells the style sheet the visible range, from which it places the player's cursor.
+  const placeCursor = plot => {
+    plot.over.style.setProperty("--from", plot.scales.x.min);
+    plot.over.style.setProperty("--to", plot.scales.x.max);
   };
-  const strips = document.querySelector(".strips");
-  if (strips) scaleStrips(strips, 0, Number(strips.style.getPropertyValue("--to")));
+  const seek = plot => dispatchEvent(new CustomEvent("simlab-seek", { detail: 1000 * plot.posToVal(plot.cursor.left, "x") }));
 
   const zoomAll = (group, min, max) => {
     for (const plot of group) plot.setScale("x", { min, max });
@@ -184,12 +166,11 @@
     } else return;
     event.preventDefault();
     plot.setCursor({ left: plot.valToPos(plot.data[0][index], "x"), top: plot.over.clientHeight / 2 });
+    seek(plot);
   };
 
-  const targetsOf = panel => (panel.targets?.some(Boolean) ? panel.targets : []);
-
   const spaced = (panel, stride) => {
-    const values = [...panel.series, ...targetsOf(panel)].map(series => (series ? series.split(" ").map(number) : []));
+    const values = panel.series.map(series => (series ? series.split(" ").map(number) : []));
     const xs = Array.from(
       { length: Math.max(...values.map(series => series.length)) }, (_, index) => index * stride + stride / 2);
     return [xs, ...values.map(series => xs.map((_, index) => series[index] ?? null))];
@@ -232,14 +213,12 @@
   };
 
   const draw = (host, figure, data, panel, group) => {
-    const targets = targetsOf(panel);
-    const count = data.designs.length;
-    const [xs, ...values] = panel.points ? scattered(panel) : spaced(panel, panel.stride ?? data.stride);
+    const [xs, ...values] = panel.points ? scattered(panel) : spaced(panel, data.stride);
     const axis = { stroke: () => colour("--quiet"), grid: { stroke: () => colour("--grid") }, ticks: { show: false } };
     const plot = new uPlot(
       {
         width: figure.clientWidth,
-        height: heightOf(figure),
+        height,
         padding: [18, 30, null, null],
         cursor: {
           sync: { key: "time-" + host.dataset.place, setSeries: true },
@@ -255,11 +234,10 @@
             : { range: (self, min, max) => [0, panel.unit === "%" ? Math.max(105, max * 1.05) : max > 0 ? max * 1.08 : 1] },
         },
         axes: [
-          { ...axis, size: 28, space: 80, incrs: steps, values: (self, ticks) => ticks.map(tick => clock(data.seconds, tick)) },
+          { ...axis, size: 28, space: 80, incrs: steps, values: (self, ticks) => ticks.map(tick => Number(tick.toFixed(3)) + " s") },
           {
             ...axis,
             size: 64,
-            ...(values.every(line => line.every(value => value === null || Number.isInteger(value))) && !panel.unit ? { incrs: wholeSteps } : {}),
             ...(panel.log ? { splits: (self, place, min, max) => powers(min, max) } : {}),
             values: (self, ticks) => ticks.map(tick => (tick === null ? "" : short(tick, panel.unit))),
           },
@@ -277,25 +255,17 @@
               : { show: false, size: 5, width: 0, fill: () => designColour(index), filter: isolated },
             value: (self, value) => (self.cursor.idx === null ? "" : short(value, panel.unit)),
           })),
-          ...targets.map((_, index) => ({
-            class: "target", stroke: () => designColour(index), width: 1.2, dash: [5, 4], points: { show: false },
-          })),
         ],
         hooks: {
           drawClear: [shade(data)],
           drawAxes: [annotate(data)],
-          draw: [flag(panel.alerts ?? data.alerts)],
-          // Hiding a design also hides its target.
-          setSeries: [(self, index, change) => {
-            if (targets.length && index > 0 && index <= count && "show" in change) self.setSeries(index + count, { show: change.show });
-          }],
+          draw: [flag(data.alerts), placeCursor],
           ready: [self => { self.isReady = true; }],
           setScale: [
             (self, key) => {
               if (key !== "x" || !self.isReady) return;
               const { min, max } = self.scales.x;
               figure.dataset.seconds = (max - min).toFixed(1);
-              if (strips?.parentNode === host.parentNode) scaleStrips(strips, min, max);
               for (const other of group) {
                 const now = other.scales.x;
                 if (other !== self && (now.min !== min || now.max !== max)) other.setScale("x", { min, max });
@@ -307,6 +277,8 @@
       [xs, ...values],
       figure
     );
+    plot.over.append(Object.assign(document.createElement("div"), { className: "now" }));
+    plot.over.addEventListener("click", () => seek(plot));
     plot.over.addEventListener("dblclick", () => zoomAll(group, 0, data.seconds));
     figure.addEventListener("keydown", keys(plot, group, data));
     group.push(plot);
@@ -332,9 +304,14 @@
   addEventListener("click", event => unfold(event.target.closest("a")?.hash ?? ""));
   unfold(location.hash);
 
+  // The player's controls stick below the navigation bar.
+  const nav = document.querySelector("nav");
+  if (nav) new ResizeObserver(() => root.style.setProperty("--nav-height", nav.offsetHeight + "px")).observe(nav);
+
   const redraw = () => plots.forEach(({ plot }) => plot.redraw(false));
-  addEventListener("resize", () =>
-    plots.forEach(({ plot, figure }) => plot.setSize({ width: figure.clientWidth, height: heightOf(figure) })));
+  const resize = () => plots.forEach(({ plot, figure }) => plot.setSize({ width: figure.clientWidth, height }));
+  addEventListener("resize", resize);
+  document.querySelector("#timeline .fold")?.addEventListener("toggle", resize);
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", redraw);
   // Always print with the light theme.
   let theme;

@@ -1,5 +1,3 @@
-using Simulation.Kernel.Metrics;
-using Simulation.Reports.Charts;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Html.Parts;
@@ -8,14 +6,9 @@ using Simulation.Reports.Runs.Blocks;
 
 namespace Simulation.Reports.Html.Sections;
 
-/// <summary>Charts the headline metrics of the components, and every metric that an expectation uses.</summary>
+/// <summary>Compares the headline metrics of whole runs. The player shows them over time.</summary>
 internal static class KeyMetricsSection
 {
-    /// <summary>The maximum number of charts for metrics that no expectation uses.</summary>
-    private const int DeclaredChartsMax = 8;
-
-    private const int FlagsMax = 4;
-
     /// <summary>Writes everything that the first screen has no room for.</summary>
     public static void Write(HtmlText html, Report report)
     {
@@ -24,11 +17,7 @@ internal static class KeyMetricsSection
             return;
         }
 
-        IReadOnlyList<SeriesView> all = SeriesView.Of(report, results);
         HeadlineRow? leadBars = LeadBars(results);
-        SeriesView[] rest = [.. all.Except(LeadCharts(all, leadBars))];
-        SeriesView[] charts = [.. rest.Except(rest.Where(one => !one.IsExpected).Skip(DeclaredChartsMax))];
-        WriteCharts(html, report, charts, "charts tiles");
         HeadlineRow[] bars = [.. results.Ranked.Where(row => NeedsBars(row) && row != leadBars)];
         if (bars.Length > 0)
         {
@@ -50,29 +39,14 @@ internal static class KeyMetricsSection
         );
     }
 
-    /// <summary>Writes the charts of the first screen.</summary>
+    /// <summary>Writes the bar chart of the first screen, if it has one.</summary>
     public static void WriteLead(HtmlText html, Report report, ResultsView results)
     {
-        HeadlineRow? bars = LeadBars(results);
-        SeriesView[] charts = LeadCharts(SeriesView.Of(report, results), bars);
-        if (bars is null && charts.Length == 0)
-        {
-            return;
-        }
-
-        html.Raw("<div class=\"lead\">\n");
-        if (bars is not null)
+        if (LeadBars(results) is { } bars)
         {
             WriteBars(html, report, bars);
         }
-
-        WriteCharts(html, report, charts, "charts");
-        html.Raw("</div>\n");
     }
-
-    /// <summary>Returns the lead charts. A bar chart takes the place of the first.</summary>
-    private static SeriesView[] LeadCharts(IReadOnlyList<SeriesView> all, HeadlineRow? bars) =>
-        bars is null ? SeriesView.Leads(all) : [.. all.Where(one => !one.IsFlat).Take(1)];
 
     /// <summary>Returns the first result that has a chart, if that is a bar chart of several designs.</summary>
     private static HeadlineRow? LeadBars(ResultsView results) =>
@@ -103,44 +77,5 @@ internal static class KeyMetricsSection
         }
 
         html.Raw("</dl></figure>\n");
-    }
-
-    private static void WriteCharts(HtmlText html, Report report, SeriesView[] charts, string style)
-    {
-        if (charts.Length == 0)
-        {
-            return;
-        }
-
-        JsonMap data = new JsonMap()
-            .With("seconds", report.Runs.Max(run => run.Duration.TotalSeconds))
-            .With("warmup", HtmlText.Number(report.Runs[0].Warmup.TotalSeconds))
-            .With("designs", report.Designs.Select(design => (object?)design.Title))
-            .With("faults", TimelineSection.FaultWindows(report))
-            .With("panels", charts.Select(chart => (object?)ToJson(report, chart)));
-        html.Raw($"<div class=\"{style}\" data-charts=\"").Text(JsonText.Line(data)).Raw("\"></div>\n");
-    }
-
-    private static JsonMap ToJson(Report report, SeriesView chart)
-    {
-        (double factor, string unit) = KeyMetricCharts.AxisOf(chart.Metric.Unit);
-        IEnumerable<object?> Lines(IReadOnlyList<IReadOnlyList<double?>> lines) =>
-            lines.Select(line => TimelineSection.FormatPoints([.. line.Select(value => value * factor)]));
-        return new JsonMap()
-            .With("title", report.Seeds.Count > 1 ? $"{chart.Title}, seed {report.Seeds[0]}" : chart.Title)
-            .With("unit", chart.Metric.Unit == MetricUnit.Duration ? "ms" : unit)
-            .With("stride", chart.StepSeconds)
-            .With("series", Lines(chart.Values))
-            .With("targets", Lines(chart.Targets))
-            .With(
-                "alerts",
-                from design in chart.Events.Index()
-                from happening in design.Item.Take(chart.Events.Count > 2 ? 1 : FlagsMax)
-                select (object?)
-                    new JsonMap()
-                        .With("at", HtmlText.Number(happening.Time.Nanoseconds / 1e9))
-                        .With("design", design.Index)
-                        .With("name", EventLines.NameOf(happening))
-            );
     }
 }

@@ -3,19 +3,29 @@ using Simulation.Kernel.Metrics;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Html.Parts;
+using Simulation.Reports.Runs;
 
 namespace Simulation.Reports.Html.Sections;
 
 /// <summary>Shows the tables that components report, for the first seed of each design.</summary>
 internal static class TablesSection
 {
-    /// <summary>Returns one section per distinct table title.</summary>
+    /// <summary>Returns one section per distinct table title. It is open if it compares the scenario's subject.</summary>
     public static IEnumerable<Section> Of(Report report) =>
         report
             .Designs.SelectMany(design => design.Runs[0].Tables)
             .Select(table => table.Title)
             .Distinct()
-            .Select(title => new Section(title, [new Figure(html => Write(html, report, title))]));
+            .Select(title => new Section(title, [new Figure(html => Write(html, report, title))])
+            {
+                IsFolded =
+                    report.Designs.Count == 1
+                    || !report.Runs.Any(run =>
+                        run.Tables.Any(table =>
+                            table.Title == title && SectionFolding.IsSubject(run, table.Component)
+                        )
+                    ),
+            });
 
     private static void Write(HtmlText html, Report report, string title)
     {

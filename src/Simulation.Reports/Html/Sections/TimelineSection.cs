@@ -17,7 +17,6 @@ internal static class TimelineSection
 
     public static void Write(HtmlText html, Report report)
     {
-        LeadershipStrips.Write(html, report);
         foreach (string workload in ClientView.Workloads(report))
         {
             IReadOnlyList<Timeline> timelines = Timeline.Of(report, workload);
@@ -41,8 +40,8 @@ internal static class TimelineSection
                     )
                         + " The dashed line ends the warm-up, which is excluded from the metrics."
                         + ExplainFlags(report)
-                        + " Drag or press + and - to zoom, and double-click to reset. The arrow "
-                        + "keys move the cursor. Click a design in the legend to hide it.",
+                        + " Drag or press + and - to zoom, and double-click to reset. A click or the arrow "
+                        + "keys move the player's cursor. Click a design in the legend to hide it.",
                     "quiet noprint"
                 )
                 .Raw("<div class=\"charts\" data-charts=\"")
@@ -196,7 +195,7 @@ internal static class TimelineSection
         );
 
     /// <summary>Returns the periods that charts shade, as data for the script.</summary>
-    public static IEnumerable<object?> FaultWindows(Report report) =>
+    private static IEnumerable<object?> FaultWindows(Report report) =>
         ShadedWindow
             .Of(report)
             .Select(window =>
@@ -251,7 +250,7 @@ internal static class TimelineSection
             .With("name", alert.Name);
 
     /// <summary>Formats values for the script, with a dash for a missing one.</summary>
-    public static string FormatPoints(IReadOnlyList<double?> series) =>
+    private static string FormatPoints(IReadOnlyList<double?> series) =>
         string.Join(' ', series.Select(value => value is { } known ? HtmlText.Number(known) : "-"));
 
     private static void WriteTables(

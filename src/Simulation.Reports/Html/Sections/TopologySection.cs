@@ -1,61 +1,41 @@
 using Simulation.Reports.Designs;
 using Simulation.Reports.Html.Parts;
+using Simulation.Reports.Playbacks;
 using Simulation.Reports.Topologies;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Html.Sections;
 
-/// <summary>The topology diagram of each design, with a menu of the designs and a time slider.</summary>
+/// <summary>Shows which component calls which.</summary>
 internal static class TopologySection
 {
-    private const string StateKey =
-        "\u2605 leader \u00b7 red: down or cut \u00b7 amber: partly failed or paused";
+    private const double PreviewWidth = 640;
 
     public static void Write(HtmlText html, Report report)
     {
-        IReadOnlyList<DesignTopology> designs = DesignTopology.Of(report);
-        if (designs.Count == 0)
+        foreach ((string designs, TopologyDiagram diagram) in DesignTopology.Of(report))
         {
-            return;
+            (designs.Length == 0 ? html : html.Element("h3", designs)).Raw(diagram.ToHtml());
         }
+    }
 
-        // Designs with the same picture share one figure and differ only in their timelines.
-        string[] pictures = [.. designs.Select(design => design.Diagram.ToHtml(StateKey))];
-        string[] figures = [.. pictures.Distinct(StringComparer.Ordinal)];
-        string hidden = report.Runs.Count > 1 ? "" : " hidden";
-        html.Raw("<div class=\"topology-controls\" hidden>\n")
-            .Raw($"<select aria-label=\"Design in the diagram\"{hidden}>\n");
-        foreach ((int index, DesignTopology design) in designs.Index())
-        {
-            // Single quotes around the attribute avoid an entity for each quotation mark in the JSON.
-            string timeline = HtmlText
-                .Escape(JsonText.Line(TopologyTimeline.Of(design.Diagram, design.Run.Duration)).TrimEnd())
-                .Replace("&quot;", "\"", StringComparison.Ordinal);
-            html.Raw(
-                    $"<option data-figure=\"{Array.IndexOf(figures, pictures[index])}\" data-timeline='{timeline}'>"
-                )
-                .Text(design.Title)
-                .Raw("</option>\n");
-        }
-
-        if (DesignTopology.OmittedCount(report) is > 0 and int omitted)
-        {
-            html.Raw("<option disabled>")
-                .Text($"Not drawn: {Figures.Some(omitted, "design")}")
-                .Raw("</option>\n");
-        }
-
-        html.Raw("</select>\n<span class=\"topology-slider\"><span></span>")
-            .Raw("<input type=\"range\" min=\"0\" aria-label=\"Time in the diagram\"></span>\n")
-            .Raw("<output aria-hidden=\"true\"></output>\n")
-            .Raw("<button type=\"button\" data-step=\"-1\" aria-label=\"Previous change\">&#8249;</button>")
+    /// <summary>Returns the calls, the stage and the faults of a scenario that has not run, for the editor.</summary>
+    public static string Preview(TopologyOutcome topology)
+    {
+        var names = new TargetNames(topology);
+        HtmlText html = new HtmlText()
+            .Raw(TopologyDiagram.Of(topology, PreviewWidth, new(StringComparer.Ordinal)).ToHtml())
             .Raw(
-                "<button type=\"button\" data-step=\"1\" aria-label=\"Next change\">&#8250;</button>\n</div>\n"
+                $"<simlab-stage {PlayerSection.AttributeOf(PlaybackJson.WritePreview(topology))}></simlab-stage>\n"
             );
-        foreach ((int index, string figure) in figures.Index())
+        foreach (TopologyFault fault in topology.Faults)
         {
-            html.Raw(index == 0 ? "<figure>\n" : "<figure hidden>\n").Raw(figure).Raw("</figure>\n");
+            string effect = fault.Activations is [var hit, ..]
+                ? FaultSentences.Of(fault.Kind, hit, names, "").Start
+                : "The target is chosen during the run";
+            html.Element("p", $"{fault.Id}: {effect}.", "caption");
         }
 
-        html.Raw("<p class=\"topology-status\" role=\"status\"></p>\n");
+        return html.ToString();
     }
 }

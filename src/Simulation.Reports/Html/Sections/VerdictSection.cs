@@ -1,6 +1,7 @@
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Html.Parts;
+using Simulation.Reports.Playbacks;
 using Simulation.Reports.Rendering;
 using Simulation.Reports.Runs.Blocks;
 using Simulation.Reports.Terminal;
@@ -8,7 +9,7 @@ using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Html.Sections;
 
-/// <summary>Fills the first screen: the verdict, the most important metrics, their causes and their charts.</summary>
+/// <summary>Fills the first screen: the verdict and the most important metrics.</summary>
 internal static class VerdictSection
 {
     private const int FindingsMax = 3;
@@ -35,27 +36,38 @@ internal static class VerdictSection
             html.Element("p", "Stopped early: " + sentence);
         }
 
+        html.Raw("<div class=\"answer\">\n");
         if (results is not null)
         {
-            WriteResults(html, report, results);
+            WriteResults(html, results);
+        }
+
+        html.Raw("<div class=\"lead\">\n");
+        if (results is not null)
+        {
+            KeyMetricsSection.WriteLead(html, report, results);
         }
 
         if (report.Runs[0].Description is { Length: > 0 } description)
         {
             html.Element("p", description, "about");
         }
+
+        html.Raw("</div></div>\n");
     }
 
-    /// <summary>Returns the section with the causes that the first screen does not show.</summary>
-    public static Section MoreCauses(Report report) =>
-        ResultsView.Of(report) is null
-            ? CausesBlocks.Of(report)
-            : new CausesBlocks(report).After(CausesMax) with
-            {
-                Title = "More causes",
-                Id = "causes",
-                IsFolded = true,
-            };
+    /// <summary>Returns the section with the most important causes, and the others folded.</summary>
+    public static Section Causes(Report report)
+    {
+        var causes = new CausesBlocks(report);
+        Section first = causes.Brief(CausesMax);
+        return first with
+        {
+            Id = "causes",
+            Title = "Causes",
+            Blocks = [.. first.Blocks, new Details("More causes", causes.After(CausesMax).Blocks)],
+        };
+    }
 
     /// <summary>Names the expectations that did not pass. The Expectations section explains them.</summary>
     private static void WriteFindings(HtmlText html, Report report)
@@ -73,23 +85,18 @@ internal static class VerdictSection
         foreach (IGrouping<string, Finding> same in findings.Take(FindingsMax))
         {
             Finding first = same.First();
-            (string word, string tone) = first.Expectation switch
-            {
-                { Judgement: Judgement.Unknown } => ("Unknown", "doubtful"),
-                { IsWarning: true } => ("Warning", "doubtful"),
-                _ => ("Failed", "bad"),
-            };
+            string tone = HtmlRenderer.ClassOf(ExpectationBlocks.VerdictOf(first.Expectation).Tone);
             int others = same.DistinctBy(finding => finding.Design).Count() - 1;
             string designs =
                 report.Designs.Count == 1
                     ? ""
                     : $" in {first.Design}" + (others > 0 ? $" and {others} more" : "");
             string section = first.Expectation.Explanation is null ? "expectations" : "failed-checks";
-            html.Raw($"<li><b class=\"{tone}\">{word}</b> <a href=\"#{section}\">")
+            html.Raw($"<li><b class=\"{tone}\">{first.Word}</b> <a href=\"#{section}\">")
                 .Text(same.Key)
                 .Raw("</a>")
-                .Text(designs)
-                .Raw("</li>\n");
+                .Text(designs);
+            HtmlRenderer.Write(html, [MomentLink.To(report, first.Run, first.Expectation.At)]).Raw("</li>\n");
         }
 
         html.Raw(
@@ -99,10 +106,9 @@ internal static class VerdictSection
         );
     }
 
-    private static void WriteResults(HtmlText html, Report report, ResultsView results)
+    private static void WriteResults(HtmlText html, ResultsView results)
     {
-        html.Raw("<div class=\"answer\">\n")
-            .Raw(results.Grid.HasFewDesigns ? "<div>\n" : "<div class=\"wide\">\n");
+        html.Raw(results.Grid.HasFewDesigns ? "<div>\n" : "<div class=\"wide\">\n");
         if (results.Caption.Length > 0)
         {
             html.Element("h4", Prose.Sentence(results.Caption).TrimEnd('.'));
@@ -123,23 +129,7 @@ internal static class VerdictSection
             html.Element("p", identical, "caption");
         }
 
-        WriteCauses(html, report);
         html.Raw("</div>\n");
-        KeyMetricsSection.WriteLead(html, report, results);
-        html.Raw("</div>\n");
-    }
-
-    private static void WriteCauses(HtmlText html, Report report)
-    {
-        if (
-            new CausesBlocks(report).Brief(CausesMax) is var causes
-            && Block.Visible([causes], Formats.Html) is [_]
-        )
-        {
-            html.Raw("<div class=\"why\">\n")
-                .Element("h4", $"{causes.Title}, {causes.Subtitle}".TrimEnd(',', ' '));
-            HtmlRenderer.Write(html, causes.Blocks).Raw("</div>\n");
-        }
     }
 
     /// <summary>Names the worst correctness problem of a scenario without expectations, or returns null.</summary>

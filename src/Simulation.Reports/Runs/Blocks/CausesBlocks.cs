@@ -1,5 +1,6 @@
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
+using Simulation.Reports.Playbacks;
 using Simulation.Reports.Terminal;
 using Simulation.Scenarios.Running;
 
@@ -175,9 +176,32 @@ internal sealed class CausesBlocks
             :
             [
                 new Paragraph(heading, Tone.Strong) { In = Formats.Terminal },
-                new Details(heading, [BulletList.Of(explanation.Details), waterfall]) { IsOpen = true },
+                new Details(heading, [BulletList.Of(explanation.Details), waterfall, LinkTo(explanation)])
+                {
+                    IsOpen = true,
+                },
             ];
     }
+
+    /// <summary>Returns a link to the player, at the end of the explanation's example.</summary>
+    private Figure? LinkTo(Explanation explanation) =>
+        explanation switch
+        {
+            { Chain: { Causes: [var cause, ..] } chain } => MomentLink.To(
+                _report,
+                chain.Run,
+                cause.Example is [var request, ..] ? request.End : cause.First
+            ),
+            { Views: [var view, ..] } => MomentLink.To(
+                _report,
+                view.Run,
+                view.Outcome.Examples.Max(one => one.Completed)
+            ),
+            { Mechanisms: [var (design, mechanism), ..] }
+                when design.Runs.FirstOrDefault(run => run.Mechanisms.Contains(mechanism)) is { } run =>
+                MomentLink.To(_report, run, mechanism.Example.Start),
+            _ => null,
+        };
 
     /// <summary>Returns a line on the omitted designs that have the same mechanism, if there are any.</summary>
     private string[] DescribeSimilar(Explanation shown, int shownCount)

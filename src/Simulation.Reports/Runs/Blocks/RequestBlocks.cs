@@ -13,11 +13,10 @@ internal static class RequestBlocks
     private const int ReasonsMax = 20;
 
     /// <summary>Returns the client metrics, the most harmed workload first, and the failed requests.</summary>
-    public static Section Of(Report report, Formats format, Figure summary) =>
+    public static Section Of(Report report, Formats format) =>
         new(
             "Requests",
             [
-                summary,
                 .. (format == Formats.Html ? [] : WorkloadHarm.Of(report)).Select(harm =>
                     Clients(report, harm.Workload)
                 ),

@@ -47,9 +47,6 @@ internal static class ReshardingBlocks
                 {
                     In = Formats.Full,
                 },
-                new Figure(html =>
-                    ReshardingChart.Write(html, [.. rows.Select(row => (row.Label, row.Run, row.Outcome))])
-                ),
                 .. rows.Select(row => new Details(
                     $"Moves and shards of {row.Label}",
                     [Moves(row.Outcome), Loads(row.Outcome)]

@@ -53,21 +53,7 @@ public sealed class HtmlReportTests
 
         string page = HtmlReport.Write(new Report([run]));
 
-        Assert.Contains("<p class=\"about\">A shop &amp; its bank.</p>\n</section>", page);
-    }
-
-    [Fact]
-    public void The_verdict_lists_each_workload_if_there_is_one_design()
-    {
-        RunResult run = SampleRuns.Run("session", 42);
-        WorkloadOutcome first = run.Workloads[0];
-
-        string page = HtmlReport.Write(
-            new Report([run with { Workloads = [first, first with { Name = "buyers" }] }])
-        );
-
-        Assert.Contains($"<li><b>{first.Name}</b>", page);
-        Assert.Contains("<li><b>buyers</b>", page);
+        Assert.Contains("<p class=\"about\">A shop &amp; its bank.</p>\n</div></div>\n</section>", page);
     }
 
     [Theory]
@@ -86,6 +72,7 @@ public sealed class HtmlReportTests
 
     [Theory]
     [InlineData("verdict")]
+    [InlineData("watch")]
     [InlineData("guarantees")]
     [InlineData("timeline")]
     [InlineData("latency")]
@@ -144,15 +131,6 @@ public sealed class HtmlReportTests
         Assert.Contains("<dt>stale read</dt>", page);
         Assert.Contains("<dt>linearizable</dt>", page);
         Assert.DoesNotContain("<dt>RPO</dt>", page);
-    }
-
-    [Fact]
-    public void The_verdict_summarizes_what_clients_of_each_design_observed()
-    {
-        string page = HtmlReport.Write(new Report(SampleRuns.Matrix(42)));
-
-        Assert.Contains("<li><b>consistency=eventual</b> Eventual. ", page);
-        Assert.Contains("15 acknowledged writes lost.</li>", page);
     }
 
     private static string WithoutNamespaces(string page) =>

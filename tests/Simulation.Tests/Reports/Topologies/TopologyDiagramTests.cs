@@ -1,20 +1,20 @@
 using System.Net;
-using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Serving;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
-using Simulation.Reports;
 using Simulation.Reports.Charts;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Files;
 using Simulation.Reports.Html;
+using Simulation.Reports.Playbacks;
 using Simulation.Reports.Topologies;
 using Simulation.Scenarios.Running;
 using Simulation.Server.Lab;
 using Simulation.Testing;
+using Simulation.Tests.Reports.Playbacks;
 
 namespace Simulation.Tests.Reports.Topologies;
 
@@ -47,8 +47,8 @@ public sealed class TopologyDiagramTests
 
         Assert.Equal(["topology.svg", "topology-2.svg"], charts.Select(chart => chart.File));
         Assert.Equal("Topology: nodes=3 workers=1, nodes=3 workers=2", charts[1].Title);
-        Assert.DoesNotContain("eu-3", charts[0].Svg);
-        Assert.Contains("eu-3", charts[1].Svg);
+        Assert.DoesNotContain("service \u00d73", charts[0].Svg);
+        Assert.Contains("service \u00d73", charts[1].Svg);
         Assert.DoesNotContain("var(", charts[0].Svg);
         Assert.Matches(@"(?s)\(topology\.svg\).*\(topology-2\.svg\).*## Client metrics", summary);
     }
@@ -92,46 +92,17 @@ public sealed class TopologyDiagramTests
             [new(name, new Place(name, name, name), IsClient: false)],
             [new(name, name, MemberRole.Stateful, name)],
             [],
-            [new(name, name, [new(SimTime.Zero, name, [], [0], [])])],
-            [new(SimTime.Zero, TopologyQuantity.Leaders, 0, 0, 1)]
+            [new(name, name, [new([], [0], [])])],
+            [new(0, null, 0, [new UnitState { Total = 1 }])]
         );
         Report report = new([Run().Runs[0] with { Topology = topology, Cell = [new("key", name)] }]);
 
         string html = HtmlReport.Write(report);
-        string timeline = html.Split("data-timeline='")[1].Split('\'')[0];
+        string playback = html.Split("data-playback='")[1].Split('\'')[0];
 
         Assert.DoesNotContain("<img", html);
-        Assert.Contains(
-            "<img",
-            (string?)JsonNode.Parse(WebUtility.HtmlDecode(timeline))!["tracks"]!.AsArray()[^1]![0]![2]
-        );
+        Assert.Contains("<img", new PlayerEngine(WebUtility.HtmlDecode(playback)).Draw(1).Value);
         Assert.Contains("<img", XDocument.Parse(TopologyCharts.Draw(report)[0].Svg).Root!.Value);
-    }
-
-    [Theory]
-    [InlineData(1, 1, 12, "n11")]
-    [InlineData(1, 1, 200, "200 nodes")]
-    [InlineData(3, 3, 207, "23 nodes")]
-    [InlineData(5, 6, 210, "42 nodes")]
-    [InlineData(50, 1, 5_000, "100 nodes")]
-    public void Nodes_are_collapsed_until_the_grid_fits(int regions, int zones, int count, string label)
-    {
-        TopologyNode[] nodes =
-        [
-            .. Enumerable
-                .Range(0, count)
-                .Select(node => new TopologyNode(
-                    $"n{node}",
-                    new("", $"r{node % regions}", $"z{node / regions % zones}"),
-                    false
-                )),
-        ];
-
-        NodeColumns columns = NodeColumns.Of(nodes, left: 0);
-
-        Assert.InRange(columns.Right, 0, 900);
-        Assert.Contains(label, columns.Columns.Select(column => column.Label));
-        Assert.Equal(Enumerable.Range(0, count), columns.Columns.SelectMany(column => column.Nodes).Order());
     }
 
     [Theory]
@@ -167,24 +138,28 @@ public sealed class TopologyDiagramTests
             [],
             [],
             [
-                .. Enumerable
-                    .Range(0, 10_000)
-                    .Select(step => new TopologyChange(
-                        SimTime.Zero + step.Milliseconds,
-                        TopologyQuantity.Instances,
-                        0,
-                        0,
-                        step
-                    )),
+                new(
+                    0,
+                    null,
+                    0,
+                    [
+                        .. Enumerable
+                            .Range(0, 2_000)
+                            .Select(step => new UnitState
+                            {
+                                Time = SimTime.Zero + step.Milliseconds,
+                                Total = step,
+                            }),
+                    ]
+                ),
             ]
         );
 
-        var diagram = TopologyDiagram.OfPreview(topology);
-        string timeline = JsonText.Line(TopologyTimeline.Of(diagram, 10.Seconds));
+        string playback = PlaybackJson.Write(Run().Runs[0] with { Topology = topology });
 
-        Assert.Equal("Not drawn: 2 components.", diagram.Key);
-        Assert.Contains("[10000,\"\",\"9,999\"]", timeline);
-        Assert.InRange(timeline.Length, 0, 40_000);
+        Assert.Equal("Not drawn: 2 components.", TopologyDiagram.Of(topology, 640, []).Key);
+        Assert.Contains("\u00d71999", new PlayerEngine(playback).TextsAt(2));
+        Assert.InRange(playback.Length, 0, 20_000);
     }
 
     [Fact]
@@ -214,7 +189,7 @@ public sealed class TopologyDiagramTests
                 Assert.Equal(
                     Workbench.Check(laboratory, text).All(problem => problem.IsWarning),
                     Workbench.Draw(laboratory, text, design: 0) is { } diagram
-                        && XDocument.Parse($"<div>{diagram.Html}</div>").Descendants("svg").Count() == 2
+                        && XDocument.Parse($"<div>{diagram.Html}</div>").Descendants("simlab-stage").Any()
                 );
             }
         );

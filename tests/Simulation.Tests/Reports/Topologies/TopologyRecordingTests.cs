@@ -1,5 +1,4 @@
 using Simulation.Kernel.Time;
-using Simulation.Reports.Topologies;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
@@ -69,44 +68,6 @@ public sealed class TopologyRecordingTests
         Assert.Empty(TopologyRecorder.Preview(CellWith(fault)).Faults.Single().Activations);
 
     [Fact]
-    public void Leader_moves_to_another_node_while_its_node_is_down()
-    {
-        TopologyOutcome topology = TestScenario.Run(CellWith("inject: leader-kill")).Topology!;
-        int db = topology.Members.Index().Single(member => member.Item.Name == "db").Index;
-        TopologyState state = new(topology);
-        int Leader() => Enumerable.Range(0, 3).Single(node => state.LeadersOf(db, node) == 1);
-
-        state.AdvanceTo(SimTime.Zero + 2_999.Milliseconds);
-        int first = Leader();
-        Assert.Equal(NodeStatus.Up, state.StatusOf(first));
-        state.AdvanceTo(SimTime.Zero + 6_999.Milliseconds);
-        Assert.Equal(NodeStatus.Down, state.StatusOf(first));
-        Assert.NotEqual(first, Leader());
-        Assert.Equal([first], state.ActivationOf(0)!.Nodes);
-        state.AdvanceTo(SimTime.Zero + 7.Seconds);
-        Assert.Equal(NodeStatus.Up, state.StatusOf(first));
-        Assert.Null(state.ActivationOf(0));
-    }
-
-    [Theory]
-    [InlineData("inject: crash, service: web", "down")]
-    [InlineData("inject: pause, service: web", "paused")]
-    [InlineData("inject: crash, service: web, replicas: 1", "partial")]
-    public void Replicas_can_fail_while_their_nodes_stay_up(string fault, string health)
-    {
-        TopologyState state = new(TestScenario.Run(CellWith(fault)).Topology!);
-        (string Web, string Db) HealthAt(SimDuration time)
-        {
-            state.AdvanceTo(SimTime.Zero + time);
-            return (state.Count(member: 1, [0, 1]).Health, state.Count(member: 2, [0, 1, 2]).Health);
-        }
-
-        Assert.Equal(("", ""), HealthAt(2_999.Milliseconds));
-        Assert.Equal((health, ""), HealthAt(3.Seconds));
-        Assert.Equal(("", ""), HealthAt(7.Seconds));
-    }
-
-    [Fact]
     public void Arrows_follow_requests_and_messages()
     {
         TopologyOutcome outbox = TopologyRecorder.Preview(
@@ -146,12 +107,13 @@ public sealed class TopologyRecordingTests
             )
             .Topology!;
         int web = topology.Members.Index().Single(member => member.Item.Name == "shop.web").Index;
-        TopologyState state = new(topology);
+        IEnumerable<int> PodsAt(SimDuration time) =>
+            from unit in topology.Units
+            where unit.Member == web
+            select unit.States.Last(state => state.Time <= SimTime.Zero + time).Total;
 
-        state.AdvanceTo(SimTime.Zero + 1.Seconds);
-        Assert.Equal((2, 2), (state.InstancesOf(web, 0), state.InstancesOf(web, 1)));
-        state.AdvanceTo(SimTime.Zero + 60.Seconds);
-        Assert.Equal((0, 4), (state.InstancesOf(web, 0), state.InstancesOf(web, 1)));
+        Assert.Equal([2, 2], PodsAt(1.Seconds));
+        Assert.Equal([0, 4], PodsAt(60.Seconds));
     }
 
     private static ScenarioCell CellWith(string fault) =>

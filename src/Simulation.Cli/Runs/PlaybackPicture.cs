@@ -1,0 +1,33 @@
+using Jint;
+using Simulation.Reports.Charts;
+using Simulation.Reports.Designs;
+using Simulation.Reports.Playbacks;
+using Simulation.Reports.Rendering;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Cli.Runs;
+
+/// <summary>
+/// Draws the animated picture of a summary by running the player's own drawing code. That takes a few seconds, so a
+/// results folder does not get one.
+/// </summary>
+internal static class PlaybackPicture
+{
+    private const int DesignsMax = 4;
+
+    /// <summary>Returns the picture of the first designs.</summary>
+    public static Chart Draw(Report report)
+    {
+        RunResult[] runs = PlayedRuns.Of(report);
+        IEnumerable<string> playbacks = runs.Where(run => run.Seed == runs[0].Seed)
+            .Take(DesignsMax)
+            .Select(PlaybackJson.Write);
+        using Engine engine = new();
+        string svg = engine
+            .SetValue("playbacks", $"[{string.Join(',', playbacks)}]")
+            .SetValue("css", StandaloneStyle.Of("stage.css"))
+            .Evaluate($"{ScriptBundle.Of("player/picture.js")}.drawPicture(JSON.parse(playbacks), css)")
+            .AsString();
+        return new Chart(PlayedRuns.PictureFile, "The system over time", svg + "\n");
+    }
+}

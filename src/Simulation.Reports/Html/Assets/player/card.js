@@ -1,0 +1,187 @@
+// Builds the card of one run: its badges, stage, lanes, story and totals.
+
+import { badgesAt } from "./badges.js";
+import { create, createButton, createSvg, setText } from "./dom.js";
+import { formatCount, formatTime } from "./format.js";
+import { distinct, largest, range, sortBy, sum } from "./lists.js";
+import { LANE_HEIGHT } from "./plots.js";
+import { plotLane } from "./shared-lanes.js";
+import { StageView } from "./stage-view.js";
+
+/** @import { Model } from "./model.js" */
+/** @import { SharedLane } from "./shared-lanes.js" */
+/** @import { PickHandler } from "./stage-view.js" */
+/** @import { Remark } from "./types.js" */
+
+/** @typedef {{ element: HTMLElement, update: (time: number) => void }} View */
+
+/**
+ * @typedef {object} Deck What the visible cards share.
+ * @property {Model[]} models
+ * @property {SharedLane[]} lanes
+ * @property {number} stageWidth
+ * @property {number} laneWidth
+ * @property {(time: number) => void} seek
+ */
+
+const TOTALS_MAX = 5;
+
+/**
+ * @param {Model} model
+ * @param {Deck} deck
+ * @returns {View}
+ */
+function badgesView(model, { models }) {
+  /** @type {(badges: Remark[]) => HTMLElement[]} */
+  const toElements = badges => badges.map(({ tone, text }) => create("span", `is-${tone}`, text));
+
+  // Invisible copies of the longest sets reserve the height, so that the stage does not jump while time plays.
+  const { duration, step } = model.run;
+  const sets = range(Math.ceil(duration / step) + 1).map(index =>
+    badgesAt(model, Math.min(duration, index * step), models),
+  );
+  const longest = sortBy(sets, badges => -sum(badges.map(badge => badge.text.length + 4))).slice(0, 3);
+  const current = create("div", "current");
+  return {
+    element: create(
+      "div",
+      "player-badges",
+      current,
+      ...longest.map(badges => create("div", "reserve", ...toElements(badges))),
+    ),
+    update: time => current.replaceChildren(...toElements(badgesAt(model, time, models))),
+  };
+}
+
+/**
+ * @param {Model} model
+ * @param {Deck} deck
+ * @returns {View}
+ */
+function lanesView(model, { models, lanes, laneWidth, seek }) {
+  const index = models.indexOf(model);
+  const duration = largest(models.map(one => one.run.duration));
+  const element = create("div", "player-lanes");
+  const readouts = lanes.map(shared => {
+    const { label, read } = shared.lanes[index];
+    const value = create("b", "");
+    element.append(create("div", "player-reading", create("span", "", label), value));
+    if (shared.hasPlot) {
+      const svg = createSvg(plotLane(shared, models, index, laneWidth));
+      svg.setAttribute("viewBox", `0 0 ${laneWidth} ${LANE_HEIGHT}`);
+      svg.setAttribute("aria-hidden", "true");
+      element.append(create("div", "player-plot", svg));
+    }
+    return { value, read };
+  });
+  /** @param {MouseEvent} event */
+  const scrub = event => {
+    const box = element.getBoundingClientRect();
+    if (event.type === "click" || event.buttons === 1)
+      seek((duration * (event.clientX - box.left)) / box.width);
+  };
+  element.addEventListener("click", scrub);
+  element.addEventListener("mousemove", scrub);
+  return {
+    element,
+    update: time => {
+      element.style.setProperty("--now", `${(100 * time) / duration}%`);
+      readouts.forEach(({ value, read }) => setText(value, read(Math.min(time, model.run.duration))));
+    },
+  };
+}
+
+/**
+ * @param {Model} model
+ * @param {Deck} deck
+ * @returns {View}
+ */
+function storyView({ run }, { seek }) {
+  const items = run.story.map(([time, tone, text, similar]) => {
+    const sentence = create(
+      "span",
+      "",
+      text,
+      create("small", "", similar ? ` +${formatCount(similar)} similar` : ""),
+    );
+    return create(
+      "li",
+      `is-${tone}`,
+      createButton("", () => seek(time), create("time", "", formatTime(time)), sentence),
+    );
+  });
+  const element = create("ol", "player-story", ...items);
+  let pastCount = -1;
+  return {
+    element,
+    update: time => {
+      const count = run.story.filter(([at]) => at <= time).length;
+      if (count === pastCount) return;
+      pastCount = count;
+      items.forEach((item, index) => item.classList.toggle("future", index >= count));
+      if (element.matches(":hover")) return;
+
+      // The list starts at a whole line, and shows the next event.
+      const next = items[Math.min(count, items.length - 1)];
+      element.scrollTop =
+        items.find(item => next.offsetTop + next.offsetHeight - item.offsetTop <= element.clientHeight)
+          ?.offsetTop ?? 0;
+    },
+  };
+}
+
+/**
+ * Lists the results that the scenario selects, or else those that differ, and the checks that did not pass.
+ * @param {Model} model
+ * @param {Deck} deck
+ * @returns {HTMLElement}
+ */
+function createTotals({ run }, { models, seek }) {
+  const all = models.flatMap(model => model.run.totals);
+  const ranked = sortBy(all, total =>
+    total.isChosen || all.some(other => other.label === total.label && other.text !== total.text) ? 0 : 1,
+  );
+  const totals = distinct(ranked.map(total => total.label))
+    .slice(0, TOTALS_MAX)
+    .map(label =>
+      create(
+        "div",
+        "player-reading",
+        create("span", "", label),
+        create("b", "", run.totals.find(total => total.label === label)?.text ?? "-"),
+      ),
+    );
+  const findings = run.findings.map(({ verdict, text, time }) => {
+    const parts = [create("b", verdict === "Failed" ? "bad" : "doubtful", verdict), ` ${text}`];
+    return time === null
+      ? create("div", "player-finding", ...parts)
+      : createButton("player-finding", () => seek(time), ...parts);
+  });
+  return create(
+    "div",
+    "player-totals",
+    create("h4", "", `Whole run, seed ${run.seed}`),
+    ...totals,
+    ...findings,
+  );
+}
+
+/**
+ * @param {Model} model
+ * @param {Deck} deck
+ * @param {{ heading: string, isBranch: boolean, onPick: PickHandler | null }} options
+ * @returns {View}
+ */
+export function createCard(model, deck, { heading, isBranch, onPick }) {
+  const views = [
+    badgesView(model, deck),
+    new StageView(model, deck.stageWidth, onPick),
+    lanesView(model, deck),
+    storyView(model, deck),
+  ];
+  const parts = [create("h3", "", heading), ...views.map(view => view.element), createTotals(model, deck)];
+  return {
+    element: create("article", isBranch ? "player-card branch" : "player-card", ...parts),
+    update: time => views.forEach(view => view.update(time)),
+  };
+}

@@ -1,0 +1,158 @@
+// Draws a chip for each replica, and a pill for each workload's clients.
+
+import { formatPercent, formatQuantity } from "./format.js";
+import { DOT, LARGE, SMALL } from "./rows.js";
+import { serviceAt } from "./service.js";
+import { fit, path, pickable, rect, text, tooltip, widthOf } from "./svg.js";
+
+/** @import { Spot } from "./layout.js" */
+/** @import { Unit } from "./model.js" */
+/** @import { State, UnitState } from "./state.js" */
+/** @import { Shape } from "./svg.js" */
+/** @import { Remark, Target } from "./types.js" */
+
+/**
+ * Returns the text inside a chip: the number of instances, or as much of the end of the node's name as fits.
+ * @param {Spot} spot
+ * @param {UnitState} now
+ * @returns {string}
+ */
+function inscriptionOf({ unit, size }, { total, stopped }) {
+  if (unit.changes.some(([, count]) => count > 1))
+    return stopped ? `${total - stopped}/${total}` : `×${total}`;
+  if (unit.member.kind === "traffic-router") return "⇄";
+  const { name } = unit.node;
+  const endings = [name, /[^-_. ]+$/.exec(name)?.[0], /\d+$/.exec(name)?.[0]];
+  return (
+    endings.find(ending => ending && widthOf(ending, size === LARGE ? 11 : 9) <= 2 * size.radius - 3) ?? ""
+  );
+}
+
+/**
+ * @param {Unit} unit
+ * @param {UnitState} now
+ * @returns {Remark[]}
+ */
+function remarksOn(unit, { led, isStarting, hasRival, trouble, health, stopped }) {
+  const role = led > 1 ? `leads ${led}` : unit.member.leader;
+  return [
+    ...(led
+      ? [{ tone: isStarting || hasRival ? "warn" : "change", text: isStarting ? "starting" : role }]
+      : []),
+    ...(trouble
+      ? [health === "up" && stopped ? { ...trouble, text: `${stopped} ${trouble.text}` } : trouble]
+      : []),
+  ];
+}
+
+/**
+ * Writes remarks below a chip, one word to a line if they are too wide.
+ * @param {Spot} spot
+ * @param {Remark[]} remarks
+ * @returns {string[]}
+ */
+function drawRemarks({ x, y, half, room }, remarks) {
+  return remarks
+    .flatMap(({ tone, text: words }) => {
+      const lines = widthOf(words, 10) <= room ? [words] : words.split(" ");
+      const fits = lines.length <= 2 && lines.every(line => widthOf(line, 10) <= room + 2);
+      return (fits ? lines : ["fault"]).map(line => ({ tone, line }));
+    })
+    .map(({ tone, line }, index) =>
+      text(x, y + half + 12 + 10.5 * index, line, `remark halo middle ${tone}`),
+    );
+}
+
+/**
+ * @param {Spot} spot
+ * @param {State} state
+ * @returns {Shape}
+ */
+export function drawChip(spot, state) {
+  const { unit, size, x, y, half } = spot;
+  const { member, node } = unit;
+  const now = state.of(unit);
+  const remarks = remarksOn(unit, now);
+  const shard = member.isSharded ? unit.shard : null;
+  const status = now.health === "absent" ? ["not running"] : remarks.map(remark => remark.text);
+  const parts = [
+    tooltip(
+      [`${member.name}${shard === null ? "" : ` shard ${shard}`} on ${node.name}`, ...status].join(", "),
+    ),
+    rect(
+      { x: x - half, y: y - half, width: 2 * half, height: 2 * half },
+      member.role === "stateful" ? half : half / 3,
+      "body",
+    ),
+  ];
+  if (now.health === "down") {
+    const arm = half / 3;
+    parts.push(
+      path(["M", x - arm, y - arm, x + arm, y + arm, "M", x - arm, y + arm, x + arm, y - arm], "cross"),
+    );
+  } else if (now.health !== "absent" && size !== DOT) {
+    parts.push(text(x, y + (size === LARGE ? 4 : 3.2), inscriptionOf(spot, now), "inscription middle"));
+  }
+  if (size === LARGE) parts.push(...drawRemarks(spot, remarks));
+  const styles = [
+    "chip",
+    size.name,
+    now.health,
+    now.led && "leads",
+    (now.hasRival || now.isStarting) && "unsettled",
+    now.trouble && `is-${now.trouble.tone}`,
+  ];
+  /** @type {Target} */
+  const target = {
+    kind: "node",
+    label: node.name,
+    node: node.name,
+    component: member.name,
+    componentKind: member.kind,
+    shard,
+    leads: now.led > 0,
+  };
+  return pickable(target, styles.filter(Boolean).join(" "), ...parts);
+}
+
+/**
+ * @param {Spot} spot
+ * @param {State} state
+ * @param {boolean} isOutside Whether no column shows the region of the clients.
+ * @returns {Shape}
+ */
+export function drawPill({ unit, x, y, half, room }, state, isOutside) {
+  const { member, clients, node } = unit;
+  const { health, trouble } = state.of(unit);
+  const silent = { tone: "quiet", text: health === "up" ? "clients" : health, served: null, latency: null };
+  const {
+    tone,
+    text: words,
+    served,
+    latency,
+  } = clients && health === "up" ? serviceAt(state.run, clients, state.time) : silent;
+  const width = room - 8;
+  const name = (isOutside && clients?.label) || member.name;
+  const mean = latency === null ? "" : formatQuantity(latency, "duration");
+  const parts = [
+    tooltip(
+      [`${clients?.label ?? member.name}: ${words}`, mean && `mean latency ${mean}`, trouble?.text]
+        .filter(Boolean)
+        .join(", "),
+    ),
+    rect({ x: x - width / 2, y: y - half, width, height: 2 * half }, 8, "body"),
+  ];
+  if (half === SMALL.radius) {
+    const brief = served === null ? "–" : formatPercent(served);
+    parts.push(text(x, y + 3.5, widthOf(words, 10) < width - 4 ? words : brief, "remark middle"));
+  } else {
+    const detail =
+      mean && widthOf(`${name} · 000 ms`, 9.4) < width - 4 ? `${name} · ${mean}` : fit(name, 9.4, width - 4);
+    parts.push(text(x, y - 2, words, "heading middle"), text(x, y + 11, detail, "minor middle"));
+  }
+  return pickable(
+    { kind: "workload", label: member.name, workload: member.name, region: node.region },
+    `pill is-${tone}`,
+    ...parts,
+  );
+}

@@ -1,0 +1,53 @@
+// Draws the faults of some runs along a time axis.
+
+import { formatTime } from "./format.js";
+import { groupBy, largest, sortBy } from "./lists.js";
+import { rect, tag, text, tooltip, widthOf } from "./svg.js";
+
+/** @import { Playback } from "./types.js" */
+
+const TRACK_HEIGHT = 14;
+const TRACKS_MAX = 3;
+
+/**
+ * Returns a bar for each activation, on the lowest free track and with as much of its name as fits.
+ * @param {Playback[]} runs
+ * @param {number} width
+ * @returns {{ svg: string, height: number }}
+ */
+export function drawFaultMarks(runs, width) {
+  const duration = largest(runs.map(run => run.duration));
+  const faults = groupBy(
+    runs.flatMap(run => run.faults),
+    fault => `${fault.kind} ${fault.start} ${fault.end}`,
+  ).map(([first]) => first);
+  const ends = [0];
+  const marks = sortBy(faults, fault => fault.start).map(({ id, kind, start, end }) => {
+    const [left, right] = [start, end ?? duration].map(time => (width * time) / duration);
+    const name = id === kind ? id : `${id}: ${kind}`;
+    const free = [...ends, 0].slice(0, TRACKS_MAX).findIndex(taken => taken <= left);
+    const track = free < 0 ? ends.indexOf(Math.min(...ends)) : free;
+    ends[track] = Math.max(right, left + widthOf(name, 10) + 8);
+    return { left, right, track, names: [name, kind], title: `${name} at ${formatTime(start)}` };
+  });
+  const height = ends.length * TRACK_HEIGHT;
+  const bars = marks.map(({ left, right, track, names, title }, index) => {
+    const room = (marks.find((other, at) => at > index && other.track === track)?.left ?? width) - left - 6;
+    const box = {
+      x: left,
+      y: height - (track + 1) * TRACK_HEIGHT,
+      width: Math.max(2, right - left),
+      height: TRACK_HEIGHT - 1,
+    };
+    const name = names.find(one => widthOf(one, 10) <= room) ?? "";
+    return tag(
+      "g",
+      {},
+      tooltip(title),
+      rect(box, 2, "span"),
+      rect({ ...box, width: 2 }, 0, "area bad"),
+      text(left + 5, box.y + 10, name, "remark bad"),
+    );
+  });
+  return { svg: bars.join(""), height };
+}

@@ -1,0 +1,65 @@
+// Chooses the time at which the player opens, so that its first view already makes the scenario's point.
+
+import { largest, range, runningTotals, sortBy, sum } from "./lists.js";
+import { includes, isTelling } from "./steps.js";
+
+/** @import { Playback } from "./types.js" */
+
+/** @typedef {{ time: number, weight: number }} Harm */
+
+/** The fewest failed requests and lost writes that are more than noise. */
+const HARM_MIN = 5;
+
+/**
+ * @param {Playback} run
+ * @returns {Harm[]}
+ */
+function harmsOf(run) {
+  const start = run.faults[0]?.start ?? Math.max(run.warmup, run.duration / 20);
+  return range(Math.ceil(run.duration / run.step) - 1)
+    .map(step => ({
+      time: (step + 1) * run.step,
+      weight: sum(run.clients.map(one => one.failed[step] + one.lost[step] - (one.overwritten[step] ?? 0))),
+    }))
+    .filter(harm => harm.weight > 0 && harm.time > start);
+}
+
+/**
+ * Returns when the most relevant metric that rises and falls again is furthest from its median.
+ * @param {Playback} run
+ * @returns {Harm[]}
+ */
+function peakOf(run) {
+  const series = run.series.find(one => isTelling(one) && one.values.at(-1) !== largest(one.values));
+  if (!series || run.faults.length === 0) return [];
+  const points = series.values.flatMap((value, step) =>
+    value === null ? [] : [{ time: (step + 1) * series.step, value }],
+  );
+  const usual = sortBy(points, point => point.value)[points.length >> 1].value;
+  return points
+    .filter(({ time }) => time > run.faults[0].start)
+    .map(({ time, value }) => ({ time, weight: Math.abs(value - usual) }));
+}
+
+/**
+ * Returns the middle of the failed requests, preferably during a fault. Without those, it returns a metric's peak, or
+ * the middle of the first fault or of the run.
+ * @param {Playback[]} runs At least one run.
+ * @returns {number}
+ */
+export function tellingTime(runs) {
+  const faults = runs.flatMap(run => run.faults);
+  const all = sortBy(runs.flatMap(harmsOf), harm => harm.time);
+  const during = all.filter(({ time }) => faults.some(fault => includes([fault.start, fault.end], time)));
+  const total = sum(all.map(harm => harm.weight));
+  if (total >= HARM_MIN) {
+    const harms = 2 * sum(during.map(harm => harm.weight)) > total ? during : all;
+    const totals = runningTotals(harms.map(harm => harm.weight));
+    const half = largest(totals) / 2;
+    return harms[totals.findIndex(value => value >= half)].time;
+  }
+  const [peak] = sortBy(runs.flatMap(peakOf), harm => -harm.weight);
+  const { duration } = runs[0];
+  const { start, end } = faults[0] ?? { start: 0, end: null };
+  return Math.min(duration, peak?.time ?? Math.round((start + (end ?? duration)) / 2));
+}

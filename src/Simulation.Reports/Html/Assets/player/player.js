@@ -1,0 +1,191 @@
+// The player: one cursor in time, and a card for each run.
+
+import { createCard } from "./card.js";
+import { Chooser } from "./chooser.js";
+import { create, createButton } from "./dom.js";
+import { formatSome } from "./format.js";
+import { columnsFor } from "./grid.js";
+import { buildModel } from "./model.js";
+import { tellingTime } from "./moment.js";
+import { shareLanes } from "./shared-lanes.js";
+import { Transport } from "./transport.js";
+
+/** @import { View } from "./card.js" */
+/** @import { Entry } from "./chooser.js" */
+/** @import { Playback, Target } from "./types.js" */
+
+/** @typedef {{ target: Target, playback: Playback, time: number, element: SVGElement }} Pick */
+
+// These match player.css.
+const CARD_GAP = 10;
+const CARD_PADDING = 22;
+
+/** From this width, a card has its lanes beside its stage. */
+const WIDE_CARD = 860;
+
+export class Player {
+  #transport = new Transport(time => this.#update(time));
+  #chooser = new Chooser([], () => this.#draw());
+  #problems = create("div", "player-problems");
+  #grid = create("div", "player-cards");
+  #more = createButton("player-more", () => this.#toggleLanes());
+  #showsAllLanes = false;
+  #width = 0;
+  /** @type {View[]} */
+  #cards = [];
+  /** @type {((time: number) => void)[]} */
+  #timeListeners = [];
+  /** @type {((pick: Pick) => void)[]} */
+  #pickListeners = [];
+
+  /**
+   * @param {HTMLElement} element The element whose content the player replaces.
+   * @param {unknown[]} cards See `show`.
+   * @param {number} [time] By default, the middle of the failed requests.
+   */
+  constructor(element, cards, time) {
+    element.classList.add("player");
+    element.tabIndex = -1;
+    element.replaceChildren(
+      this.#problems,
+      this.#chooser.element,
+      this.#transport.element,
+      this.#grid,
+      this.#more,
+    );
+    element.onkeydown = event => this.#transport.handleKey(event);
+    this.show(cards);
+    if (this.shown.length > 0) this.seek(time ?? tellingTime(this.shown));
+    new ResizeObserver(() =>
+      requestAnimationFrame(() => this.#grid.clientWidth !== this.#width && this.#draw()),
+    ).observe(this.#grid);
+  }
+
+  /** @returns {number} The cursor's time in milliseconds. */
+  get time() {
+    return this.#transport.time;
+  }
+
+  /** @returns {Playback[]} The runs on the visible cards. */
+  get shown() {
+    return this.#chooser.chosen.map(entry => entry.model.run);
+  }
+
+  /**
+   * Replaces the cards and keeps the time. A damaged playback gets a message instead of a card.
+   * @param {unknown[]} cards Each is a playback, or `{ playback, heading, isBranch }`. A branch is highlighted, and
+   *   is placed beside the card before it.
+   */
+  show(cards) {
+    this.#problems.replaceChildren();
+    const chooser = new Chooser(
+      cards.flatMap(card => this.#load(card)),
+      () => this.#draw(),
+    );
+    this.#chooser.element.replaceWith(chooser.element);
+    this.#chooser = chooser;
+    this.#draw();
+  }
+
+  /** @param {string} id The id of a run that must get a card. */
+  reveal(id) {
+    this.#chooser.reveal(id);
+  }
+
+  /** @param {number} time */
+  seek(time) {
+    this.#transport.seek(time);
+  }
+
+  play() {
+    this.#transport.play();
+  }
+
+  pause() {
+    this.#transport.pause();
+  }
+
+  /** @param {(time: number) => void} listener Called whenever the cursor moves. */
+  onTime(listener) {
+    this.#timeListeners.push(listener);
+  }
+
+  /** @param {(pick: Pick) => void} listener Called when the user picks a part of a stage. */
+  onPick(listener) {
+    if (this.#pickListeners.push(listener) === 1) this.#draw();
+  }
+
+  /**
+   * @param {unknown} card
+   * @returns {Entry[]}
+   */
+  #load(card) {
+    const { playback = card, heading, isBranch } = Object(card);
+    try {
+      const model = buildModel(playback);
+      return [{ model, heading: String(heading ?? model.run.design), isBranch: isBranch === true }];
+    } catch (error) {
+      const reason = error instanceof Error ? error.message : String(error);
+      this.#problems.append(
+        create("p", "doubtful", `A run cannot be played, because ${reason}. Run its scenario again.`),
+      );
+      return [];
+    }
+  }
+
+  #toggleLanes() {
+    this.#showsAllLanes = !this.#showsAllLanes;
+    this.#draw();
+  }
+
+  #draw() {
+    const entries = this.#chooser.chosen;
+    const models = entries.map(entry => entry.model);
+    this.#width = this.#grid.clientWidth;
+    const available = Math.max(240, this.#width) + CARD_GAP;
+    const fitting = columnsFor(models, available, CARD_GAP + CARD_PADDING);
+    const columns = entries.some(entry => entry.isBranch) ? Math.min(2, fitting) : fitting;
+    const width = available / columns - CARD_GAP - CARD_PADDING;
+    const isWide = width >= WIDE_CARD && models.some(model => model.units.length > 0);
+    const lanes = shareLanes(models);
+    const deck = {
+      models,
+      lanes: lanes.filter(lane => lane.isMain || this.#showsAllLanes),
+      stageWidth: isWide ? 0.54 * width : width,
+      laneWidth: isWide ? 0.38 * width : width,
+      seek: this.seek.bind(this),
+    };
+    this.#cards = entries.map(({ model, heading, isBranch }) =>
+      createCard(model, deck, {
+        heading,
+        isBranch,
+        onPick: this.#pickListeners.length > 0 ? this.#pick.bind(this, model.run) : null,
+      }),
+    );
+    this.#grid.style.setProperty("--columns", String(columns));
+    this.#grid.classList.toggle("wide", isWide);
+    this.#grid.replaceChildren(...this.#cards.map(card => card.element));
+    const extra = lanes.filter(lane => !lane.isMain).length;
+    this.#more.hidden = extra === 0;
+    this.#more.textContent = this.#showsAllLanes
+      ? "Show fewer metrics"
+      : `Show ${formatSome(extra, "more metric")}`;
+    this.#transport.setRuns(this.shown);
+  }
+
+  /**
+   * @param {Playback} playback
+   * @param {Target} target
+   * @param {SVGElement} element
+   */
+  #pick(playback, target, element) {
+    this.pause();
+    this.#pickListeners.forEach(listener => listener({ target, playback, element, time: this.time }));
+  }
+
+  /** @param {number} time */
+  #update(time) {
+    this.#cards.forEach(card => card.update(time));
+    this.#timeListeners.forEach(listener => listener(time));
+  }
+}

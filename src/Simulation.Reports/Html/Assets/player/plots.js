@@ -1,0 +1,134 @@
+// Draws the small charts of lanes.
+
+import { largest, range, sum } from "./lists.js";
+import { valueIn } from "./steps.js";
+import { path, rect, text, widthOf } from "./svg.js";
+
+/** @import { Model } from "./model.js" */
+/** @import { Changes, Clients, Playback, Term } from "./types.js" */
+
+/**
+ * @typedef {object} Scale
+ * @property {(time: number) => number} x
+ * @property {number} peak The value at the top of the lane, which all cards share.
+ */
+
+export const LANE_HEIGHT = 22;
+
+/**
+ * Returns the outline of a value in each step. A value above zero is at least a pixel high.
+ * @param {(number | null)[]} values
+ * @param {number} step
+ * @param {Scale} scale
+ * @returns {(number | string)[]}
+ */
+function outline(values, step, { x, peak }) {
+  const levels = values.map(
+    value =>
+      LANE_HEIGHT -
+      (value && value > 0 ? Math.max(1, Math.round(2 * LANE_HEIGHT * Math.min(1, value / peak)) / 2) : 0),
+  );
+  return [
+    "M",
+    0,
+    LANE_HEIGHT,
+    ...levels.flatMap((y, index) => (y === levels[index + 1] ? [] : ["V", y, "H", x((index + 1) * step)])),
+  ];
+}
+
+/** @type {(values: (number | null)[], step: number, scale: Scale, tone: string) => string} */
+export const plotArea = (values, step, scale, tone) =>
+  path([...outline(values, step, scale), "V", LANE_HEIGHT, "Z"], `area ${tone}`);
+
+/** @type {(values: (number | null)[], step: number, scale: Scale) => string} */
+export const plotTarget = (values, step, scale) => path(outline(values, step, scale), "desired");
+
+/**
+ * Draws the successful part of the requests in green over red, and amber while no reply arrives.
+ * @param {Playback} run
+ * @param {Clients} clients
+ * @param {Scale} scale
+ * @returns {string}
+ */
+export function plotRequests(run, { ok, failed, stalled }, scale) {
+  const second = Math.ceil(1000 / run.step);
+  const waits = ok.map((_, step) => valueIn(stalled, step) ?? 0);
+
+  // A step without replies repeats the last second, so that a low request rate does not look like a gap.
+  const served = ok.map((_, step) => {
+    const from = ok[step] + failed[step] > 0 ? step : Math.max(0, step - second);
+    const [good, bad] = [ok, failed].map(counts => sum(counts.slice(from, step + 1)));
+    return good + bad > 0 ? good / (good + bad) : null;
+  });
+  return (
+    plotArea(waits, run.step, scale, "warn") +
+    plotArea(
+      served.map(fraction => Number(fraction !== null && fraction < 1)),
+      run.step,
+      scale,
+      "bad",
+    ) +
+    plotArea(
+      served.map(fraction => (fraction && fraction < 1 ? Math.min(fraction, 1 - 1 / LANE_HEIGHT) : fraction)),
+      run.step,
+      scale,
+      "good",
+    )
+  );
+}
+
+/**
+ * Draws a bar for each term. Terms that overlap share the height.
+ * @param {Model} model
+ * @param {Term[]} terms
+ * @param {Scale} scale
+ * @returns {string}
+ */
+export function plotTerms({ nodes }, terms, { x }) {
+  /** @type {number[]} */
+  const ends = [];
+  const bars = terms.map(([start, last, node]) => {
+    const track = range(ends.length + 1).findIndex(index => (ends[index] ?? 0) <= start);
+    ends[track] = last ?? Infinity;
+    return { start, end: ends[track], track, name: nodes[node].name };
+  });
+  return bars
+    .map(({ start, end, track, name }) => {
+      const tracks =
+        1 +
+        largest([
+          track,
+          ...bars.filter(other => other.start < end && other.end > start).map(other => other.track),
+        ]);
+      const height = LANE_HEIGHT / tracks;
+      const box = { x: x(start), y: track * height, width: Math.max(1, x(end) - x(start)), height };
+      return (
+        rect(box, 0, "term") +
+        text(
+          box.x + 3,
+          box.y + height / 2 + 3.4,
+          tracks < 3 && widthOf(name, 10) + 4 < box.width ? name : "",
+          "remark inverse",
+        )
+      );
+    })
+    .join("");
+}
+
+/**
+ * Draws a thin strip at the top of a lane wherever a value has a tone.
+ * @template T
+ * @param {Changes<T>} changes
+ * @param {number} step
+ * @param {Scale} scale
+ * @param {(value: T) => string} toneOf
+ * @returns {string}
+ */
+export function plotStrip(changes, step, { x }, toneOf) {
+  return changes
+    .map(([from, value], index) => {
+      const width = Math.max(1, x((changes[index + 1]?.[0] ?? Infinity) * step) - x(from * step));
+      return toneOf(value) && rect({ x: x(from * step), y: 0, width, height: 4 }, 0, `area ${toneOf(value)}`);
+    })
+    .join("");
+}

@@ -1,0 +1,121 @@
+using Simulation.Histories;
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Recovery;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Reports.Playbacks;
+
+/// <summary>
+/// The requests of one workload's clients in one region. A request counts in the step in which its client learned the
+/// outcome. By the time of sending, an error would appear before the fault that caused it.
+/// </summary>
+internal sealed class ClientSteps(WorkloadOutcome workload, string region, PlaybackClock clock)
+{
+    private readonly int[] _lost = new int[clock.StepCount];
+    private readonly int[] _overwritten = new int[clock.StepCount];
+    private readonly int[] _stale = new int[clock.StepCount];
+    private readonly double[] _totalMilliseconds = new double[clock.StepCount];
+
+    /// <summary>Whether a request had been open for a second at the end of each step.</summary>
+    private readonly bool[] _isWaiting = new bool[clock.StepCount];
+
+    public string Workload => workload.Name;
+
+    public string Region => region;
+
+    /// <summary>The name in sentences, which has the region if the workload has clients in several.</summary>
+    public string Label { get; private set; } = workload.Name;
+
+    public int[] Succeeded { get; } = new int[clock.StepCount];
+
+    public int[] Failed { get; } = new int[clock.StepCount];
+
+    /// <summary>Counts the requests of every workload and region, including those of the warm-up.</summary>
+    public static ClientSteps[] Of(RunResult run, PlaybackClock clock) =>
+        [.. run.Workloads.SelectMany(workload => Of(workload, clock))];
+
+    public JsonMap ToJson() =>
+        new JsonMap()
+            .With("workload", Workload)
+            .With("region", region)
+            .With("label", Label)
+            .With("ok", Succeeded.Cast<object?>())
+            .With("failed", Failed.Cast<object?>())
+            .With("lost", _lost.Cast<object?>())
+            .With("overwritten", UnlessZero(_overwritten))
+            .With("stale", workload.AreReadsJudged ? UnlessZero(_stale) : null)
+            .With(
+                "latency",
+                _totalMilliseconds.Zip(
+                    Succeeded,
+                    (total, count) => (object?)CompactJson.Round(total / Math.Max(1, count), 2)
+                )
+            )
+            .With(
+                "stalled",
+                CompactJson.Changes([
+                    .. _isWaiting.Select(
+                        (waits, step) => waits && Succeeded[step] + Failed[step] == 0 ? 1 : 0
+                    ),
+                ])
+            );
+
+    private static IEnumerable<object?> UnlessZero(int[] counts) =>
+        counts.Max() > 0 ? counts.Cast<object?>() : [];
+
+    private static ClientSteps[] Of(WorkloadOutcome workload, PlaybackClock clock)
+    {
+        OrderedDictionary<string, ClientSteps> regions = new(StringComparer.Ordinal);
+        ClientSteps ClientsOf(Operation operation)
+        {
+            string name =
+                operation.Process < workload.RegionOfProcess.Count
+                    ? workload.RegionOfProcess[operation.Process]
+                    : "";
+            return regions.TryGetValue(name, out ClientSteps? known)
+                ? known
+                : regions[name] = new(workload, name, clock);
+        }
+
+        int StepOf(Operation operation) => clock.StepOf(operation.Completed ?? clock.End);
+        foreach (Operation operation in workload.History.Lend().Where(one => one.Invoked < clock.End))
+        {
+            ClientsOf(operation).Add(operation, StepOf(operation));
+        }
+
+        foreach (Operation write in workload.LostWrites)
+        {
+            ClientsOf(write)._lost[StepOf(write)]++;
+            ClientsOf(write)._overwritten[StepOf(write)] +=
+                workload.KindOf(write) == LossKind.Overwritten ? 1 : 0;
+        }
+
+        foreach ((Operation read, _) in workload.StaleReads)
+        {
+            ClientsOf(read)._stale[StepOf(read)]++;
+        }
+
+        foreach (ClientSteps clients in regions.Values.Where(_ => regions.Count > 1))
+        {
+            clients.Label = $"{workload.Name} in {clients.Region}";
+        }
+
+        return [.. regions.Values.OrderBy(clients => clients.Region, StringComparer.Ordinal)];
+    }
+
+    private void Add(Operation operation, int step)
+    {
+        if (operation is { IsAnswered: true, Completed: { } completed })
+        {
+            Succeeded[step]++;
+            _totalMilliseconds[step] += (completed - operation.Invoked).TotalMilliseconds;
+        }
+        else
+        {
+            Failed[step]++;
+        }
+
+        int firstLate = clock.StepOf(operation.Invoked + 1.Seconds);
+        _isWaiting.AsSpan(firstLate, Math.Max(0, step - firstLate)).Fill(true);
+    }
+}

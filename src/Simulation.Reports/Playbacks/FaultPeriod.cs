@@ -1,0 +1,29 @@
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Reports.Playbacks;
+
+/// <summary>One activation of a fault.</summary>
+/// <param name="End">The end, which is the start for an instant action. Null if the fault was never healed.</param>
+/// <param name="Hit">What it hit. It is empty if the run recorded no topology.</param>
+internal sealed record FaultPeriod(FaultOutcome Fault, SimTime Start, SimTime? End, FaultActivation Hit)
+{
+    /// <summary>Whether the fault only stops replicas, so that their states show all that it does.</summary>
+    public bool IsShownByState => FaultSentences.StopsReplicas(Fault.Kind);
+
+    /// <summary>Returns the activations of a run's faults in the order of their start.</summary>
+    public static FaultPeriod[] Of(RunResult run) =>
+        [
+            .. from fault in run.Faults
+            let hits = run.Topology?.Faults.FirstOrDefault(one => one.Id == fault.Id)?.Activations ?? []
+            from period in fault.Activations.Index()
+            let start = period.Item.Start
+            orderby start
+            select new FaultPeriod(
+                fault,
+                start,
+                fault.IsOneOff ? start : period.Item.End,
+                hits.ElementAtOrDefault(period.Index) ?? new FaultActivation([], [], [])
+            ),
+        ];
+}

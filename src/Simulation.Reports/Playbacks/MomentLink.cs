@@ -1,0 +1,30 @@
+using System.Globalization;
+using Simulation.Kernel.Time;
+using Simulation.Reports.Designs;
+using Simulation.Reports.Documents;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Reports.Playbacks;
+
+/// <summary>Links from a part of a report to a moment in its player.</summary>
+internal static class MomentLink
+{
+    /// <summary>Returns the link, or null if the time is unknown or the report does not play the run.</summary>
+    public static Figure? To(Report report, RunResult run, SimTime? time)
+    {
+        if (time is not { } known || !Array.Exists(PlayedRuns.Of(report), one => ReferenceEquals(one, run)))
+        {
+            return null;
+        }
+
+        long at = Math.Min(
+            PlaybackClock.Milliseconds(known),
+            PlaybackClock.Milliseconds(SimTime.Zero + run.Duration)
+        );
+        return new Figure(html =>
+            html.Raw(" <a class=\"moment\" href=\"")
+                .Text(string.Create(CultureInfo.InvariantCulture, $"#t={at}&run={run.Id}"))
+                .Raw(string.Create(CultureInfo.InvariantCulture, $"\">Watch at {at / 1e3:0.0} s</a>\n"))
+        );
+    }
+}

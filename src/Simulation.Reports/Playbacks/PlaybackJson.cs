@@ -1,0 +1,115 @@
+using System.Globalization;
+using System.Runtime.CompilerServices;
+using Simulation.Kernel.Time;
+using Simulation.Reports.Designs;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Reports.Playbacks;
+
+/// <summary>
+/// Writes everything that the player shows of one run. <c>Html/Assets/player/types.js</c> describes the fields. The
+/// scenario's text is never included, because it can hold secrets.
+/// </summary>
+internal static class PlaybackJson
+{
+    public const string FileName = "playback.json";
+
+    private const int Version = 1;
+    private const int HashLength = 8;
+    private const int TotalsMax = 16;
+    private const int FindingsMax = 6;
+
+    private static readonly TopologyOutcome NoTopology = new([], [], [], [], []);
+
+    /// <summary>A run's playback is in its own folder and in up to two reports.</summary>
+    private static readonly ConditionalWeakTable<RunResult, string> Cache = [];
+
+    /// <summary>Returns the playback. It has no stage if the run recorded no topology, as on real systems.</summary>
+    public static string Write(RunResult run) => Cache.GetValue(run, one => JsonText.Line(ToJson(one)));
+
+    /// <summary>Returns the playback of a deployment that has not run, which has only a stage.</summary>
+    public static string WritePreview(TopologyOutcome topology) =>
+        Write(
+            new RunResult
+            {
+                Scenario = "",
+                Title = "",
+                Cell = [],
+                Seed = 0,
+                Id = "",
+                Fingerprint = 0,
+                LoadFingerprint = 0,
+                Duration = 1.Milliseconds,
+                Warmup = SimDuration.Zero,
+                EventCount = 0,
+                Faults = [],
+                Workloads = [],
+                Models = [],
+                Expectations = [],
+                Metrics = [],
+                Happenings = [],
+                Offences = [],
+                ResolvedScenario = "",
+                Topology = topology,
+            }
+        );
+
+    private static JsonMap ToJson(RunResult run)
+    {
+        var clock = new PlaybackClock(run);
+        ClientSteps[] clients = ClientSteps.Of(run, clock);
+        FaultPeriod[] faults = FaultPeriod.Of(run);
+        IEnumerable<ulong> hashes = run.Topology?.Activity?.Hashes.Take(clock.StepCount) ?? [];
+        JsonMap playback = new JsonMap()
+            .With("version", Version)
+            .With("id", run.Id)
+            .With("scenario", run.Scenario)
+            .With("title", run.Title)
+            .With("design", NameOf(run))
+            .With("seed", run.Seed.ToString(CultureInfo.InvariantCulture))
+            .With("fingerprint", Figures.Hash(run.Fingerprint))
+            .With("duration", Math.Max(1, PlaybackClock.Milliseconds(clock.End)))
+            .With("warmup", run.Warmup.TotalMilliseconds)
+            .With("step", clock.Step.TotalMilliseconds)
+            .With("hashes", hashes.Select(hash => Figures.Hash(hash)[..HashLength]))
+            .With("clients", clients.Select(one => one.ToJson()))
+            .With("knowsLosses", KnowsLosses(run))
+            .With("series", SeriesJson.Of(run))
+            .With("story", Story.Of(run, clients, faults).Select(ToJson))
+            .With("totals", TotalsOf(run))
+            .With("findings", Finding.Of(new Report([run])).Take(FindingsMax).Select(ToJson));
+        var stage = new StageJson(run.Topology ?? NoTopology, clock);
+        stage.AddTo(playback, run.LeaderTerms, faults);
+        new ActivityJson(stage, clock).AddTo(playback, run.Topology?.Activity, run.Reshardings);
+        return playback;
+    }
+
+    /// <summary>Returns the design's name, without its matrix key if the value is clear alone, as <c>raft</c> is.</summary>
+    private static string NameOf(RunResult run) =>
+        run.Cell is [{ Key: "design" or "protocol" or "product" } only] ? only.Value : Design.TitleOf(run);
+
+    private static bool KnowsLosses(RunResult run) =>
+        run.Workloads.Any(one => one.AcknowledgedWrites > 0)
+        && run.Workloads.All(one => one.AreAllLossesKnown);
+
+    private static object?[] ToJson(StoryLine line) =>
+        [PlaybackClock.Milliseconds(line.Time), CompactJson.NameOf(line.Tone), line.Text, line.SimilarCount];
+
+    private static JsonMap ToJson(Finding finding) =>
+        new JsonMap()
+            .With("verdict", finding.Word)
+            .With("text", $"{finding.Sentence}: {finding.Instead}".TrimEnd(':', ' '))
+            .With("time", finding.Expectation.At is { } time ? PlaybackClock.Milliseconds(time) : null);
+
+    private static IEnumerable<JsonMap> TotalsOf(RunResult run) =>
+        run
+            .Headlines.Where(one => one is not { Value: null, Text: null })
+            .OrderBy(one => one.TableRow?.Index ?? int.MaxValue)
+            .Take(TotalsMax)
+            .Select(one =>
+                new JsonMap()
+                    .With("label", one.TableRow?.Label ?? one.Label)
+                    .With("text", new HeadlineRow([one]).Cells[0].Text)
+                    .With("isChosen", one.TableRow is not null)
+            );
+}

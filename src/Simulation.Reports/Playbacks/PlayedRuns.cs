@@ -1,0 +1,37 @@
+using Simulation.Reports.Designs;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Reports.Playbacks;
+
+/// <summary>Selects the runs whose playbacks a report embeds.</summary>
+internal static class PlayedRuns
+{
+    /// <summary>The file of a summary that animates the first of these runs.</summary>
+    public const string PictureFile = "playback.svg";
+
+    private const int RunsMax = 24;
+
+    /// <summary>
+    /// Returns the runs by seed and then by design. The seed with the first failure comes first, and further seeds
+    /// follow if all their designs fit.
+    /// </summary>
+    public static RunResult[] Of(Report report)
+    {
+        static bool HasFailed(RunResult run) =>
+            run.Expectations.Any(one => one is { Judgement: Judgement.Failed, IsWarning: false });
+        return
+        [
+            .. report
+                .Runs.GroupBy(run => run.Seed)
+                .OrderByDescending(seed => seed.Any(HasFailed))
+                .Take(Math.Max(1, RunsMax / report.Designs.Count))
+                .SelectMany(seed =>
+                    seed.Index()
+                        .OrderByDescending(one => HasFailed(one.Item))
+                        .Take(RunsMax)
+                        .OrderBy(one => one.Index)
+                )
+                .Select(one => one.Item),
+        ];
+    }
+}

@@ -1,0 +1,96 @@
+using Simulation.Kernel.Topologies;
+using Simulation.Reports.Topologies;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Reports.Playbacks;
+
+/// <summary>The subject or object of a sentence.</summary>
+internal sealed record NounPhrase(string Text, bool IsPlural = false);
+
+/// <summary>Names what a fault hit in a few words, such as <c>region eu</c> or <c>api on n1 and n2</c>.</summary>
+internal sealed class TargetNames(TopologyOutcome topology)
+{
+    private const int NamesMax = 3;
+
+    private static readonly (string Noun, Func<Place, string> NameOf)[] Domains =
+    [
+        ("region", place => place.Region),
+        ("cloud", place => place.Cloud),
+        ("zone", place => $"{place.Region}/{place.Zone}"),
+    ];
+
+    private readonly int[] _servers =
+    [
+        .. from node in topology.Nodes.Index() where !node.Item.IsClient select node.Index,
+    ];
+
+    /// <summary>Names the target of an activation, or returns null if it is not known.</summary>
+    public NounPhrase? Of(FaultActivation hit)
+    {
+        NounPhrase members = Join([.. hit.Members.Select(member => topology.Members[member].Name)]);
+        return hit switch
+        {
+            { Links: [{ IsOneWay: true } link] } => new(
+                $"the link from {Of(link.From).Text} to {Of(link.To).Text}"
+            ),
+            { Links: [var link] } => new($"the link between {Of(link.From).Text} and {Of(link.To).Text}"),
+            { Links.Count: > 1 } => new("several links", IsPlural: true),
+            { Members.Count: > 0 } when hit.Nodes.Any(node => !topology.Nodes[node].IsClient) => members with
+            {
+                Text = $"{members.Text} on {Of(hit.Nodes).Text}",
+            },
+            { Members.Count: > 0 } => members,
+            { Nodes.Count: > 0 } => Of(hit.Nodes),
+            _ => null,
+        };
+    }
+
+    /// <summary>Names some nodes, by their failure domains if they are all the servers of those.</summary>
+    public NounPhrase Of(IEnumerable<int> nodes)
+    {
+        int[] servers = [.. _servers.Intersect(nodes)];
+        if (servers.Length == 0)
+        {
+            return new("clients", IsPlural: true);
+        }
+
+        if (servers.Length > 1 && servers.Length == _servers.Length)
+        {
+            return new("all nodes", IsPlural: true);
+        }
+
+        foreach ((string noun, Func<Place, string> nameOf) in Domains)
+        {
+            string DomainOf(int node) => topology.Nodes[node].Place is { } place ? nameOf(place) : "";
+            string[] names = [.. servers.Select(DomainOf).Distinct(StringComparer.Ordinal)];
+            bool isWhole = !_servers
+                .Except(servers)
+                .Select(DomainOf)
+                .Append("")
+                .Intersect(names, StringComparer.Ordinal)
+                .Any();
+            if (isWhole && names.Length < servers.Length && names.Length <= NamesMax)
+            {
+                return new($"{noun}{(names.Length > 1 ? "s" : "")} {Join(names).Text}", names.Length > 1);
+            }
+        }
+
+        return servers.Length > NamesMax
+            ? new(Figures.Some(servers.Length, "node"), IsPlural: true)
+            : Join([.. servers.Select(node => topology.Nodes[node].Name)]);
+    }
+
+    /// <summary>Names the two sides of a link, the one with fewer servers first unless it has a direction.</summary>
+    public (NounPhrase Near, NounPhrase Far) SidesOf(TopologyLink link) =>
+        link.IsOneWay || _servers.Count(link.From.Contains) <= _servers.Count(link.To.Contains)
+            ? (Of(link.From), Of(link.To))
+            : (Of(link.To), Of(link.From));
+
+    private static NounPhrase Join(string[] names) =>
+        new(
+            names.Length is > 1 and <= NamesMax
+                ? $"{string.Join(", ", names[..^1])} and {names[^1]}"
+                : TopologyView.List(names, NamesMax),
+            names.Length > 1
+        );
+}

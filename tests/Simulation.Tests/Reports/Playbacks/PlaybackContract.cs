@@ -1,0 +1,58 @@
+using System.Text;
+using System.Xml.Linq;
+using Simulation.Reports.Playbacks;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Tests.Reports.Playbacks;
+
+/// <summary>What the playback of every bundled scenario must satisfy. Tests that simulate them anyway call this.</summary>
+internal static class PlaybackContract
+{
+    private const string BadNumber = "NaN|Infinity|undefined|(width|height)=\"-";
+
+    /// <summary>Asserts that a run's playback draws, and that its lanes add up to the results.</summary>
+    public static void AssertMatches(RunResult run)
+    {
+        PlayerEngine player = AssertDraws(PlaybackJson.Write(run), times: 1);
+        foreach (WorkloadOutcome workload in run.Workloads)
+        {
+            WindowOutcome measured = workload.Windows[0];
+            bool[] warmup =
+            [
+                .. workload
+                    .History.Lend()
+                    .TakeWhile(one => one.Invoked < measured.Start)
+                    .Select(one => one.IsAnswered),
+            ];
+            Assert.Equal(
+                measured.Succeeded + warmup.Count(isAnswered => isAnswered),
+                player.Total(workload.Name, "ok")
+            );
+            Assert.Equal(
+                measured.Refused + measured.Lost + warmup.Count(isAnswered => !isAnswered),
+                player.Total(workload.Name, "failed")
+            );
+            Assert.Equal(workload.LostWrites.Count, player.Total(workload.Name, "lost"));
+            Assert.Equal(workload.StaleReads.Count, player.Total(workload.Name, "stale"));
+        }
+    }
+
+    /// <summary>Asserts that a playback is small, and draws every replica at some evenly spaced times.</summary>
+    public static PlayerEngine AssertDraws(string playback, int times)
+    {
+        Assert.InRange(Encoding.UTF8.GetByteCount(playback), 1, 64_000);
+        var player = new PlayerEngine(playback);
+        double seconds = player.Json.GetProperty("duration").GetDouble() / 1_000;
+
+        XElement stages = player.Draw([
+            .. Enumerable.Range(1, times).Select(index => seconds * index / (times + 1)),
+        ]);
+
+        Assert.DoesNotMatch(BadNumber, stages + (times > 1 ? player.DrawLanes() : ""));
+        Assert.Equal(
+            times * player.Json.GetProperty("units").GetArrayLength(),
+            stages.Descendants("rect").Count(shape => (string?)shape.Attribute("class") == "body")
+        );
+        return player;
+    }
+}
