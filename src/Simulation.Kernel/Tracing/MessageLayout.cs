@@ -18,7 +18,9 @@ internal sealed record MessageLayout(string Name, PropertyFormatter[]? Parts)
                 ?
                 [
                     .. type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
-                        .Where(property => property.GetMethod is not null)
+                        .Where(property =>
+                            property.GetMethod is not null && !property.PropertyType.IsByRefLike
+                        )
                         .Where(property => property.GetIndexParameters().Length == 0)
                         .Where(property => property.Name != nameof(ISized.PayloadBytes))
                         .Select(property => PropertyFormatter.Of(type, property)),
