@@ -58,7 +58,7 @@ public sealed class Churn(ChurnOptions options) : Fault
         };
 
     /// <inheritdoc/>
-    public override string Target => string.Join(" ", _cycles.Select(cycle => cycle.Node.Name));
+    public override string Target => string.Join(" ", _cycles.Select(cycle => cycle.Node.RequestedName));
 
     /// <inheritdoc/>
     internal override FaultShortfall? ShortfallWithoutEffect => FaultShortfall.ByChance;

@@ -39,7 +39,7 @@ public sealed class ClockStrobe(ClockStrobeOptions options) : Fault
         };
 
     /// <inheritdoc/>
-    public override string Target => string.Join(" ", _nodes.Select(node => node.Name));
+    public override string Target => string.Join(" ", _nodes.Select(node => node.RequestedName));
 
     /// <inheritdoc/>
     public override void Inject(FaultContext context)

@@ -70,7 +70,7 @@ public sealed class ClockUncertainty(ClockUncertaintyOptions options) : Fault
 
     /// <inheritdoc/>
     public override string Target =>
-        string.Join(" ", _clockErrors.Select(clockError => clockError.Node.Name));
+        string.Join(" ", _clockErrors.Select(clockError => clockError.Node.RequestedName));
 
     /// <inheritdoc/>
     public override void Inject(FaultContext context)

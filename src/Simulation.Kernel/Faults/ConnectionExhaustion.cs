@@ -69,7 +69,7 @@ public sealed class ConnectionExhaustion(ConnectionExhaustionOptions options) : 
     public override void Inject(FaultContext context)
     {
         IReadOnlyList<Node> nodes = options.SelectNodes(context);
-        _target = string.Join(" ", nodes.Select(node => node.Name));
+        _target = string.Join(" ", nodes.Select(node => node.RequestedName));
         _rule = new PoolRule(options, nodes, context);
         context.World.Network.AddRule(_rule);
     }

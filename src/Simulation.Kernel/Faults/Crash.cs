@@ -126,7 +126,7 @@ public sealed class Crash : Fault
             context,
             _behavior.IsOutage ? NodeRequirement.None : NodeRequirement.Process
         );
-        _target = string.Join(" ", nodes.Select(node => node.Name));
+        _target = string.Join(" ", nodes.Select(node => node.RequestedName));
         foreach (Node node in nodes)
         {
             if (_behavior.Drain > SimDuration.Zero)

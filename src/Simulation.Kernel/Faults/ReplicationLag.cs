@@ -45,7 +45,7 @@ public sealed class ReplicationLag(ReplicationLagOptions options) : Fault
             isLagging[node.Index] = true;
         }
 
-        _target = string.Join(" ", nodes.Select(node => node.Name));
+        _target = string.Join(" ", nodes.Select(node => node.RequestedName));
         _paths = new FaultedPaths((_, target) => isLagging[target.Index]);
         _rule = new LagRule(options.Add, isLagging, context);
         context.World.Network.AddRule(_rule);

@@ -43,7 +43,7 @@ public sealed class RollingRestart(RollingRestartOptions options) : Fault
         };
 
     /// <inheritdoc/>
-    public override string Target => string.Join(" ", _nodes.Select(node => node.Name));
+    public override string Target => string.Join(" ", _nodes.Select(node => node.RequestedName));
 
     /// <inheritdoc/>
     public override void Inject(FaultContext context)

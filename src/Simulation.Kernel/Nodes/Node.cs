@@ -49,6 +49,13 @@ public sealed class Node
     /// <summary>The node's name, unique in its world.</summary>
     public string Name { get; }
 
+    /// <summary>The name without the suffix that makes it unique. Fingerprints hash this one.</summary>
+    internal string RequestedName
+    {
+        get => field ?? Name;
+        init;
+    }
+
     /// <summary>The node's cloud, region and zone.</summary>
     public Place Place { get; }
 

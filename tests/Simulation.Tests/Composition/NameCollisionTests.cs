@@ -37,6 +37,25 @@ public sealed class NameCollisionTests
             )
         );
 
+    /// <summary>The expected fingerprint is that of release a91a040b.</summary>
+    [Fact]
+    public void The_suffix_of_a_client_does_not_change_the_fingerprint()
+    {
+        const string Text = """
+            scenario: v1
+            name: c
+            duration: 6s
+            topology: {regions: {eu: {nodes: 2}, us: {nodes: 1}}}
+            components: {db: {kind: kv-store, protocol: raft}}
+            workload:
+              - {name: eu, target: db, clients: {eu: 3}, rate: 10/s}
+              - {name: us, target: db, clients: {us: 2}, rate: 10/s}
+            faults: [{id: f, at: 3s, for: 1s, inject: region-outage, region: eu}]
+            """;
+
+        Assert.Equal(0x20a81787880e0d5fUL, TestScenario.Run(TestScenario.Load(Text)[0]).Fingerprint);
+    }
+
     private static RunResult Run(string text) =>
         TestScenario.Run(
             Laws.LawDesign.TryLoad($"scenario: v1\nname: test\nduration: 3s\nwarmup: 0s\n{text}")!
