@@ -25,8 +25,11 @@ internal sealed class ScriptPhase
     private bool _hasStarted;
     private bool _hasEnded;
 
-    /// <summary>The time until which a call is repeated if it had no effect, because the system may be starting.</summary>
+    /// <summary>The time until which refused work is repeated, because the system may be starting.</summary>
     private SimTime _retriesUntil;
+
+    /// <summary>Whether single calls may be repeated. Code that handles errors must see them.</summary>
+    private bool _retriesCalls;
 
     private ScriptPhase(ScriptRun run, ScriptDeclaration function, Place place)
     {
@@ -34,6 +37,8 @@ internal sealed class ScriptPhase
         Node node = run.World.Topology.AddNode($"script-{function.Name}", place, isClient: true);
         run.World.Deploy(node, $"client@script-{function.Name}", () => new PhaseClient(this));
     }
+
+    private bool HasTimeToRetry => _run.World.Loop.Now + RetryDelay < _retriesUntil;
 
     /// <summary>Makes the script's setup, if it has one, run at time 0 and end before any workload starts.</summary>
     public static void DeploySetup(ScriptRun run, Place place, IEnumerable<Workload> workloads)
@@ -43,16 +48,14 @@ internal sealed class ScriptPhase
             return;
         }
 
-        var setup = new ScriptPhase(run, function, place);
-
-        // Code that handles errors must see them. In any other setup, a failed call would end the run.
-        if (!run.Plan.Script.ReachableFrom([function.Name]).Any(one => one.HandlesErrors))
+        var setup = new ScriptPhase(run, function, place)
         {
-            setup._retriesUntil = workloads
+            _retriesUntil = workloads
                 .Select(one => one.Plan.Start)
                 .DefaultIfEmpty(SimTime.Zero + CallTimeout)
-                .Min();
-        }
+                .Min(),
+            _retriesCalls = !run.Plan.Script.ReachableFrom([function.Name]).Any(one => one.HandlesErrors),
+        };
 
         foreach (Workload workload in workloads)
         {
@@ -124,12 +127,14 @@ internal sealed class ScriptPhase
             if (!phase._hasStarted)
             {
                 phase._hasStarted = true;
-                new PhaseTask(phase, this).Start(phase._run.ClientHeap, Value.Nil);
+                StartFunction();
             }
         }
 
         /// <summary>Ignores a late reply.</summary>
         protected override void OnMessage(ProcessRef source, object message) { }
+
+        private void StartFunction() => new PhaseTask(phase, this).Start(phase._run.ClientHeap, Value.Nil);
 
         private sealed class PhaseTask(ScriptPhase phase, PhaseClient client)
             : ScriptTask(phase._run, phase._function.Name, phase._function.Name, client.Address)
@@ -139,6 +144,9 @@ internal sealed class ScriptPhase
             private readonly RandomStream _random = client.World.Random.Split(
                 $"script/{phase._function.Name}"
             );
+
+            private int _openWaits;
+            private bool _mayHaveWritten;
 
             public override double NextRandom() => _random.NextUnit();
 
@@ -150,6 +158,7 @@ internal sealed class ScriptPhase
 
             protected override void Transmit(OutgoingCall outgoing)
             {
+                _openWaits++;
                 Component target = outgoing.Target;
                 if (
                     !_callees.TryGetValue(
@@ -166,22 +175,51 @@ internal sealed class ScriptPhase
                 callee.Client.Begin(request, outgoing.Call.Options.Timeout ?? CallTimeout, outgoing);
             }
 
-            protected override void After(SimDuration delay, Action action) =>
-                client.CreateTimer("sleep", action).Set(delay);
+            protected override void After(SimDuration delay, Action action)
+            {
+                _openWaits++;
+                client
+                    .CreateTimer(
+                        "sleep",
+                        () =>
+                        {
+                            _openWaits--;
+                            action();
+                        }
+                    )
+                    .Set(delay);
+            }
 
-            protected override void OnEnded(Value result, ScriptFailure? failure) => phase.OnEnded(failure);
+            protected override void OnEnded(Value result, ScriptFailure? failure)
+            {
+                if (failure is { Component: not null } && !_mayHaveWritten && phase.HasTimeToRetry)
+                {
+                    // The function runs again once this attempt has no calls left that could still write.
+                    After(
+                        RetryDelay,
+                        _openWaits == 0 ? client.StartFunction : () => OnEnded(result, failure)
+                    );
+                }
+                else
+                {
+                    phase.OnEnded(failure);
+                }
+            }
 
             private void OnResult(CallResult result)
             {
                 var outgoing = (OutgoingCall)result.State!;
                 KvReply reply = _callees[outgoing.Target.Name].Session.Capture(result.Reply);
-                bool hadNoEffect =
-                    reply.Status is KvStatus.Refused or KvStatus.Redirect
-                    || (reply.Status == KvStatus.Unknown && !outgoing.MayWrite);
+                bool mayHaveWritten = outgoing.MayWrite && reply.Status is KvStatus.Done or KvStatus.Unknown;
+                bool hasFailed = reply.Status is not (KvStatus.Done or KvStatus.Mismatch);
+                _openWaits--;
+                _mayHaveWritten |= mayHaveWritten;
                 if (
-                    hadNoEffect
+                    hasFailed
+                    && !mayHaveWritten
                     && outgoing.CanRetry
-                    && client.World.Loop.Now + RetryDelay < phase._retriesUntil
+                    && phase._retriesCalls
+                    && phase.HasTimeToRetry
                 )
                 {
                     After(RetryDelay, () => Transmit(outgoing));

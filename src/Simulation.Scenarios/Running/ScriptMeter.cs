@@ -99,6 +99,12 @@ internal sealed class ScriptMeter : ScriptObserver
 
     public override void OnStarted(ScriptExecution execution, Value argument)
     {
+        if (execution.Function == ScriptPlan.Setup)
+        {
+            // Only the last attempt counts.
+            TallyOf(execution.Function).FirstError = null;
+        }
+
         if (IsArrival(execution))
         {
             _arrivals++;

@@ -80,6 +80,20 @@ public sealed class OneOffWorkTests
             )
         );
 
+    [Fact]
+    public void A_setup_that_rethrows_a_refusal_runs_again() =>
+        TestScenario.AssertHeld(
+            Run(
+                "workload: [{name: j, run: job, starts: 3s}]",
+                """
+                export async function setup() {
+                  try { check("first", await sessions.add("n", 1) === 1); } catch (error) { throw error; }
+                }
+                export const job = async () => check("value", await sessions.get("n") === 1);
+                """
+            )
+        );
+
     private static RunResult Run(string rest, string code)
     {
         Scenarios.Loading.LoadResult loaded = ScriptedScenario.Load(Yaml + rest, code);
