@@ -9,7 +9,7 @@ namespace Simulation.Cli.Stored;
 /// <summary>Marks the scripted histories of a run that was stored before their files had a mark.</summary>
 internal static class UnmarkedHistories
 {
-    /// <summary>Returns a history with the mark that the scenario beside its file gives it. No user code runs.</summary>
+    /// <summary>Marks a history according to the scenario beside its file. No user code runs.</summary>
     public static History WithMark(History history, string path)
     {
         string folder = Path.GetDirectoryName(Path.GetFullPath(path))!;

@@ -6,7 +6,7 @@ using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Evidence;
 
-/// <summary>Finds the workloads and the script code that a scenario asks for, but that did not run as written.</summary>
+/// <summary>Finds the workloads and the script code that did not run as written.</summary>
 internal static class WorkPreconditions
 {
     /// <summary>Returns values of <see cref="RunResult.UnmetPreconditions"/>.</summary>
@@ -23,7 +23,8 @@ internal static class WorkPreconditions
                 $"workload {workload.Name} runs",
                 cell.File,
                 (cell.Written?["workload"] as YamlList)?.Items.ElementAtOrDefault(one.Index)?.Span.Line ?? 0,
-                $"Workload {workload.Name} never started {workload.Run}(). To get a verdict, {RemedyFor(cell, workload)}."
+                $"Workload {workload.Name} never started {workload.Run}(). "
+                    + $"To get a verdict, {RemedyFor(cell, workload)}."
                     + (
                         workload.RunsOnce
                             ? ""

@@ -9,7 +9,7 @@ namespace Simulation.Scenarios.Loading;
 /// <summary>Finds the parameters that a script uses as a boolean or number although they are text to it.</summary>
 internal static class ScriptParameterCheck
 {
-    /// <summary>Warns about each such use that some functions can reach, and returns one doubt for each parameter.</summary>
+    /// <summary>Warns about each such use in reachable code, and returns one doubt for each parameter.</summary>
     public static IReadOnlyList<ScriptDoubt> Check(
         LoadedScript script,
         IEnumerable<string> functions,

@@ -39,10 +39,7 @@ internal static class ScriptRules
                 "write 'export async function NAME', and use that name in 'run'"
             ),
             ExportNamedDeclaration or Declaration or EmptyStatement or Directive => null,
-            ExpressionStatement { Expression: AssignmentExpression assignment }
-                when assignment
-                    .Left.Subtree()
-                    .Exists(part => scopes.GlobalOf(part) is "exports" or "module") => CommonJsExport,
+            ExpressionStatement statement when AssignsExports(statement, scopes) => CommonJsExport,
             Statement when node.Parent() is Module => new(
                 "the top level of a script can only declare functions, classes and variables",
                 Mistake.MoveToSetup
@@ -86,6 +83,10 @@ internal static class ScriptRules
                 ScriptGlobals.NoLocale(name),
             _ => null,
         };
+
+    private static bool AssignsExports(ExpressionStatement statement, Scopes scopes) =>
+        statement.Expression is AssignmentExpression assignment
+        && assignment.Left.Subtree().Exists(part => scopes.GlobalOf(part) is "exports" or "module");
 
     /// <summary>Jint repeats side effects when it resumes in these rare positions, which are not rewritten.</summary>
     private static bool CannotResume(Node node) =>

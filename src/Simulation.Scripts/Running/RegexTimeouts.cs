@@ -11,7 +11,7 @@ internal static class RegexTimeouts
 {
     private static readonly ConditionalWeakTable<Regex, Regex> WithTimeout = [];
 
-    /// <summary>Matches a pattern. Both matchers count real time, so a match is repeated until it has had its CPU time.</summary>
+    /// <summary>Matches a pattern, and retries a real-time timeout until the match has had its CPU time.</summary>
     public static JsValue Match(JsValue pattern, Func<JsValue> match)
     {
         Apply(pattern);

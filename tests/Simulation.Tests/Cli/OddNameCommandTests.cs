@@ -29,7 +29,15 @@ public sealed class OddNameCommandTests : IDisposable
         expect: [{that: availability == 100%, during: <cut>}, {that: lost_writes == 0}]
         """;
 
-    private static readonly string[] Exports = ["shiviz", "jepsen", "otlp", "openmetrics", "chrome-trace", "csv"];
+    private static readonly string[] Exports =
+    [
+        "shiviz",
+        "jepsen",
+        "otlp",
+        "openmetrics",
+        "chrome-trace",
+        "csv",
+    ];
 
     private readonly string _folder = Directory.CreateTempSubdirectory("simlab-odd-").FullName;
 
@@ -63,7 +71,10 @@ public sealed class OddNameCommandTests : IDisposable
 
     private void AssertVerdict(string[] words)
     {
-        (int exit, _, string error) = InProcessCli.Run("", words[0] == "compare" ? words : [.. words, "--out", _folder]);
+        (int exit, _, string error) = InProcessCli.Run(
+            "",
+            words[0] == "compare" ? words : [.. words, "--out", _folder]
+        );
         Assert.True(exit is 0 or 1 or 2, $"exit {exit}: {error}");
     }
 }
