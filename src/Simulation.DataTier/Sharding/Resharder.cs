@@ -199,11 +199,23 @@ internal sealed class Resharder(
                 "select a shard that has keys and a destination for them"
             );
         }
-        else if (progress.Ended is null)
+    }
+
+    /// <summary>
+    /// Records that a ledger's change is done. Returns false if an earlier controller has done so, or if an operator's
+    /// request moved nothing. Ranges can split and merge without moving.
+    /// </summary>
+    public bool TryFinish(MapLedger ledger)
+    {
+        MoveProgress progress = ProgressOf(ledger);
+        if (progress is not { Begun: not null, Ended: null })
         {
-            progress.Finish();
-            ResizeTables();
+            return progress.Ended is null && _requests[ledger.ChangesStarted - 1].Kind is ShardChange.Halve or ShardChange.Join;
         }
+
+        progress.Finish();
+        ResizeTables();
+        return true;
     }
 
     /// <summary>Records the commit that switches or cancels a batch. Its mover may not live to see it.</summary>

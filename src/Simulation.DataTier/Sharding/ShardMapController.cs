@@ -307,11 +307,15 @@ internal sealed class ShardMapController
         : _mapStore.CurrentChange is { Kind: ShardChange.Join, Key: { } key } ? ranges.JoinAt(key)
         : ranges;
 
-    /// <summary>Completes the current change.</summary>
+    /// <summary>Completes the current change. Its new owners are committed, so the last write only tidies up.</summary>
     private void FinishChange(MapLedger ledger)
     {
-        _resharder.Metrics.ReshardingTime.Record(_term.World.Loop.Now - ledger.ChangeBegun);
-        _term.Announce(ChangeDone);
+        if (_resharder.TryFinish(ledger))
+        {
+            _resharder.Metrics.ReshardingTime.Record(_term.World.Loop.Now - ledger.ChangeBegun);
+            _term.Announce(ChangeDone);
+        }
+
         _mapStore.Publish(ledger, OnStepDone);
     }
 }
