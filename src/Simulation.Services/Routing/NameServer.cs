@@ -21,7 +21,7 @@ namespace Simulation.Components.Routing;
 /// <param name="target">The component that receives the traffic.</param>
 internal sealed class NameServer(int number, string name, NameService service, Component target) : Process
 {
-    private readonly Dictionary<int, (Endpoint Endpoint, int Replica)> _pendingChecks = [];
+    private readonly Dictionary<int, PendingCheck> _pendingChecks = [];
     private readonly SortedDictionary<int, DnsAnswer> _lastAnswers = [];
     private Endpoint[] _endpoints = [];
     private EndpointSelector _selector = null!;
@@ -142,8 +142,13 @@ internal sealed class NameServer(int number, string name, NameService service, C
             for (int replica = 0; replica < endpoint.Replicas.Count; replica++)
             {
                 int call = _callIds.Next();
-                _checkCount.Add();
-                _pendingChecks.Add(call, (endpoint, replica));
+                bool isProvisioned = target.ShouldBeRunning(endpoint.Replicas[replica]);
+                if (isProvisioned)
+                {
+                    _checkCount.Add();
+                }
+
+                _pendingChecks.Add(call, new PendingCheck(endpoint, replica, isProvisioned));
                 SendCheck(endpoint.Replicas[replica], call);
             }
         }
@@ -177,14 +182,15 @@ internal sealed class NameServer(int number, string name, NameService service, C
 
     private void CompleteCheck(int call, bool isGood)
     {
-        if (!_pendingChecks.Remove(call, out (Endpoint Endpoint, int Replica) check))
+        if (!_pendingChecks.Remove(call, out PendingCheck check))
         {
             return;
         }
 
         Ratio errorRate = isGood ? Options.Health.FalseAlarms : Options.Health.Misses;
         bool seemsGood = isGood != errorRate.Happens(_errorRandom);
-        if (!seemsGood)
+        bool isProvisioned = target.ShouldBeRunning(check.Endpoint.Replicas[check.Replica]);
+        if (!seemsGood && check.WasProvisioned && isProvisioned)
         {
             _failedCheckCount.Add();
         }
@@ -192,7 +198,7 @@ internal sealed class NameServer(int number, string name, NameService service, C
         if (
             !isGood
             && check.Endpoint.IsHealthy
-            && target.ShouldBeRunning(check.Endpoint.Replicas[check.Replica])
+            && isProvisioned
         )
         {
             string stubborn =
@@ -333,4 +339,7 @@ internal sealed class NameServer(int number, string name, NameService service, C
             Send(client, CurrentAnswer(client, new DnsQuery(0, place), null));
         }
     }
+
+    /// <summary>A check in flight. The metrics omit the checks of spare capacity, where no replica should run.</summary>
+    private readonly record struct PendingCheck(Endpoint Endpoint, int Replica, bool WasProvisioned);
 }
