@@ -9,13 +9,15 @@ namespace Simulation.Histories;
 /// </summary>
 internal sealed class ConflictLog : ArchivedList<ConflictEntry>
 {
+    private const int EventBits = 3;
+
     protected override void Write(PackedWriter writer, ReadOnlySpan<ConflictEntry> elements)
     {
         ConflictEntry last = default;
         foreach (ConflictEntry entry in elements)
         {
             writer.Number(entry.Time.Nanoseconds - last.Time.Nanoseconds);
-            writer.Number((long)entry.Event);
+            writer.Number(((long)entry.MajorityOf << EventBits) | (long)entry.Event);
             writer.Number((long)entry.Write - last.Write);
             writer.Number((long)entry.Displaced - entry.Write);
             last = entry;
@@ -28,9 +30,10 @@ internal sealed class ConflictLog : ArchivedList<ConflictEntry>
         foreach (ref ConflictEntry entry in elements)
         {
             var time = new SimTime(last.Time.Nanoseconds + reader.Number());
-            var what = (ConflictEvent)reader.Number();
+            long packed = reader.Number();
+            var what = (ConflictEvent)(packed & ((1 << EventBits) - 1));
             int write = (int)(last.Write + reader.Number());
-            last = entry = new ConflictEntry(time, what, write, (int)(write + reader.Number()));
+            last = entry = new ConflictEntry(time, what, write, (int)(write + reader.Number())) { MajorityOf = (short)(packed >> EventBits) };
         }
     }
 }
@@ -38,7 +41,20 @@ internal sealed class ConflictLog : ArchivedList<ConflictEntry>
 /// <summary>One event of a write in a store that resolves conflicts.</summary>
 /// <param name="Time">The true simulated time.</param>
 /// <param name="Displaced">The write over which it was preferred, or <see cref="Applied.Nothing"/>.</param>
-public readonly record struct ConflictEntry(SimTime Time, ConflictEvent Event, int Write, int Displaced);
+public readonly record struct ConflictEntry(SimTime Time, ConflictEvent Event, int Write, int Displaced)
+{
+    /// <summary>The <see cref="MajorityOf"/> of a write that can be acknowledged without any majority.</summary>
+    public const short NoReplicas = 0;
+
+    /// <summary>The <see cref="MajorityOf"/> of a write that waits for a majority of all replicas of its key.</summary>
+    public const short AllReplicas = 1;
+
+    /// <summary>
+    /// The replicas of which a received or derived write needs a majority. Each number above
+    /// <see cref="AllReplicas"/> identifies the replicas in one region.
+    /// </summary>
+    public short MajorityOf { get; init; }
+}
 
 /// <summary>What a <see cref="ConflictEntry"/> records.</summary>
 public enum ConflictEvent

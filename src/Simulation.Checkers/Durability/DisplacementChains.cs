@@ -7,14 +7,15 @@ namespace Simulation.Checkers.Durability;
 /// <summary>Decides the fate of each write in a store that resolves conflicts, with bounded memory.</summary>
 /// <remarks>
 /// A version <i>displaces</i> another if a replica has both and prefers it. The displacement is <i>ordered</i> if the
-/// replica was serving a write and one of the two was unacknowledged. A read-modify-write is ordered only after the
-/// version that it read. A write's <i>chain</i> leads through displacements to a surviving version, and has no version
-/// that was acknowledged or given up before the write was sent.
+/// replica was serving a write and one of the two was unacknowledged, or if their quorums order them. A
+/// read-modify-write is ordered only after the version that it read. A write's <i>chain</i> leads through displacements
+/// to a surviving version, and has no version that was acknowledged or given up before the write was sent.
 /// </remarks>
 internal sealed class DisplacementChains
 {
     private const int MemoryMaxBytes = 8 << 20;
     private const int NoLink = -1;
+    private const short NotReceived = -1;
     private const long NoChain = long.MinValue;
     private const long Never = long.MaxValue;
 
@@ -71,6 +72,16 @@ internal sealed class DisplacementChains
     }
 
     /// <summary>
+    /// Returns whether two writes are ordered even if they meet in the background. Majorities of the same replicas
+    /// intersect, so the two cannot both be acknowledged without meeting. Within one region, that matters only for a
+    /// write that missed its quorum: between two acknowledged ones, a write from another region may have won.
+    /// </summary>
+    private static bool QuorumsOrder(in WriteState winner, in WriteState loser) =>
+        winner.MajorityOf > ConflictEntry.NoReplicas
+        && winner.MajorityOf == loser.MajorityOf
+        && (winner.MajorityOf == ConflictEntry.AllReplicas || winner.Acknowledged == Never);
+
+    /// <summary>
     /// Takes the later of the store's and the caller's acknowledgement, because a cache or broker in between may
     /// acknowledge a write before the store receives it.
     /// </summary>
@@ -88,6 +99,10 @@ internal sealed class DisplacementChains
             else if (entry.Event is ConflictEvent.Received or ConflictEvent.Derived)
             {
                 state.GivenUp = entry.Time.Nanoseconds;
+
+                // A retry in another region waits for other replicas.
+                bool isConsistent = state.MajorityOf == NotReceived || state.MajorityOf == entry.MajorityOf;
+                state.MajorityOf = isConsistent ? entry.MajorityOf : ConflictEntry.NoReplicas;
             }
         }
 
@@ -104,11 +119,12 @@ internal sealed class DisplacementChains
     private void AddLink(ConflictEntry entry)
     {
         int loser = _indexOf(entry.Displaced);
+        WriteState displaced = _writes[loser];
         ref WriteState winner = ref _writes[_indexOf(entry.Write)];
         bool isOrdered = winner.IsDerived
             ? entry.Event == ConflictEvent.Derived
-            : entry.Event == ConflictEvent.WonInRequest
-                && entry.Time.Nanoseconds <= Math.Max(winner.Acknowledged, _writes[loser].Acknowledged);
+            : QuorumsOrder(winner, displaced) || (entry.Event == ConflictEvent.WonInRequest
+                && entry.Time.Nanoseconds <= Math.Max(winner.Acknowledged, displaced.Acknowledged));
         if (winner.LastLink != NoLink && _links[winner.LastLink].Loser == loser)
         {
             _links[winner.LastLink].IsOrdered |= isOrdered;
@@ -117,6 +133,12 @@ internal sealed class DisplacementChains
         {
             _links[_linkCount] = new Link(loser, winner.LastLink, isOrdered);
             winner.LastLink = _linkCount++;
+        }
+
+        // A later repair must not hide a loss to another quorum, or to an older write with a wrong clock.
+        if (winner.MajorityOf != displaced.MajorityOf || Math.Max(winner.Ended, winner.GivenUp) < displaced.Sent)
+        {
+            _writes[loser].MajorityOf = ConflictEntry.NoReplicas;
         }
     }
 
@@ -160,6 +182,7 @@ internal sealed class DisplacementChains
         /// <summary>The same time for a chain in which every displacement is ordered.</summary>
         public long OrderedChainUntil = NoChain;
         public int LastLink = NoLink;
+        public short MajorityOf = NotReceived;
         public bool IsDerived;
         public bool HasCaller;
 

@@ -9,15 +9,16 @@ internal sealed class ConflictRecorder(StoreDeployment deployment)
 
     /// <summary>Records that the store creates a version for a request.</summary>
     /// <param name="current">The write that a read-modify-write has read, or null if the key had none.</param>
-    public void Receive(KvRequest request, int? current)
+    /// <param name="majorityOf">See <see cref="ConflictEntry.MajorityOf"/>.</param>
+    public void Receive(KvRequest request, int? current, short majorityOf = ConflictEntry.NoReplicas)
     {
         if (request.Function is KvFunction.Write or KvFunction.Delete)
         {
-            Add(ConflictEvent.Received, request.Operation);
+            Add(ConflictEvent.Received, request.Operation, Applied.Nothing, majorityOf);
         }
         else
         {
-            Add(ConflictEvent.Derived, request.Operation, current ?? Applied.Nothing);
+            Add(ConflictEvent.Derived, request.Operation, current ?? Applied.Nothing, majorityOf);
         }
     }
 
@@ -43,11 +44,11 @@ internal sealed class ConflictRecorder(StoreDeployment deployment)
         }
     }
 
-    private void Add(ConflictEvent what, int write, int displaced = Applied.Nothing)
+    private void Add(ConflictEvent what, int write, int displaced = Applied.Nothing, short majorityOf = ConflictEntry.NoReplicas)
     {
         if (write != Applied.Nothing)
         {
-            _log.Add(new ConflictEntry(deployment.World.Loop.Now, what, write, displaced));
+            _log.Add(new ConflictEntry(deployment.World.Loop.Now, what, write, displaced) { MajorityOf = majorityOf });
         }
     }
 }

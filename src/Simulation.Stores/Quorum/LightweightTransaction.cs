@@ -157,7 +157,8 @@ internal sealed class LightweightTransaction(
             {
                 Function = KvFunction.Cas,
             },
-            Siblings.Shown(versions)?.Operation
+            Siblings.Shown(versions)?.Operation,
+            coordinator.Peers.MajorityOf(request)
         );
         KeyVersion version = coordinator.ClientWrites.NewVersion(
             request,

@@ -82,8 +82,6 @@ internal sealed class QuorumCoordinator
     /// <summary>The number of requests in flight.</summary>
     public int InFlightCount => _inFlight.Count;
 
-    private bool CountsHints => _options is { Planted: PlantedQuorumBug.CountHints, HintedHandoff: true };
-
     /// <summary>Handles a read, a plain write, or a compare-and-set that is not atomic.</summary>
     public void Serve(ProcessRef client, KvRequest request)
     {
@@ -116,7 +114,7 @@ internal sealed class QuorumCoordinator
             }
             else
             {
-                Conflicts.Receive(request, current: null);
+                Conflicts.Receive(request, current: null, Peers.MajorityOf(request));
                 Write(request, client, Apply(request, []).Next, ClientWrites.ContextOf(request));
             }
         }
@@ -308,6 +306,7 @@ internal sealed class QuorumCoordinator
         KvRequest request = read.Request;
         KeyVersion? shown = Siblings.Shown(merged);
         VectorClock seen = Siblings.Context(merged);
+        read.RecordChoice(shown, Conflicts);
         if (read.Step is not null || KvFunctions.IsRead(request.Function))
         {
             ClientWrites.SetContext(request, seen);
@@ -346,7 +345,7 @@ internal sealed class QuorumCoordinator
         }
         else if (Apply(request, merged) is { IsChange: true } effect)
         {
-            Conflicts.Receive(request, shown?.Operation);
+            Conflicts.Receive(request, shown?.Operation, Peers.MajorityOf(request));
             Write(request, read.Client, effect.Next, seen);
         }
         else
@@ -423,7 +422,7 @@ internal sealed class QuorumCoordinator
             // effect.
             Reply(coordination, KvReply.Refused(coordination.Request.Operation, TimedOut));
         }
-        else if (!coordination.HasRepliedToClient && CountsHints)
+        else if (!coordination.HasRepliedToClient && _options.CountsHints)
         {
             // Every owner has either replied or gets a hint.
             OnQuorumReached(coordination);

@@ -147,6 +147,8 @@ public sealed record QuorumOptions : IValidatedOptions
     )]
     public PlantedQuorumBug Planted { get; init; } = PlantedQuorumBug.None;
 
+    internal bool CountsHints => Planted == PlantedQuorumBug.CountHints && HintedHandoff;
+
     /// <summary>The rules of the store's product.</summary>
     internal QuorumRules Rules { get; init; } = new();
 

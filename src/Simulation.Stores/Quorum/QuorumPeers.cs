@@ -1,4 +1,5 @@
 using Simulation.Components.Stores.Levels;
+using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -80,6 +81,18 @@ internal sealed class QuorumPeers(
         }
 
         return rule;
+    }
+
+    /// <summary>Returns the <see cref="ConflictEntry.MajorityOf"/> of a write.</summary>
+    public short MajorityOf(KvRequest request)
+    {
+        OperationLevel level = request.Consistency?.WriteLevel ?? _writeLevel;
+        bool countsOnlyOwners =
+            !options.CountsHints && (options.Quorum == QuorumKind.Strict || Count == ring.Current.Copies);
+        return !countsOnlyOwners ? ConflictEntry.NoReplicas
+            : 2 * RuleOf(level, request.Key).Size > ring.Current.Copies ? ConflictEntry.AllReplicas
+            : level.Kind == LevelKind.LocalMajority ? (short)(ConflictEntry.AllReplicas + 1 + RegionOf(self))
+            : ConflictEntry.NoReplicas;
     }
 
     /// <summary>Returns whether both this replica and another own a key.</summary>

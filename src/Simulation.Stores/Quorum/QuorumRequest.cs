@@ -94,6 +94,26 @@ internal sealed class QuorumRequest(
             : all;
     }
 
+    /// <summary>
+    /// Records which versions a read-modify-write has passed over. Its result may replace them before any replica has
+    /// compared them with the version that it read.
+    /// </summary>
+    public void RecordChoice(KeyVersion? chosen, ConflictRecorder conflicts)
+    {
+        if (chosen is not { IsCounterShard: false } || KvFunctions.IsRead(request.Function))
+        {
+            return;
+        }
+
+        foreach (Contact contact in _contacts)
+        {
+            if (Siblings.Shown(contact.Versions) is { IsPurged: false } other)
+            {
+                conflicts.Displace(chosen.Operation, other.Operation, isServing: false);
+            }
+        }
+    }
+
     /// <summary>Returns whether a replica has been contacted.</summary>
     public bool HasContacted(int replica) => ContactOf(replica) is not null;
 

@@ -81,6 +81,64 @@ public sealed class DisplacementChainsTests
         Assert.Equal(fate, chains.FateOf(1));
     }
 
+    [Theory]
+    [InlineData(ConflictEntry.AllReplicas, ConflictEntry.AllReplicas, false, WriteFate.Kept)]
+    [InlineData(ConflictEntry.AllReplicas, ConflictEntry.AllReplicas, true, WriteFate.Kept)]
+    [InlineData(ConflictEntry.AllReplicas, ConflictEntry.NoReplicas, true, WriteFate.Overwritten)]
+    [InlineData(ConflictEntry.NoReplicas, ConflictEntry.AllReplicas, true, WriteFate.Overwritten)]
+    [InlineData(ConflictEntry.NoReplicas, ConflictEntry.NoReplicas, false, WriteFate.Overwritten)]
+    [InlineData(2, 2, false, WriteFate.Kept)]
+    [InlineData(2, 2, true, WriteFate.Overwritten)]
+    [InlineData(2, 3, false, WriteFate.Overwritten)]
+    public void A_repair_orders_writes_only_if_their_quorums_intersect(short first, short second, bool isSecondAcknowledged, WriteFate fate)
+    {
+        ConflictLog log =
+        [
+            new(new(1), ConflictEvent.Received, 0, Applied.Nothing) { MajorityOf = first },
+            new(new(2), ConflictEvent.Acknowledged, 0, Applied.Nothing),
+            new(new(3), ConflictEvent.Received, 1, Applied.Nothing) { MajorityOf = second },
+            new(new(4), ConflictEvent.Acknowledged, isSecondAcknowledged ? 1 : 2, Applied.Nothing),
+            new(new(5), ConflictEvent.WonInBackground, 1, 0),
+        ];
+
+        Assert.Equal(fate, new DisplacementChains(log, [], [1], write => write).FateOf(0));
+    }
+
+    /// <summary>Write 1 loses to write 0, and a repair later compares it with the surviving write 2.</summary>
+    [Theory]
+    [InlineData(ConflictEntry.AllReplicas, 4, WriteFate.Kept)]
+    [InlineData(ConflictEntry.AllReplicas, 2, WriteFate.Overwritten)]
+    [InlineData(ConflictEntry.NoReplicas, 4, WriteFate.Overwritten)]
+    public void A_repair_does_not_hide_an_earlier_loss(short rival, int rivalAcknowledged, WriteFate fate)
+    {
+        ConflictEntry[] entries =
+        [
+            new(new(1), ConflictEvent.Received, 0, Applied.Nothing) { MajorityOf = rival },
+            new(new(rivalAcknowledged), ConflictEvent.Acknowledged, 0, Applied.Nothing),
+            new(new(3), ConflictEvent.Received, 1, Applied.Nothing) { MajorityOf = ConflictEntry.AllReplicas },
+            new(new(5), ConflictEvent.Acknowledged, 1, Applied.Nothing),
+            new(new(6), ConflictEvent.WonInBackground, 0, 1),
+            new(new(7), ConflictEvent.Received, 2, Applied.Nothing) { MajorityOf = ConflictEntry.AllReplicas },
+            new(new(8), ConflictEvent.WonInBackground, 2, 1),
+        ];
+        ConflictLog log = [.. entries.OrderBy(one => one.Time)];
+
+        Assert.Equal(fate, new DisplacementChains(log, [], [2], write => write).FateOf(1));
+    }
+
+    [Fact]
+    public void A_long_log_returns_its_entries_unchanged()
+    {
+        ConflictEvent[] events = Enum.GetValues<ConflictEvent>();
+        ConflictEntry[] entries =
+        [
+            .. Enumerable.Range(0, 100_000).Select(write => new ConflictEntry(new(write), events[write % events.Length], write, write - 1) { MajorityOf = (short)(write % 301) }),
+        ];
+        ConflictLog log = [.. entries];
+
+        Assert.True(entries.SequenceEqual(log));
+    }
+
     private static WriteFate Search(int write, int survivor, Write[] writes, ConflictEntry[] entries)
     {
         bool Reaches(int from, HashSet<int> visited, Func<ConflictEntry, bool> isUsable) =>

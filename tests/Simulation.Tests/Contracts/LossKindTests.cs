@@ -88,6 +88,19 @@ public sealed class LossKindTests
         Assert.Empty(run.Workloads[1].LostWrites);
     }
 
+    /// <summary>The late write conflicts with the 14 others only if the minority can acknowledge it.</summary>
+    [Theory]
+    [InlineData("write-quorum: 2", 0)]
+    [InlineData("quorum: sloppy", 0)]
+    [InlineData("write-quorum: 1", 14)]
+    [InlineData("planted: count-hints", 14)]
+    public void A_write_that_misses_its_majority_overwrites_nothing(string quorum, int overwritten)
+    {
+        RunResult run = Run(Case("quorum-cut").MustReplace("protocol: quorum", $"protocol: quorum, quorum: {{{quorum}}}"));
+
+        Assert.Equal(new LossSplit(0, overwritten), run.Workloads[0].LossSplit);
+    }
+
     [Theory]
     [InlineData(Counter, "counter", "")]
     [InlineData(Counter, "counter", Wipe)]
