@@ -1,11 +1,14 @@
+using Simulation.Components;
+using Simulation.Scenarios.Names;
 using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Matrix;
 
 /// <summary>Merges a design's overrides into a scenario, by the rules in <see cref="Designs.Summary"/>.</summary>
+/// <param name="kinds">The known component kinds and products.</param>
 /// <param name="problems">The list that receives overrides of things that do not exist.</param>
-internal sealed class DesignOverlay(ProblemList problems)
+internal sealed class DesignOverlay(KindCatalog kinds, ProblemList problems)
 {
     private const string Components = "components";
 
@@ -14,6 +17,9 @@ internal sealed class DesignOverlay(ProblemList problems)
 
     /// <summary>The keys that select a component's model.</summary>
     private static readonly string[] ModelKeys = ["kind", "product"];
+
+    /// <summary>The keys with which a store chooses its own replication instead of a shared product's.</summary>
+    private static readonly string[] ProtocolKeys = ["product", "failover", "protocol", "replication.protocol"];
 
     /// <summary>The maps in which a misspelled name would silently add a valid entry.</summary>
     private static readonly string[] OpenMaps = ["endpoints", "deployments", "regions"];
@@ -55,13 +61,39 @@ internal sealed class DesignOverlay(ProblemList problems)
     private YamlNode Merge(YamlNode original, YamlNode overlay, string[] path) =>
         (original, overlay) switch
         {
-            (YamlMap old, YamlMap map) when path is [Components, _] && ReplacesComponent(old, map) => map,
+            (YamlMap old, YamlMap map) when path is [Components, var name] && ReplacesComponent(old, map) => Replace(name, old, map),
             (YamlMap old, YamlMap map) => MergeMaps(old, map, path),
             (YamlList old, YamlMap map) when AreNamed(old) => MergeByKey(old, map, path),
             (YamlList old, YamlList { Items.Count: > 0 } list)
                 when path.Length == 1 || (AreNamed(old) && AreNamed(list)) => MergeLists(old, list, path),
             _ => overlay,
         };
+
+    /// <summary>Replaces a component, and warns if the design may have meant to keep its product.</summary>
+    private YamlMap Replace(string name, YamlMap original, YamlMap overlay)
+    {
+        if (
+            original["product"] is YamlScalar { IsNull: false, Text: not "off" } product
+            && overlay["kind"] is YamlScalar kind
+            && ProtocolKeys.All(key => overlay.At(key) is null)
+            && MayRunAs(product.Text, kind.Text)
+        )
+        {
+            problems.Warning(
+                ProblemCode.Ambiguous,
+                kind.Span,
+                $"'kind' replaces all of '{name}', so this design drops 'product: {product.Text}' and its settings",
+                $"repeat 'product: {product.Text}' and its settings here, or write 'product: off' for a generic {kind.Text}"
+            );
+        }
+
+        return overlay;
+    }
+
+    /// <summary>Returns whether a product may support a kind. Either name may still be a parameter.</summary>
+    private bool MayRunAs(string product, string kind) =>
+        kinds.FindComponent(kind) is null
+        || (kinds.FindModel(product)?.Kinds ?? kinds.Models.SelectMany(model => model.Kinds)).Contains(kind, StringComparer.Ordinal);
 
     private YamlMap MergeMaps(YamlMap original, YamlMap overlay, string[] path)
     {

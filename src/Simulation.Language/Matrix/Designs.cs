@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Yaml;
 
@@ -111,10 +112,12 @@ internal sealed class Designs(YamlScalar key, YamlMap overlays, ProblemList prob
     /// <param name="scenario">The scenario before parameter substitution.</param>
     /// <param name="parameters">The parameters, which include <see cref="Parameter"/>.</param>
     /// <param name="cell">The cell. It has the first design if it names none.</param>
+    /// <param name="kinds">The known component kinds and products.</param>
     public (YamlMap Scenario, IReadOnlyList<Parameter> Parameters)? Apply(
         YamlMap scenario,
         IReadOnlyList<Parameter> parameters,
-        MatrixCell cell
+        MatrixCell cell,
+        KindCatalog kinds
     )
     {
         Parameter selector = parameters.First(one => one.Name == Selector);
@@ -135,7 +138,7 @@ internal sealed class Designs(YamlScalar key, YamlMap overlays, ProblemList prob
         Dictionary<string, YamlScalar> values = ReadParameters(overlay[ParamsKey], parameters, cell);
         values[Selector] = name;
         return (
-            new DesignOverlay(problems).Apply(
+            new DesignOverlay(kinds, problems).Apply(
                 scenario.Without(Key),
                 WithoutBlankBlocks(overlay.Without(ParamsKey), scenario)
             ),

@@ -49,6 +49,30 @@ public sealed class DesignTests
         Assert.Equal(FingerprintOf(TestScenario.Load(Header + Base)[0]), FingerprintOf(cells[0]));
     }
 
+    [Theory]
+    [InlineData("cockroachdb", "kind: database, shards: 3, isolation: serializable", true)]
+    [InlineData("'${store}'", "kind: database", true)]
+    [InlineData("cockroachdb", "kind: database, product: cockroachdb", false)]
+    [InlineData("cockroachdb", "kind: database, product: off", false)]
+    [InlineData("cockroachdb", "kind: kv-store, protocol: chain", false)]
+    [InlineData("cockroachdb", "kind: service", false)]
+    public void A_design_that_drops_a_product_by_accident_gets_a_warning(string product, string keys, bool warns)
+    {
+        string text = $$"""
+            {{Header}}duration: 5s
+            params: {store: patroni}
+            title: Instead of ${store}
+            components: {db: {product: {{product}} } }
+            workload: [{name: users, target: db, rate: 5/s}]
+            designs: {plain: {}, other: {components: {db: { {{keys}} } } } }
+            """;
+
+        LoadResult loaded = ScenarioLoader.Load("test.yaml", text, new LoadOptions { ReadFile = _ => null });
+
+        Assert.Equal(2, loaded.Cells.Count);
+        Assert.Equal(warns, loaded.Problems.Any(one => one.Message.Contains("drops 'product", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void Designs_combine_with_the_matrix_and_can_be_selected()
     {
