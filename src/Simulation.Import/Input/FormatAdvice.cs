@@ -19,10 +19,6 @@ internal static class FormatAdvice
     public const string Archive =
         "tar, zip and zstd files are not imported. Unpack the file and import the result.";
 
-    public const string Compose =
-        "a Docker Compose file has no times, rates or endpoints, so it is not imported. Run the application "
-        + "with OpenTelemetry, export its traces as OTLP JSON, and import those.";
-
     public const string Aspire =
         "an Aspire manifest has no times, rates or endpoints, so it is not imported. Run the application, "
         + "export its traces as OTLP JSON, and import those.";

@@ -118,6 +118,7 @@ internal static class StorePlanner
                     service.Aliases.Add($"{Slug.ClusterName}.{service.Name}");
                 }
 
+                DropCandidateCalls(service, model, log);
                 AddFronts(service, store, model);
             }
         }
@@ -168,6 +169,11 @@ internal static class StorePlanner
             service.Replicas.Value,
             store.Product.Value == StoreProduct.RedisCluster
         );
+        if (store.Product.Value.IsShardedSql && replicas > 1 && store.Shards?.Value is null or 1)
+        {
+            return store with { Shards = store.Shards ?? new(1) };
+        }
+
         if (replicas < (isRedis ? mastersMin : 2) || (!isRedis && store.Shards?.Value is null or 1))
         {
             return store with { Shards = null };
@@ -194,7 +200,7 @@ internal static class StorePlanner
         };
     }
 
-    /// <summary>Puts a store's limits, its proxy and its other addresses in front of it.</summary>
+    /// <summary>Puts a store's limits, its proxy, its clients' traced times and its other addresses in front of it.</summary>
     private static void AddFronts(ServiceModel service, StoreModel store, SystemModel model)
     {
         ServiceModel data = service;
@@ -206,7 +212,7 @@ internal static class StorePlanner
         }
 
         data =
-            HasLimits(data) || data.Proxy is not null ? SplitOff(data, $"{service.Name}-data", model) : data;
+            HasLimits(data) || data.Proxy is not null || HasTracedClients(data, model) ? SplitOff(data, $"{service.Name}-data", model) : data;
         foreach ((ServiceModel peer, bool isReadOnly) in store.OtherAddresses)
         {
             PutInFront(peer, data, isReadOnly, model);
@@ -215,6 +221,23 @@ internal static class StorePlanner
                     ? []
                     : [peer.Name, $"{Slug.ClusterName}.{peer.Name}"]
             );
+        }
+    }
+
+    private static bool HasTracedClients(ServiceModel service, SystemModel model) =>
+        !model.IsSkeleton && model.Entries.Exists(entry => entry.Endpoint.Service == service);
+
+    /// <summary>Returns whether only an address in a manifest suggests a call.</summary>
+    private static bool IsCandidate(Dependency call, SystemModel model) => model.IsSkeleton && call.Exists.IsAssumed;
+
+    /// <summary>A store that names its backup server or its ZooKeeper is still a store, which makes no calls.</summary>
+    private static void DropCandidateCalls(ServiceModel store, SystemModel model, ImportLog log)
+    {
+        foreach (Dependency call in store.Dependencies.Where(one => IsCandidate(one, model)).ToList())
+        {
+            call.Caller.Dependencies.Remove(call);
+            call.Caller.Steps.RemoveAll(step => step is CallStep made && made.Dependency == call);
+            log.NotModelled.Add($"the candidate call {call.Edge}, because {store.Name} is a store");
         }
     }
 
@@ -233,9 +256,8 @@ internal static class StorePlanner
         );
 
     private static string? WhyStateless(ServiceModel service, StoreModel store, SystemModel model) =>
-        model.Entries.Exists(entry => entry.Endpoint.Service == service) ? "clients call it directly"
-        : store.Kind == StoreKind.MessageBroker ? WhyNoTopics(service, model)
-        : service.Dependencies.Any() ? "it calls other services"
+        store.Kind == StoreKind.MessageBroker ? WhyNoTopics(service, model)
+        : service.Dependencies.Any(call => !IsCandidate(call, model)) ? "it calls other services"
         : store.Product.Value == StoreProduct.Memcached && service.Replicas.Value > 1
             ? "its replicas are shards"
         : !FitsModel(service, store.Product.Value)
@@ -261,15 +283,16 @@ internal static class StorePlanner
     }
 
     private static string? WhyNoTopics(ServiceModel broker, SystemModel model) =>
-        HasLimits(broker) ? "a broker has no workers or queue limit"
+        HasTracedClients(broker, model) ? "clients call it directly"
+        : HasLimits(broker) ? "a broker has no workers or queue limit"
         : broker.Endpoints.Count > 1
         && model.Services.SelectMany(caller => caller.Pools).Any(pool => pool.Target == broker)
             ? "its topics share a connection pool"
-        : broker.Dependencies.Any(call => !call.IsAsync.Value || call.Retry.Source == Source.Stated)
+        : broker.Dependencies.Any(call => !IsCandidate(call, model) && (!call.IsAsync.Value || call.Retry.Source == Source.Stated))
             ? "it waits for its consumers or limits their retries"
         : !broker.Endpoints.TrueForAll(topic =>
             topic.Dependencies.TrueForAll(call =>
-                topic.Steps.Sum(step => FractionOf(step, call)) >= DeliveredMin
+                IsCandidate(call, model) || topic.Steps.Sum(step => FractionOf(step, call)) >= DeliveredMin
             )
         )
             ? "a consumer gets only some of a topic's messages"

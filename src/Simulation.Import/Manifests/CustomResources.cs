@@ -39,6 +39,7 @@ internal static partial class CustomResources
         new("pgv2.percona.com/PerconaPGCluster", "patroni"),
         new("stackgres.io/SGCluster", "patroni"),
         new("mysql.oracle.com/InnoDBCluster", "mysql-group-replication"),
+        new($"planetscale.com/{VitessRules.ResourceKind}", "vitess"),
         new("k8s.mariadb.com/MariaDB", "mysql", "semiSyncEnabled true"),
         new("databases.spotahome.com/RedisFailover", "redis", "down-after-milliseconds 5000", Pods: 3),
         new("redis.redis.opstreelabs.in/RedisSentinel", "redis", "down-after-milliseconds 5000\nquorum 2"),
@@ -128,6 +129,7 @@ internal static partial class CustomResources
                 ("postgresql", _) => "* *-repl *-pooler-repl",
                 ("PostgresCluster" or "PerconaPGCluster", _) => "* *-primary *-replicas *-ha *-pods",
                 ("SGCluster", _) => "* *-primary *-replicas",
+                (VitessRules.ResourceKind, _) => "* *-vtgate",
                 ("MariaDB", _) => "* *-primary *-secondary",
                 ("PerconaXtraDBCluster", _) => "* *-pxc",
                 ("MongoDBCommunity", _) => "* *-svc",
@@ -148,7 +150,8 @@ internal static partial class CustomResources
             .Split(' ')
             .Select(name => name.Replace("*", resource.Name, StringComparison.Ordinal));
 
-    private static int? CountOf(YamlValue value) =>
+    /// <summary>Returns a number of pods or shards, or null if the value is not one.</summary>
+    public static int? CountOf(YamlValue value) =>
         int.TryParse(value.Text, NumberStyles.None, CultureInfo.InvariantCulture, out int count)
             ? Math.Min(count, OperatorReader.InstancesMax)
             : null;
@@ -232,6 +235,7 @@ internal static partial class CustomResources
             ? sections
             : resource.Kind switch
             {
+                VitessRules.ResourceKind => [new(spec, StoreRole.Member, VitessRules.TabletsOf(spec))],
                 "RedisCluster" => [Of(StoreRole.Primary, members), Of(StoreRole.Replica, members)],
                 "RedisFailover" => [Of(StoreRole.Member, members), Of(StoreRole.Monitor, known.Pods)],
                 "postgresql" when spec["enableConnectionPooler"].Text == "true" =>

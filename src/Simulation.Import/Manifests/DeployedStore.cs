@@ -92,6 +92,13 @@ internal sealed class DeployedStore
         }
     }
 
+    /// <summary>Divides the store into shards with equally many servers.</summary>
+    public void SetShards(int count, int size)
+    {
+        Replicas = Replicas with { Value = Math.Min(count * size, DeploymentReader.ReplicasMax) };
+        Model = Model with { Shards = Replicas with { Value = count } };
+    }
+
     /// <summary>Records a doubt unless an operator or one of some settings shows replication.</summary>
     public void RequireReplication(string names)
     {
@@ -149,6 +156,7 @@ internal sealed class DeployedStore
         {
             "redis" => RedisRules.Apply,
             "postgresql" => SqlRules.ApplyPostgres,
+            "mysql" when Members[0].Workload.Manifest.Kind == VitessRules.ResourceKind && Product == StoreProduct.Vitess => VitessRules.Apply,
             "mysql" => SqlRules.ApplyMySql,
             "mongodb" => MongoRules.Apply,
             "etcd" => store => store.ReadEtcd(),

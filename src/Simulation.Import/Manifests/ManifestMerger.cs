@@ -206,6 +206,7 @@ internal sealed class ManifestMerger(
             .. parts
                 .Where(one => one.Role != StoreRole.Setup)
                 .OrderBy(one => one.Role)
+                .ThenBy(CitusRules.GroupOf)
                 .Select(one => rename(one.Workload.ServiceName))
                 .Distinct(StringComparer.Ordinal),
         ];

@@ -130,7 +130,7 @@ internal sealed class ManifestSet(string? onlyNamespace, ImportLog log)
         : documents.Exists(one =>
             one["services"].Entries.Any(service => service.Value.Has("image") || service.Value.Has("build"))
         )
-            ? FormatAdvice.Compose
+            ? ComposeAdvice.For(documents)
         : documents.Exists(one => one.Has("apiVersion") && one.Has("name") && one.Has("version"))
             ? FormatAdvice.Helm
         : FormatAdvice.Unknown;

@@ -81,11 +81,7 @@ internal static partial class MongoRules
             store.Doubt("its shards differ or have special members, which import does not model", "shards");
         }
 
-        store.Replicas = store.Replicas with
-        {
-            Value = Math.Min(sizes.Min() * sizes.Length, DeploymentReader.ReplicasMax),
-        };
-        store.Model = store.Model with { Shards = store.Replicas with { Value = sizes.Length } };
+        store.SetShards(sizes.Length, sizes.Min());
         return true;
     }
 

@@ -56,7 +56,9 @@ internal static partial class ServerRecognizer
             || Signs.Any(sign =>
                 sign.Product == named?.Name && sign.Ports.Any(port => Listens(container, port))
             );
-        return StoreProduct.Find(image)
+
+        // One image of a sharded product runs only one of its servers.
+        return (StoreProduct.Find(image) is { IsShardedSql: false } exact ? exact : null)
             ?? (isServer ? named : null)
             ?? NamedIn(ServerCommand().Match(SettingsReader.CommandOf(container)).Value);
     }

@@ -66,7 +66,7 @@ internal static class Skeleton
                 )
                 .Select(service => service.Name)
         );
-        if (model.IsSkeleton && !model.Dependencies.Any())
+        if (model.IsSkeleton && !model.Dependencies.Any() && model.Services.Exists(one => one.Store is null))
         {
             string result = unreached.Length > 0 ? $", so no entry reaches {unreached}" : "";
             log.Warnings.Add($"no calls between services were found in the manifests{result}; {advice}");

@@ -11,9 +11,16 @@ internal static partial class SqlRules
     public static void ApplyPostgres(DeployedStore store)
     {
         StoreSettings settings = store.Settings;
+        if (CitusRules.ReadShards(store))
+        {
+            ReadPatroni(store);
+            store.Product = StoreProduct.Citus;
+            return;
+        }
+
         if (settings.Has("citus-group") || store.Members[0].Image.Contains("citus", StringComparison.Ordinal))
         {
-            store.Doubt("import does not read the shards of Citus", "product");
+            store.Doubt("no manifest shows the worker groups of Citus", "product", "shards");
         }
 
         if (
@@ -252,7 +259,7 @@ internal static partial class SqlRules
                 "synchronous_node_count",
                 count with
                 {
-                    Value = Math.Min(count.Value, store.Replicas.Value - 1),
+                    Value = Math.Min(count.Value, Math.Max(1, (store.Replicas.Value / (store.Model.Shards?.Value ?? 1)) - 1)),
                 }
             );
             store.Set("synchronous_mode_strict", settings.Choice("synchronous_mode_strict"));

@@ -70,6 +70,7 @@ internal sealed class StoreFinder
         MarkUnknownProxies();
         JoinServers();
         JoinShards();
+        JoinCitusGroups();
         foreach (Workload job in byIsJob[true])
         {
             AddJob(new(job, StoreRole.Setup, new(1), reader.Read(job)));
@@ -312,6 +313,18 @@ internal sealed class StoreFinder
             {
                 Join(sharded);
             }
+        }
+    }
+
+    private void JoinCitusGroups()
+    {
+        foreach (
+            var cluster in _parts
+                .Values.GroupBy(one => (Name: CitusRules.ClusterOf(one), one.Workload.Manifest.Namespace))
+                .Where(parts => parts.Key.Name is not null)
+        )
+        {
+            Join(cluster);
         }
     }
 

@@ -67,6 +67,8 @@ internal sealed record StoreProduct(string Name, StoreKind Kind, string System)
         Replication = Replication.Group,
     };
     public static readonly StoreProduct GroupReplication = Galera with { Name = "mysql-group-replication" };
+    public static readonly StoreProduct Citus = Modelled("citus", "postgresql", Replication.Standbys, 2);
+    public static readonly StoreProduct Vitess = Modelled("vitess", "mysql", Replication.Standbys, 3);
 
     public static IReadOnlyList<StoreProduct> All { get; } =
     [
@@ -85,6 +87,8 @@ internal sealed record StoreProduct(string Name, StoreKind Kind, string System)
         RedisCluster,
         Galera,
         GroupReplication,
+        Citus,
+        Vitess,
         new("repmgr", StoreKind.Database, "postgresql"),
         new("stolon", StoreKind.Database, "postgresql"),
         Modelled("patroni", "postgresql", Replication.Standbys, 2) with
@@ -131,6 +135,9 @@ internal sealed record StoreProduct(string Name, StoreKind Kind, string System)
     /// <summary>Whether a scenario accepts the name as <c>product</c>.</summary>
     public bool HasModel { get; private init; }
 
+    /// <summary>Whether the product's model is a sharded database, even with one shard.</summary>
+    public bool IsShardedSql => this == Citus || this == Vitess;
+
     public Replication Replication { get; private init; }
 
     /// <summary>The size of the smallest replicated deployment.</summary>
@@ -156,7 +163,7 @@ internal sealed record StoreProduct(string Name, StoreKind Kind, string System)
         service.IsTraced ? null
         : service.MessagingSystem is { } broker ? Find(broker) ?? new(broker, StoreKind.MessageBroker, broker)
         : service.DatabaseSystem is { } database
-            ? Find(database) ?? new(database, StoreKind.Database, database)
+            ? Find(database == "sql" ? service.Label : database) ?? new(database, StoreKind.Database, database)
         : Find(service.Label);
 
     private static StoreProduct Modelled(string name, string system, Replication replication, int replicas) =>

@@ -27,10 +27,14 @@ internal sealed class PeerNamer
 
     private readonly HashSet<string?> _sharedProducts;
 
+    /// <summary>The services that answer database calls with spans of their own.</summary>
+    private readonly HashSet<string> _tracedDatabases;
+
     private PeerNamer(List<Request> all)
     {
         List<Request> traced = all.FindAll(call => call.Visibility == Visibility.Traced);
         _answered = traced.FindAll(call => call.Client is not null);
+        _tracedDatabases = [.. _answered.Where(call => call.Database is not null).Select(call => call.Key.Service)];
         _traced = traced
             .Select(call => call.Span.Resource)
             .Distinct<Resource>(ReferenceEqualityComparer.Instance)
@@ -176,7 +180,18 @@ internal sealed class PeerNamer
     }
 
     /// <summary>Returns the callee's name, or null if nothing identifies it.</summary>
-    private string? ServiceOf(Peer peer) =>
+    /// <remarks>A database is often named after its application, so it then also gets its product's name.</remarks>
+    private string? ServiceOf(Peer peer)
+    {
+        string? name = NameOf(peer);
+        return name is not null
+            && peer.Operation.Database is { } system
+            && (name == peer.Caller || (name != system && _traced.Contains(name) && !_tracedDatabases.Contains(name)))
+            ? $"{name}-{system}"
+            : name;
+    }
+
+    private string? NameOf(Peer peer) =>
         peer.Operation switch
         {
             _ when peer.Product is { } product => NameOfServer(peer, product),

@@ -24,6 +24,9 @@ internal enum Access : byte
 /// <summary>Finds the operation of a database span, and what it does.</summary>
 internal static partial class DatabaseConventions
 {
+    /// <summary>The system of a database whose spans show statements, but no product.</summary>
+    private const string AnySql = "sql";
+
     private static readonly SearchValues<char> WordEnds = SearchValues.Create(" \t\r\n;(*");
 
     private static readonly Dictionary<string, Access> Verbs = new (Access Access, string Verbs)[]
@@ -47,6 +50,36 @@ internal static partial class DatabaseConventions
 
     /// <summary>Returns whether a database system or service name is that of an in-memory cache.</summary>
     public static bool IsCache(string? name) => name is not null && CacheName().IsMatch(name);
+
+    /// <summary>Returns the database system that an outgoing span calls, or null if it calls no database.</summary>
+    /// <remarks>Zipkin's and OpenTracing's libraries name no product, so their tags and ports decide.</remarks>
+    public static string? SystemOf(TagSet tags)
+    {
+        string? stated = tags[Tag.Database];
+        if (
+            stated is not (null or AnySql)
+            || (tags[Tag.Method] ?? tags[Tag.Url] ?? tags[Tag.RpcMethod] ?? tags[Tag.RpcService] ?? tags[Tag.Broker]) is not null
+            || (tags[Tag.Peer] ?? tags[Tag.Host]) is not { } peer
+        )
+        {
+            return stated;
+        }
+
+        return (tags[Tag.Port] ?? tags[Tag.Host]?.Split(':')[^1]) switch
+        {
+            _ when tags[Tag.Keyspace] is not null => "cassandra",
+            "1433" => "mssql",
+            "1521" => "oracle",
+            "3306" => "mysql",
+            "5432" => "postgresql",
+            "6379" => "redis",
+            "9042" => "cassandra",
+            "11211" => "memcached",
+            "26257" => "cockroachdb",
+            "27017" => "mongodb",
+            _ => tags[Tag.Statement] is null || IsCache(peer) ? stated : AnySql,
+        };
+    }
 
     /// <summary>Returns the operation that the attributes give, or null. It never contains data.</summary>
     public static string? VerbOf(TagSet tags) =>

@@ -91,6 +91,7 @@ internal sealed class OperationTable
             isOutgoing ? tags[Tag.Peer] : null,
             isOutgoing ? tags[Tag.PeerNamespace] : null,
             isOutgoing ? tags[Tag.Database] : null,
+            isOutgoing ? DatabaseConventions.SystemOf(tags) : null,
             tags[Tag.Host] is null ? tags[Tag.DatabaseName] : null,
             isOutgoing ? tags[Tag.Broker] : null,
             tags[Tag.RpcService]
@@ -152,11 +153,11 @@ internal sealed class OperationTable
             Port = port,
             SpanWord = key.IsQuery ? SafeNames.VerbOf(key.SpanName) : null,
             RpcService = Safe(key.RpcService),
-            Database = Safe(key.Database)?.ToLowerInvariant(),
+            Database = Safe(key.InferredDatabase)?.ToLowerInvariant(),
             DatabaseHash = key.DatabaseName is null ? null : StableHash.Of(key.DatabaseName),
             Broker = Safe(key.Broker)?.ToLowerInvariant(),
             Topic = key.Topic is null ? null : SafeNames.OfSpan(key.Topic),
-            Access = DatabaseConventions.AccessOf(key.SpanName, verb, key.Database),
+            Access = DatabaseConventions.AccessOf(key.SpanName, verb ?? (key.InferredDatabase is null ? null : DatabaseConventions.VerbOfSpan(key.SpanName)), key.InferredDatabase),
         };
     }
 
@@ -199,6 +200,7 @@ internal sealed class OperationTable
         string? Peer,
         string? PeerNamespace,
         string? Database,
+        string? InferredDatabase,
         string? DatabaseName,
         string? Broker,
         string? RpcService,

@@ -26,6 +26,10 @@ internal sealed class FailoverWriter(
     private readonly int _replicas = service.ReplicasPerShard;
     private readonly string _path = $"components.{service.Name}";
 
+    /// <summary>Whether the product's own settings make commits wait for a standby.</summary>
+    private bool IsSynchronousProduct =>
+        _product == StoreProduct.Citus || store.Settings.ContainsKey("synchronous_mode") || store.Settings.ContainsKey("durability-policy");
+
     public void Write()
     {
         bool assumesPersistence =
@@ -33,7 +37,8 @@ internal sealed class FailoverWriter(
             && store.Kind == StoreKind.Database
             && !(usesProduct && store.Settings.ContainsKey("appendonly"));
         bool hasStandbys = _replicas > 1 && _product.Replication == Replication.Standbys;
-        if (store.Shards is not null && !assumesPersistence && !hasStandbys)
+        bool keepsDefaults = IsSynchronousProduct && store is { Monitors: null, UsesControlPlane: false, Failover: null };
+        if (store.Shards is not null && !assumesPersistence && (!hasStandbys || keepsDefaults))
         {
             return;
         }
@@ -142,7 +147,7 @@ internal sealed class FailoverWriter(
             _text.Line(6, $"min-replicas: {{count: {needed.Value}, max-lag: {seconds}s}}", needed.Origin);
         }
 
-        if (store.Settings.ContainsKey("synchronous_mode"))
+        if (IsSynchronousProduct)
         {
             return;
         }

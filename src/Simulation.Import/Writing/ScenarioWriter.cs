@@ -170,10 +170,22 @@ internal sealed class ScenarioWriter
         _text.Line().Line(0, "workload:");
         foreach ((Entry entry, double rate) in load.Rates)
         {
+            StoreKind? store = entry.Endpoint.Service.Store?.Kind;
+            string operations = store switch
+            {
+                StoreKind.Database => "mix: {read: 50%, write: 50%}",
+                StoreKind.MessageBroker => "kind: messages",
+                _ => "mix: {read: 100%}",
+            };
             _text
                 .Line(2, $"- name: {entry.Name}")
-                .Line(4, $"target: {ScenarioDraft.AddressOf(entry.Endpoint.Service)}")
-                .Line(4, $"endpoint: {entry.Endpoint.Name}")
+                .Line(4, $"target: {ScenarioDraft.AddressOf(entry.Endpoint.Service)}");
+            if (store is null)
+            {
+                _text.Line(4, $"endpoint: {entry.Endpoint.Name}");
+            }
+
+            _text
                 .Line(4, $"rate: {Numbers.Rate(rate)}", entry.Rate.Origin)
                 .Line(
                     4,
@@ -183,9 +195,11 @@ internal sealed class ScenarioWriter
                         : _model.ClientTimeout.Origin
                 )
                 .Line(4, $"clients: {_topology.ClientsOf(entry.Endpoint.Service)}")
-                .Line(4, "mix: {read: 100%}")
-                .Line(4, "roam: 100%")
-                .Line(4, "fail-fast: true");
+                .Line(4, operations);
+            if (store is null)
+            {
+                _text.Line(4, "roam: 100%").Line(4, "fail-fast: true");
+            }
         }
     }
 
@@ -257,7 +271,7 @@ internal sealed class ScenarioWriter
         );
         _draft.Assumed.AddRange(
             from service in _model.Entries.Select(entry => entry.Endpoint.Service).Distinct()
-            where service.Deployment is null && service.Locations.Value.Distinct().Count() > 1
+            where service is { Deployment: null, Store: null } && service.Locations.Value.Distinct().Count() > 1
             select new AssumedValue(Assumption.NoBalancer, service.Name)
             {
                 Path = $"{ScenarioDraft.PathOf(service)}.replicas",

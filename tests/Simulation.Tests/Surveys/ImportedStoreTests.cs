@@ -11,6 +11,7 @@ public sealed class ImportedStoreTests : IDisposable
     private const int Passes = 0;
     private const int Fails = 1;
     private const int Unknown = 2;
+    private const string OneShard = "partitionings: [{equal: {parts: 1, shardTemplate: {tabletPools: [{type: replica, replicas: 3}]}}}]";
 
     private readonly OutputFolder _folder = new();
 
@@ -111,9 +112,31 @@ public sealed class ImportedStoreTests : IDisposable
         Simlab("", "import", _folder["k8s.yaml"], "--name", "shop", "--out", _folder[""]);
 
         Assert.Contains(
-            "k8s.a:down",
+            "a:down",
             Simlab("", "survey", _folder["shop.yaml"], "--list", "--fault", "k8s.b:down").Output
         );
+    }
+
+    [SlowTheory]
+    [InlineData("acid.zalan.do", "postgresql", "numberOfInstances: 3", "primary-down")]
+    [InlineData("postgresql.cnpg.io", "Cluster", "instances: 3", "primary-down")]
+    [InlineData("mongodbcommunity.mongodb.com", "MongoDBCommunity", "members: 3", "primary-down")]
+    [InlineData("redis.redis.opstreelabs.in", "RedisCluster", "clusterSize: 3", "primary-down")]
+    [InlineData("cassandra.datastax.com", "CassandraDatacenter", "size: 3", "one-down")]
+    [InlineData("kafka.strimzi.io", "Kafka", "kafka: {replicas: 3}", "down")]
+    [InlineData("rabbitmq.com", "RabbitmqCluster", "replicas: 3", "down")]
+    [InlineData("planetscale.com", "VitessCluster", "keyspaces: [{" + OneShard + "}]", "primary-down")]
+    [InlineData("planetscale.com", "VitessCluster", "keyspaces: [{durabilityPolicy: semi_sync, " + OneShard + "}]", "primary-down")]
+    public void A_store_without_a_caller_runs_with_its_faults(string group, string kind, string spec, string fault)
+    {
+        File.WriteAllText(_folder["k8s.yaml"], Resource(kind, "db", $"spec: {{{spec}}}", group + "/v1"));
+        (int exit, string output, string error) = Simlab("", "import", _folder["k8s.yaml"], "--name", "shop", "--out", _folder[""]);
+        Assert.True(exit == 0, output + error);
+        Assert.DoesNotContain("the data of", output, StringComparison.Ordinal);
+
+        (exit, output, error) = Simlab("", "run", _folder["shop.yaml"], "--fault", $"db:{fault}", "--no-report");
+
+        Assert.True(exit == 0, output + error);
     }
 
     private static object[] Attributes(params string[] pairs) =>
