@@ -6,8 +6,11 @@ namespace Simulation.Real.Calibration;
 /// <summary>Reads the reports of pgbench.</summary>
 internal static partial class PgbenchOutput
 {
+    /// <summary>The commands that measure one read and one write on pgbench's own tables, at any scale.</summary>
     private const string OneStatement =
-        "run 'pgbench --select-only' for reads, and 'pgbench --file' with a single UPDATE for writes";
+        "pass '--from read.txt --from write=write.txt' after these two runs: pgbench -S -c 32 -T 30 > read.txt; "
+        + @"printf '%s\n' '\set a random(1, 100000)' 'UPDATE pgbench_accounts SET abalance = 1 WHERE aid = :a' "
+        + "| pgbench -f - -c 32 -T 30 > write.txt";
 
     [GeneratedRegex(@"transaction type: +(?<script>.*\S)", PatternOptions, TimeoutMilliseconds)]
     private static partial Regex Heading { get; }

@@ -66,6 +66,7 @@ public sealed class BenchmarkCalibrationTests
     [InlineData(Postgres, "write=pgbench-select-only.txt", "only.txt:2:19", "only read")]
     [InlineData(Postgres, "pgbench-simple-update.txt", "update.txt:2:19", "several statements")]
     [InlineData(Postgres, "write=pgbench-tpcb.txt", "tpcb.txt:2:19", "several statements")]
+    [InlineData(Postgres, "pgbench-tpcb.txt", "tpcb.txt:2:19", "> write.txt")]
     [InlineData(Postgres, "pgbench-two-scripts.txt", "scripts.txt:2:19", "several scripts")]
     [InlineData(Postgres, "pgbench-rate-limited.txt", "limited.txt:13:1", "rate-limited")]
     [InlineData(Postgres, "pgbench-one-client.txt", "client.txt:13:7", "did not saturate")]
