@@ -51,8 +51,7 @@ public static class SetFullCheck
     internal static IReadOnlyList<Verdict> Check(Inquiry inquiry)
     {
         bool isSet =
-            inquiry.History.Operations.All(one => one.Function is "add" or Functions.Read)
-            && new Specifications.ReadableSet().Understands(inquiry.History);
+            inquiry.History.Operations.All(one => IsAdd(one) || one is { Function: Functions.Read, Result: { IsNil: true } or { IsList: true } });
         if (!isSet)
         {
             return UniformVerdict.Undecided(
@@ -85,6 +84,9 @@ public static class SetFullCheck
             : UniformVerdict.Holds(inquiry);
     }
 
+    /// <summary>Maelstrom checks its broadcast workload as a set, to which each broadcast adds a message.</summary>
+    private static bool IsAdd(Operation operation) => operation.Function is Functions.Add or "broadcast";
+
     /// <summary>
     /// Returns the first read that contains a duplicate or an element that was never added.
     /// </summary>
@@ -93,7 +95,7 @@ public static class SetFullCheck
         HashSet<(string, Value)> attempted =
         [
             .. history
-                .Operations.Where(one => one.Function == "add" && one.Outcome != Outcome.Refused)
+                .Operations.Where(one => IsAdd(one) && one.Outcome != Outcome.Refused)
                 .Select(one => (one.Key ?? "", one.Argument)),
         ];
         foreach (Operation read in history.Operations)
@@ -137,7 +139,7 @@ public static class SetFullCheck
             ];
             foreach (
                 IGrouping<Value, Operation> adds in set.Where(one =>
-                        one.Function == "add" && one.Outcome != Outcome.Refused
+                        IsAdd(one) && one.Outcome != Outcome.Refused
                     )
                     .GroupBy(one => one.Argument)
             )

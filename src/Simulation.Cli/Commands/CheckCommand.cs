@@ -174,7 +174,7 @@ internal sealed class CheckCommand : Command
             {
                 results.AddRange(
                     file.Histories.Select(history =>
-                        Check(parsed, path, UnmarkedHistories.WithMark(history, path), models, options)
+                        Check(parsed, path, file.Format, UnmarkedHistories.WithMark(history, path), models, options)
                     )
                 );
             }
@@ -253,6 +253,7 @@ internal sealed class CheckCommand : Command
     private CheckedHistory Check(
         ParseResult parsed,
         string path,
+        HistoryFormat format,
         History history,
         string[] models,
         JudgeOptions options
@@ -280,7 +281,9 @@ internal sealed class CheckCommand : Command
             }
         }
 
-        return results;
+        return format is HistoryFormat.Edn or HistoryFormat.JepsenLog
+            ? results with { Note = NilReadNote.Of(history, results, options) }
+            : results;
     }
 
     private static Axiom[] ParseAxioms(string? names) =>

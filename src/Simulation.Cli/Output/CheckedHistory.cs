@@ -19,6 +19,9 @@ internal sealed record CheckedHistory(string Name, IReadOnlyList<ModelVerdict> V
     /// <summary>The number of reads of written keys, or null if no requested model rests on reads.</summary>
     public int? Reads { get; init; }
 
+    /// <summary>A remark that follows the verdicts, or null.</summary>
+    public string? Note { get; init; }
+
     /// <summary>The first violation, or null.</summary>
     public ModelVerdict? FirstViolation =>
         Verdicts.FirstOrDefault(found => found.Verdict is Verdict.Violated);

@@ -16,6 +16,8 @@ internal sealed class HistoryEvidence(History history)
     private const string NoRead =
         "no operation read a key that had been written; use both reads and writes, on fewer keys or for longer";
 
+    private const string Insert = "insert";
+
     private bool? _hasSuccess;
     private int? _readCount;
 
@@ -34,6 +36,7 @@ internal sealed class HistoryEvidence(History history)
             { Scope: ModelScope.Messages } => null,
             { Name: "fenced" or "mutually-exclusive" or "saga-atomic" or "total-queue" or "unique-ids" } =>
                 null,
+            { Name: "write-skew" } when history.Has(Insert) => null,
             { Name: "fresh-queries" } => Succeeded.Count(one => IsQuery(one) && Written.IsReadBy(one)),
             _ when !ConsistencyModels.Own.Contains(model) => null,
             _ => _readCount ??= history.Lend().Count(one => !IsQuery(one) && Written.IsReadBy(one)),
@@ -51,12 +54,20 @@ internal sealed class HistoryEvidence(History history)
                     .Lend()
                     .Any(one => one is { Function: Functions.Enqueue, Outcome: not Outcome.Refused }) =>
                 "no value was enqueued; add enqueues, or fix the cause of their failures",
+            "write-skew" when history.Has(Insert) && !HasCompetingInserts() =>
+                "no insert that succeeded had a rival for its key; try two inserts of each key",
             "unique-ids" when !Succeeded.Skip(1).Any() => "only one id was issued; generate more",
             _ => ReadsFor(model) == 0 ? NoRead : null,
         };
 
     private static bool IsQuery(Operation operation) =>
         operation.Function is Functions.Query or Functions.Scan;
+
+    /// <summary>Jepsen's write-skew workload has no reads. It tries two inserts, of which only one may commit.</summary>
+    private bool HasCompetingInserts() =>
+        history
+            .Operations.GroupBy(one => (one.Key, one.Argument.Items is [var key, ..] ? key : Value.Nil))
+            .Any(inserts => inserts.Skip(1).Any() && inserts.Any(one => one.Outcome == Outcome.Succeeded));
 
     private bool HasCompetingWriters()
     {

@@ -80,6 +80,7 @@ internal sealed class WrittenKeys
                 or Functions.Add
                 or Functions.Remove
                 or Functions.Enqueue
+                or "broadcast"
                 or "push"
                 or "insert";
 
