@@ -32,6 +32,12 @@ public sealed record FaultKind(string Name, string Summary, Type OptionsType, Fu
     /// <summary>The events and metrics by which an expectation can test how the fault's action has ended.</summary>
     internal IReadOnlyList<string> CompletionNames { get; init; } = [];
 
+    /// <summary>
+    /// Returns the component that the options target, if a stuck action is a result that this component shows, as with
+    /// a blocked drain. Null if an unfinished action tests nothing.
+    /// </summary>
+    internal Func<object, string>? MayStallIn { get; init; }
+
     /// <summary>Whether it is an action at one instant, with no state to heal. Default: whether it completes.</summary>
     internal bool IsOneOff
     {

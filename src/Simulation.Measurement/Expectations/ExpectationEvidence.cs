@@ -83,12 +83,28 @@ internal sealed class ExpectationEvidence(RunMeasurements measurements)
                 Because = reason,
                 LacksEvidence = true,
             },
-            (Judgement.Unknown, { } reason)
-                when measurements.Measure(metric, query.Filters, window) is null => outcome with
+            (Judgement.Unknown, { } reason) => outcome with
             {
-                Because = $"{outcome.Because} {reason}",
+                Because = IsMeasurable(claim, window) ? $"{outcome.Because} {reason}" : outcome.Because,
+                LacksEvidence = true,
+            },
+
+            // A component's metric may have no sample because the action that it times never ended.
+            (Judgement.Unknown, null) when IsOfRequests(metric) && IsMeasurable(claim, window) => outcome with
+            {
+                LacksEvidence = true,
             },
             _ => outcome,
         };
     }
+
+    private static bool IsOfRequests(string metric) =>
+        Claim.OutageMetrics.Concat(Claim.ServiceMetrics).Contains(metric, StringComparer.Ordinal);
+
+    /// <summary>Returns whether only a lack of data can leave a comparison undecided.</summary>
+    private bool IsMeasurable(Expectation.Compare claim, Window window) =>
+        new[] { claim.Metric, claim.Divisor }.All(call =>
+            call is null
+            || measurements.Measure(call.Metric, call.Filters, window) is not (Measurement.Untold or Measurement.AtLeast)
+        );
 }

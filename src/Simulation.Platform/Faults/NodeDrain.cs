@@ -58,6 +58,7 @@ public sealed class NodeDrain : Fault
             Class = FaultClass.Node,
             ComponentKind = Cluster.Kind.Name,
             CompletionNames = [Drainer.CompletedEvent, Drainer.BlockedEvent],
+            MayStallIn = options => ((NodeDrainOptions)options).Component,
             IsOneOff = false,
             Swarm = new(draw => draw.AtOneNode().AtAComponent()),
         };
@@ -73,6 +74,7 @@ public sealed class NodeDrain : Fault
             Class = FaultClass.Node,
             ComponentKind = Cluster.Kind.Name,
             CompletionNames = Kind.CompletionNames,
+            MayStallIn = Kind.MayStallIn,
             IsOneOff = false,
             Swarm = new(draw => draw.Milliseconds("notice", 0, 120_000).AtOneNode().AtAComponent()),
         };

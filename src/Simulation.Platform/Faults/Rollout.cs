@@ -45,6 +45,7 @@ public sealed class Rollout(RolloutFaultOptions options) : Fault
                 DeliveryChecker.AbortedEvent,
             ],
             ComponentKind = Cluster.PodsKind.Name,
+            MayStallIn = options => ((RolloutFaultOptions)options).Component,
         };
 
     /// <inheritdoc/>

@@ -22,6 +22,14 @@ internal static class FaultPreconditions
                 .OfType<ExpectationOutcome>(),
         ];
 
+    /// <summary>Returns a warning for each unfinished action that counts because the scenario observes it.</summary>
+    public static IEnumerable<string> StallsIn(ScenarioCell cell, RunResult run) =>
+        from fault in cell.Faults
+        where !fault.IsOptional && !SwarmExpansion.IsDrawn(fault.Id, fault.Kind.Name)
+        join action in run.Faults on fault.Id equals action.Id
+        where action.Status == FaultStatus.Unfinished && !NamesCompletion(cell, run, action) && ObservesStall(cell, fault)
+        select $"Fault {fault.Id} did not finish: {action.Reason}. The verdicts cover only the part that took place.";
+
     private static ExpectationOutcome? Check(ScenarioCell cell, RunResult run, PlannedFault fault)
     {
         ExpectationOutcome Missed(string what, string reason, string remedy) =>
@@ -42,7 +50,7 @@ internal static class FaultPreconditions
                 "start it earlier"
             ),
             { Status: FaultStatus.NotApplied } idle => Missed("was not applied", idle.Reason, idle.Remedy),
-            { Status: FaultStatus.Unfinished } action when !NamesCompletion(cell, run, action) => Missed(
+            { Status: FaultStatus.Unfinished } action when !NamesCompletion(cell, run, action) && !ObservesStall(cell, fault) => Missed(
                 "did not finish",
                 action.Reason,
                 action.Remedy
@@ -108,6 +116,39 @@ internal static class FaultPreconditions
                         && action.CompletionNames.Contains(
                             claim.Metric.Metric.Split('.')[^1].Replace('_', '-')
                         ),
+                    _ => false,
+                }
+            );
+    }
+
+    /// <summary>
+    /// Returns whether the scenario names a metric or event of the component in which an action may be meant to get
+    /// stuck, of its parts or of its owner. <see cref="NamesCompletion"/> decides for the events of the action's end.
+    /// </summary>
+    private static bool ObservesStall(ScenarioCell cell, PlannedFault fault)
+    {
+        if (fault.Kind.MayStallIn?.Invoke(fault.Options) is not { } target)
+        {
+            return false;
+        }
+
+        static bool HasPart(PlannedComponent owner, string part) =>
+            (owner.Kind.Parts?.Of(owner.Options) ?? []).Any(piece => $"{owner.Name}.{piece.Name}" == part);
+        PlannedComponent targeted = cell.Components.First(one => one.Name == target);
+        PlannedComponent[] own =
+        [
+            .. cell.Components.Where(one => one.Name == target || HasPart(one, target) || HasPart(targeted, one.Name)),
+        ];
+        bool IsOwnEvent(string name) =>
+            !fault.Kind.CompletionNames.Contains(name) && own.Any(one => one.Events.Contains(name, StringComparer.Ordinal));
+        bool IsOwnMetric(MetricCall? call) =>
+            own.Any(one => one.Kind.Metrics.Any(metric => $"{one.Name}.{metric.Name}" == call?.Metric));
+        return cell.Reached.Any(required => IsOwnEvent(required.Name))
+            || cell.Expectations.Any(planned =>
+                planned.Expectation switch
+                {
+                    Expectation.Never never => IsOwnEvent(never.EventName),
+                    Expectation.Compare claim => IsOwnMetric(claim.Metric) || IsOwnMetric(claim.Divisor),
                     _ => false,
                 }
             );

@@ -55,6 +55,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         result = EvidenceRule.WithholdPasses(
             result with
             {
+                Notes = [.. result.Notes, .. FaultPreconditions.StallsIn(cell, result)],
                 UnmetPreconditions =
                 [
                     .. FaultPreconditions.UnmetIn(cell, result),
