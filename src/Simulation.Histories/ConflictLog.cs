@@ -33,7 +33,10 @@ internal sealed class ConflictLog : ArchivedList<ConflictEntry>
             long packed = reader.Number();
             var what = (ConflictEvent)(packed & ((1 << EventBits) - 1));
             int write = (int)(last.Write + reader.Number());
-            last = entry = new ConflictEntry(time, what, write, (int)(write + reader.Number())) { MajorityOf = (short)(packed >> EventBits) };
+            last = entry = new ConflictEntry(time, what, write, (int)(write + reader.Number()))
+            {
+                MajorityOf = (short)(packed >> EventBits),
+            };
         }
     }
 }

@@ -123,8 +123,11 @@ internal sealed class DisplacementChains
         ref WriteState winner = ref _writes[_indexOf(entry.Write)];
         bool isOrdered = winner.IsDerived
             ? entry.Event == ConflictEvent.Derived
-            : QuorumsOrder(winner, displaced) || (entry.Event == ConflictEvent.WonInRequest
-                && entry.Time.Nanoseconds <= Math.Max(winner.Acknowledged, displaced.Acknowledged));
+            : QuorumsOrder(winner, displaced)
+                || (
+                    entry.Event == ConflictEvent.WonInRequest
+                    && entry.Time.Nanoseconds <= Math.Max(winner.Acknowledged, displaced.Acknowledged)
+                );
         if (winner.LastLink != NoLink && _links[winner.LastLink].Loser == loser)
         {
             _links[winner.LastLink].IsOrdered |= isOrdered;
@@ -136,7 +139,10 @@ internal sealed class DisplacementChains
         }
 
         // A later repair must not hide a loss to another quorum, or to an older write with a wrong clock.
-        if (winner.MajorityOf != displaced.MajorityOf || Math.Max(winner.Ended, winner.GivenUp) < displaced.Sent)
+        if (
+            winner.MajorityOf != displaced.MajorityOf
+            || Math.Max(winner.Ended, winner.GivenUp) < displaced.Sent
+        )
         {
             _writes[loser].MajorityOf = ConflictEntry.NoReplicas;
         }

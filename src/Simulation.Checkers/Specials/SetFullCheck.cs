@@ -50,8 +50,9 @@ public static class SetFullCheck
     /// </summary>
     internal static IReadOnlyList<Verdict> Check(Inquiry inquiry)
     {
-        bool isSet =
-            inquiry.History.Operations.All(one => IsAdd(one) || one is { Function: Functions.Read, Result: { IsNil: true } or { IsList: true } });
+        bool isSet = inquiry.History.Operations.All(one =>
+            IsAdd(one) || one is { Function: Functions.Read, Result: { IsNil: true } or { IsList: true } }
+        );
         if (!isSet)
         {
             return UniformVerdict.Undecided(

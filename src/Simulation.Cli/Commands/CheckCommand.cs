@@ -174,7 +174,14 @@ internal sealed class CheckCommand : Command
             {
                 results.AddRange(
                     file.Histories.Select(history =>
-                        Check(parsed, path, file.Format, UnmarkedHistories.WithMark(history, path), models, options)
+                        Check(
+                            parsed,
+                            path,
+                            file.Format,
+                            UnmarkedHistories.WithMark(history, path),
+                            models,
+                            options
+                        )
                     )
                 );
             }
@@ -282,7 +289,10 @@ internal sealed class CheckCommand : Command
         }
 
         return format is HistoryFormat.Edn or HistoryFormat.JepsenLog
-            ? results with { Note = NilReadNote.Of(history, results, options) }
+            ? results with
+            {
+                Note = NilReadNote.Of(history, results, options),
+            }
             : results;
     }
 

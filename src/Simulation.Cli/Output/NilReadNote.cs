@@ -10,7 +10,10 @@ internal static class NilReadNote
     public static string? Of(History history, CheckedHistory results, JudgeOptions options)
     {
         if (
-            results.Verdicts.FirstOrDefault(found => found is { Model.Name: "linearizable", Verdict: Verdict.Violated }) is not { } violated
+            results.Verdicts.FirstOrDefault(found =>
+                found is { Model.Name: "linearizable", Verdict: Verdict.Violated }
+            )
+                is not { } violated
             || !history.Lend().All(one => one.Function is Functions.Read or Functions.Write or Functions.Cas)
             || !history.Lend().Any(IsNilRead)
         )
@@ -20,7 +23,12 @@ internal static class NilReadNote
 
         History lenient = history with
         {
-            Operations = [.. history.Operations.Select(one => IsNilRead(one) ? one with { Outcome = Outcome.Refused } : one)],
+            Operations =
+            [
+                .. history.Operations.Select(one =>
+                    IsNilRead(one) ? one with { Outcome = Outcome.Refused } : one
+                ),
+            ],
         };
         return Judge.CheckAll(lenient, [violated.Model], options)[0].Verdict is Verdict.Holds
             ? "simlab takes a read of nil to mean that the register was empty. Knossos accepts any read of nil, and "

@@ -59,9 +59,11 @@ internal static class VerdictText
     private static void AppendTable(StringBuilder text, CheckedHistory one)
     {
         string observed =
-            one.StrongestObserved.Count > 0 ? "observed " + string.Join(" + ", one.StrongestObserved.Select(model => model.Name))
+            one.StrongestObserved.Count > 0
+                ? "observed " + string.Join(" + ", one.StrongestObserved.Select(model => model.Name))
             : one.FirstViolation is null ? "unknown whether any requested model holds"
-            : one.Verdicts.Any(found => found.Verdict is Verdict.Undecided) ? "each requested model is violated or unknown"
+            : one.Verdicts.Any(found => found.Verdict is Verdict.Undecided)
+                ? "each requested model is violated or unknown"
             : "none of the requested models holds";
         observed += one.Axioms.IsNone ? "" : $"; every model {one.Axioms}";
         text.Append($"{one.Name}: {observed} ({one.Outcomes}){FewReads(one)}\n");

@@ -44,11 +44,21 @@ internal sealed class ConflictRecorder(StoreDeployment deployment)
         }
     }
 
-    private void Add(ConflictEvent what, int write, int displaced = Applied.Nothing, short majorityOf = ConflictEntry.NoReplicas)
+    private void Add(
+        ConflictEvent what,
+        int write,
+        int displaced = Applied.Nothing,
+        short majorityOf = ConflictEntry.NoReplicas
+    )
     {
         if (write != Applied.Nothing)
         {
-            _log.Add(new ConflictEntry(deployment.World.Loop.Now, what, write, displaced) { MajorityOf = majorityOf });
+            _log.Add(
+                new ConflictEntry(deployment.World.Loop.Now, what, write, displaced)
+                {
+                    MajorityOf = majorityOf,
+                }
+            );
         }
     }
 }

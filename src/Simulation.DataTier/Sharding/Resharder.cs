@@ -210,7 +210,8 @@ internal sealed class Resharder(
         MoveProgress progress = ProgressOf(ledger);
         if (progress is not { Begun: not null, Ended: null })
         {
-            return progress.Ended is null && _requests[ledger.ChangesStarted - 1].Kind is ShardChange.Halve or ShardChange.Join;
+            return progress.Ended is null
+                && _requests[ledger.ChangesStarted - 1].Kind is ShardChange.Halve or ShardChange.Join;
         }
 
         progress.Finish();

@@ -179,7 +179,10 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
             "product" when product.HasFixedReplicas && replicas != product.Replicas =>
                 $"{product.Name} has {product.Replicas} replicas, not {replicas}; correct 'replicas' or 'zones'",
             "kind" or "product" => null,
-            "shards" when product != StoreProduct.RedisCluster && product.Name != "mongodb" && !product.IsShardedSql =>
+            "shards"
+                when product != StoreProduct.RedisCluster
+                    && product.Name != "mongodb"
+                    && !product.IsShardedSql =>
                 "only redis-cluster, mongodb, citus and vitess have shards; state its 'product'",
             "shards" when product == StoreProduct.RedisCluster && _shards?.Value < 3 =>
                 "Redis Cluster has at least 3 masters; raise it",
@@ -200,7 +203,8 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
             _ when service.ReplicasPerShard == 1 => "it has no standby; state its 'replicas' or 'zones'",
             "replication" when product is { System: "redis", HasModel: true } && _syncStandbys?.Value > 0 =>
                 "Redis replicates asynchronously; remove it",
-            "replication" or "lag" when product == StoreProduct.Citus => "Patroni replicates Citus synchronously; remove it",
+            "replication" or "lag" when product == StoreProduct.Citus =>
+                "Patroni replicates Citus synchronously; remove it",
             "lag" when store.SyncStandbys?.Value > 0 => "its replication is synchronous; remove it",
             _ => null,
         };

@@ -212,7 +212,9 @@ internal static class StorePlanner
         }
 
         data =
-            HasLimits(data) || data.Proxy is not null || HasTracedClients(data, model) ? SplitOff(data, $"{service.Name}-data", model) : data;
+            HasLimits(data) || data.Proxy is not null || HasTracedClients(data, model)
+                ? SplitOff(data, $"{service.Name}-data", model)
+                : data;
         foreach ((ServiceModel peer, bool isReadOnly) in store.OtherAddresses)
         {
             PutInFront(peer, data, isReadOnly, model);
@@ -228,7 +230,8 @@ internal static class StorePlanner
         !model.IsSkeleton && model.Entries.Exists(entry => entry.Endpoint.Service == service);
 
     /// <summary>Returns whether only an address in a manifest suggests a call.</summary>
-    private static bool IsCandidate(Dependency call, SystemModel model) => model.IsSkeleton && call.Exists.IsAssumed;
+    private static bool IsCandidate(Dependency call, SystemModel model) =>
+        model.IsSkeleton && call.Exists.IsAssumed;
 
     /// <summary>A store that names its backup server or its ZooKeeper is still a store, which makes no calls.</summary>
     private static void DropCandidateCalls(ServiceModel store, SystemModel model, ImportLog log)
@@ -288,7 +291,9 @@ internal static class StorePlanner
         : broker.Endpoints.Count > 1
         && model.Services.SelectMany(caller => caller.Pools).Any(pool => pool.Target == broker)
             ? "its topics share a connection pool"
-        : broker.Dependencies.Any(call => !IsCandidate(call, model) && (!call.IsAsync.Value || call.Retry.Source == Source.Stated))
+        : broker.Dependencies.Any(call =>
+            !IsCandidate(call, model) && (!call.IsAsync.Value || call.Retry.Source == Source.Stated)
+        )
             ? "it waits for its consumers or limits their retries"
         : !broker.Endpoints.TrueForAll(topic =>
             topic.Dependencies.TrueForAll(call =>

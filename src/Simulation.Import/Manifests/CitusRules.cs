@@ -8,7 +8,10 @@ internal static class CitusRules
     public static string? ClusterOf(StorePart part) =>
         GroupOf(part) is null
             ? null
-            : new StoreSettings(part.Settings.Texts).After("scope").SelectMany(words => words).FirstOrDefault("");
+            : new StoreSettings(part.Settings.Texts)
+                .After("scope")
+                .SelectMany(words => words)
+                .FirstOrDefault("");
 
     /// <summary>Sets the shards and their servers, and returns whether the store has any worker group.</summary>
     public static bool ReadShards(DeployedStore store)
@@ -27,7 +30,11 @@ internal static class CitusRules
         store.SetShards(workers.Length, size);
         if (groups.Any(group => group.Size != size))
         {
-            store.Doubt("its groups differ in size, and the model gives each the smallest size", "shards", "product");
+            store.Doubt(
+                "its groups differ in size, and the model gives each the smallest size",
+                "shards",
+                "product"
+            );
         }
 
         return true;

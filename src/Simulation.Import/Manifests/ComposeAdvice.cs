@@ -30,7 +30,13 @@ internal static class ComposeAdvice
     }
 
     private static IEnumerable<string?> SettingsOf(YamlValue service) =>
-        from value in new[] { service["image"], service["command"], service["entrypoint"], service["environment"] }
+        from value in new[]
+        {
+            service["image"],
+            service["command"],
+            service["entrypoint"],
+            service["environment"],
+        }
         from word in value.Items.Concat(value.Entries.Select(entry => entry.Key)).Append(value)
         select word.Text;
 
@@ -39,7 +45,8 @@ internal static class ComposeAdvice
     /// <param name="settings">The settings of all services, because another one may form the cluster.</param>
     private static string? ClosestModel(string image, string settings)
     {
-        bool Mentions(params string[] words) => words.Any(word => settings.Contains(word, StringComparison.OrdinalIgnoreCase));
+        bool Mentions(params string[] words) =>
+            words.Any(word => settings.Contains(word, StringComparison.OrdinalIgnoreCase));
         return ServerRecognizer.NamedIn(image) switch
         {
             _ when image.Contains("vitess", StringComparison.OrdinalIgnoreCase) => StoreProduct.Vitess.Name,
@@ -47,7 +54,9 @@ internal static class ComposeAdvice
             { Replication: Replication.Group } => "primary-backup",
             { System: "postgresql" } => Mentions("citus") ? StoreProduct.Citus.Name : "patroni",
             { System: "mysql" } => "mysql-orchestrator",
-            { System: "redis" } => Mentions("redis-cluster", "valkey-cluster", "--cluster") ? StoreProduct.RedisCluster.Name : StoreProduct.Sentinel.Name,
+            { System: "redis" } => Mentions("redis-cluster", "valkey-cluster", "--cluster")
+                ? StoreProduct.RedisCluster.Name
+                : StoreProduct.Sentinel.Name,
             var product => product?.Name,
         };
     }

@@ -156,7 +156,9 @@ internal sealed class DeployedStore
         {
             "redis" => RedisRules.Apply,
             "postgresql" => SqlRules.ApplyPostgres,
-            "mysql" when Members[0].Workload.Manifest.Kind == VitessRules.ResourceKind && Product == StoreProduct.Vitess => VitessRules.Apply,
+            "mysql"
+                when Members[0].Workload.Manifest.Kind == VitessRules.ResourceKind
+                    && Product == StoreProduct.Vitess => VitessRules.Apply,
             "mysql" => SqlRules.ApplyMySql,
             "mongodb" => MongoRules.Apply,
             "etcd" => store => store.ReadEtcd(),

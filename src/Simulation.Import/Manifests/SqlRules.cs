@@ -259,7 +259,10 @@ internal static partial class SqlRules
                 "synchronous_node_count",
                 count with
                 {
-                    Value = Math.Min(count.Value, Math.Max(1, (store.Replicas.Value / (store.Model.Shards?.Value ?? 1)) - 1)),
+                    Value = Math.Min(
+                        count.Value,
+                        Math.Max(1, (store.Replicas.Value / (store.Model.Shards?.Value ?? 1)) - 1)
+                    ),
                 }
             );
             store.Set("synchronous_mode_strict", settings.Choice("synchronous_mode_strict"));

@@ -21,7 +21,10 @@ internal static class VitessRules
         store.SetShards(sizes.Length, sizes.Min());
         if (spec["keyspaces"].Items.Sum(one => one["partitionings"].Items.Count) > 1)
         {
-            store.Doubt($"of its keyspaces and partitionings, the model has only the one at {keyspace.Location}", "shards");
+            store.Doubt(
+                $"of its keyspaces and partitionings, the model has only the one at {keyspace.Location}",
+                "shards"
+            );
         }
 
         if (sizes.Min() < sizes.Max())

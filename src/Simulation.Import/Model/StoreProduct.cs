@@ -163,7 +163,8 @@ internal sealed record StoreProduct(string Name, StoreKind Kind, string System)
         service.IsTraced ? null
         : service.MessagingSystem is { } broker ? Find(broker) ?? new(broker, StoreKind.MessageBroker, broker)
         : service.DatabaseSystem is { } database
-            ? Find(database == "sql" ? service.Label : database) ?? new(database, StoreKind.Database, database)
+            ? Find(database == "sql" ? service.Label : database)
+                ?? new(database, StoreKind.Database, database)
         : Find(service.Label);
 
     private static StoreProduct Modelled(string name, string system, Replication replication, int replicas) =>

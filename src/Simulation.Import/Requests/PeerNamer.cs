@@ -34,7 +34,10 @@ internal sealed class PeerNamer
     {
         List<Request> traced = all.FindAll(call => call.Visibility == Visibility.Traced);
         _answered = traced.FindAll(call => call.Client is not null);
-        _tracedDatabases = [.. _answered.Where(call => call.Database is not null).Select(call => call.Key.Service)];
+        _tracedDatabases =
+        [
+            .. _answered.Where(call => call.Database is not null).Select(call => call.Key.Service),
+        ];
         _traced = traced
             .Select(call => call.Span.Resource)
             .Distinct<Resource>(ReferenceEqualityComparer.Instance)
@@ -184,9 +187,13 @@ internal sealed class PeerNamer
     private string? ServiceOf(Peer peer)
     {
         string? name = NameOf(peer);
-        return name is not null
+        return
+            name is not null
             && peer.Operation.Database is { } system
-            && (name == peer.Caller || (name != system && _traced.Contains(name) && !_tracedDatabases.Contains(name)))
+            && (
+                name == peer.Caller
+                || (name != system && _traced.Contains(name) && !_tracedDatabases.Contains(name))
+            )
             ? $"{name}-{system}"
             : name;
     }

@@ -58,7 +58,14 @@ internal static partial class DatabaseConventions
         string? stated = tags[Tag.Database];
         if (
             stated is not (null or AnySql)
-            || (tags[Tag.Method] ?? tags[Tag.Url] ?? tags[Tag.RpcMethod] ?? tags[Tag.RpcService] ?? tags[Tag.Broker]) is not null
+            || (
+                tags[Tag.Method]
+                ?? tags[Tag.Url]
+                ?? tags[Tag.RpcMethod]
+                ?? tags[Tag.RpcService]
+                ?? tags[Tag.Broker]
+            )
+                is not null
             || (tags[Tag.Peer] ?? tags[Tag.Host]) is not { } peer
         )
         {

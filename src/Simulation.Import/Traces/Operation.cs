@@ -157,7 +157,11 @@ internal sealed class OperationTable
             DatabaseHash = key.DatabaseName is null ? null : StableHash.Of(key.DatabaseName),
             Broker = Safe(key.Broker)?.ToLowerInvariant(),
             Topic = key.Topic is null ? null : SafeNames.OfSpan(key.Topic),
-            Access = DatabaseConventions.AccessOf(key.SpanName, verb ?? (key.InferredDatabase is null ? null : DatabaseConventions.VerbOfSpan(key.SpanName)), key.InferredDatabase),
+            Access = DatabaseConventions.AccessOf(
+                key.SpanName,
+                verb ?? (key.InferredDatabase is null ? null : DatabaseConventions.VerbOfSpan(key.SpanName)),
+                key.InferredDatabase
+            ),
         };
     }
 

@@ -28,7 +28,9 @@ internal sealed class FailoverWriter(
 
     /// <summary>Whether the product's own settings make commits wait for a standby.</summary>
     private bool IsSynchronousProduct =>
-        _product == StoreProduct.Citus || store.Settings.ContainsKey("synchronous_mode") || store.Settings.ContainsKey("durability-policy");
+        _product == StoreProduct.Citus
+        || store.Settings.ContainsKey("synchronous_mode")
+        || store.Settings.ContainsKey("durability-policy");
 
     public void Write()
     {
@@ -37,7 +39,8 @@ internal sealed class FailoverWriter(
             && store.Kind == StoreKind.Database
             && !(usesProduct && store.Settings.ContainsKey("appendonly"));
         bool hasStandbys = _replicas > 1 && _product.Replication == Replication.Standbys;
-        bool keepsDefaults = IsSynchronousProduct && store is { Monitors: null, UsesControlPlane: false, Failover: null };
+        bool keepsDefaults =
+            IsSynchronousProduct && store is { Monitors: null, UsesControlPlane: false, Failover: null };
         if (store.Shards is not null && !assumesPersistence && (!hasStandbys || keepsDefaults))
         {
             return;

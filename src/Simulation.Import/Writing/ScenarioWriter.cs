@@ -271,7 +271,8 @@ internal sealed class ScenarioWriter
         );
         _draft.Assumed.AddRange(
             from service in _model.Entries.Select(entry => entry.Endpoint.Service).Distinct()
-            where service is { Deployment: null, Store: null } && service.Locations.Value.Distinct().Count() > 1
+            where
+                service is { Deployment: null, Store: null } && service.Locations.Value.Distinct().Count() > 1
             select new AssumedValue(Assumption.NoBalancer, service.Name)
             {
                 Path = $"{ScenarioDraft.PathOf(service)}.replicas",

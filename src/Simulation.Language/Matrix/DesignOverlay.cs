@@ -19,7 +19,13 @@ internal sealed class DesignOverlay(KindCatalog kinds, ProblemList problems)
     private static readonly string[] ModelKeys = ["kind", "product"];
 
     /// <summary>The keys with which a store chooses its own replication instead of a shared product's.</summary>
-    private static readonly string[] ProtocolKeys = ["product", "failover", "protocol", "replication.protocol"];
+    private static readonly string[] ProtocolKeys =
+    [
+        "product",
+        "failover",
+        "protocol",
+        "replication.protocol",
+    ];
 
     /// <summary>The maps in which a misspelled name would silently add a valid entry.</summary>
     private static readonly string[] OpenMaps = ["endpoints", "deployments", "regions"];
@@ -61,7 +67,8 @@ internal sealed class DesignOverlay(KindCatalog kinds, ProblemList problems)
     private YamlNode Merge(YamlNode original, YamlNode overlay, string[] path) =>
         (original, overlay) switch
         {
-            (YamlMap old, YamlMap map) when path is [Components, var name] && ReplacesComponent(old, map) => Replace(name, old, map),
+            (YamlMap old, YamlMap map) when path is [Components, var name] && ReplacesComponent(old, map) =>
+                Replace(name, old, map),
             (YamlMap old, YamlMap map) => MergeMaps(old, map, path),
             (YamlList old, YamlMap map) when AreNamed(old) => MergeByKey(old, map, path),
             (YamlList old, YamlList { Items.Count: > 0 } list)
@@ -93,7 +100,10 @@ internal sealed class DesignOverlay(KindCatalog kinds, ProblemList problems)
     /// <summary>Returns whether a product may support a kind. Either name may still be a parameter.</summary>
     private bool MayRunAs(string product, string kind) =>
         kinds.FindComponent(kind) is null
-        || (kinds.FindModel(product)?.Kinds ?? kinds.Models.SelectMany(model => model.Kinds)).Contains(kind, StringComparer.Ordinal);
+        || (kinds.FindModel(product)?.Kinds ?? kinds.Models.SelectMany(model => model.Kinds)).Contains(
+            kind,
+            StringComparer.Ordinal
+        );
 
     private YamlMap MergeMaps(YamlMap original, YamlMap overlay, string[] path)
     {

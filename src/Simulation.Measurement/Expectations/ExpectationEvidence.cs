@@ -105,6 +105,7 @@ internal sealed class ExpectationEvidence(RunMeasurements measurements)
     private bool IsMeasurable(Expectation.Compare claim, Window window) =>
         new[] { claim.Metric, claim.Divisor }.All(call =>
             call is null
-            || measurements.Measure(call.Metric, call.Filters, window) is not (Measurement.Untold or Measurement.AtLeast)
+            || measurements.Measure(call.Metric, call.Filters, window)
+                is not (Measurement.Untold or Measurement.AtLeast)
         );
 }

@@ -27,7 +27,10 @@ internal static class FaultPreconditions
         from fault in cell.Faults
         where !fault.IsOptional && !SwarmExpansion.IsDrawn(fault.Id, fault.Kind.Name)
         join action in run.Faults on fault.Id equals action.Id
-        where action.Status == FaultStatus.Unfinished && !NamesCompletion(cell, run, action) && ObservesStall(cell, fault)
+        where
+            action.Status == FaultStatus.Unfinished
+            && !NamesCompletion(cell, run, action)
+            && ObservesStall(cell, fault)
         select $"Fault {fault.Id} did not finish: {action.Reason}. The verdicts cover only the part that took place.";
 
     private static ExpectationOutcome? Check(ScenarioCell cell, RunResult run, PlannedFault fault)
@@ -50,7 +53,8 @@ internal static class FaultPreconditions
                 "start it earlier"
             ),
             { Status: FaultStatus.NotApplied } idle => Missed("was not applied", idle.Reason, idle.Remedy),
-            { Status: FaultStatus.Unfinished } action when !NamesCompletion(cell, run, action) && !ObservesStall(cell, fault) => Missed(
+            { Status: FaultStatus.Unfinished } action
+                when !NamesCompletion(cell, run, action) && !ObservesStall(cell, fault) => Missed(
                 "did not finish",
                 action.Reason,
                 action.Remedy
@@ -137,10 +141,13 @@ internal static class FaultPreconditions
         PlannedComponent targeted = cell.Components.First(one => one.Name == target);
         PlannedComponent[] own =
         [
-            .. cell.Components.Where(one => one.Name == target || HasPart(one, target) || HasPart(targeted, one.Name)),
+            .. cell.Components.Where(one =>
+                one.Name == target || HasPart(one, target) || HasPart(targeted, one.Name)
+            ),
         ];
         bool IsOwnEvent(string name) =>
-            !fault.Kind.CompletionNames.Contains(name) && own.Any(one => one.Events.Contains(name, StringComparer.Ordinal));
+            !fault.Kind.CompletionNames.Contains(name)
+            && own.Any(one => one.Events.Contains(name, StringComparer.Ordinal));
         bool IsOwnMetric(MetricCall? call) =>
             own.Any(one => one.Kind.Metrics.Any(metric => $"{one.Name}.{metric.Name}" == call?.Metric));
         return cell.Reached.Any(required => IsOwnEvent(required.Name))

@@ -195,11 +195,7 @@ internal sealed class NameServer(int number, string name, NameService service, C
             _failedCheckCount.Add();
         }
 
-        if (
-            !isGood
-            && check.Endpoint.IsHealthy
-            && isProvisioned
-        )
+        if (!isGood && check.Endpoint.IsHealthy && isProvisioned)
         {
             string stubborn =
                 Options.IgnoreTtl.Millionths > 0 ? $", and {Options.IgnoreTtl} of them forever" : "";

@@ -90,7 +90,12 @@ public sealed class DisplacementChainsTests
     [InlineData(2, 2, false, WriteFate.Kept)]
     [InlineData(2, 2, true, WriteFate.Overwritten)]
     [InlineData(2, 3, false, WriteFate.Overwritten)]
-    public void A_repair_orders_writes_only_if_their_quorums_intersect(short first, short second, bool isSecondAcknowledged, WriteFate fate)
+    public void A_repair_orders_writes_only_if_their_quorums_intersect(
+        short first,
+        short second,
+        bool isSecondAcknowledged,
+        WriteFate fate
+    )
     {
         ConflictLog log =
         [
@@ -115,10 +120,16 @@ public sealed class DisplacementChainsTests
         [
             new(new(1), ConflictEvent.Received, 0, Applied.Nothing) { MajorityOf = rival },
             new(new(rivalAcknowledged), ConflictEvent.Acknowledged, 0, Applied.Nothing),
-            new(new(3), ConflictEvent.Received, 1, Applied.Nothing) { MajorityOf = ConflictEntry.AllReplicas },
+            new(new(3), ConflictEvent.Received, 1, Applied.Nothing)
+            {
+                MajorityOf = ConflictEntry.AllReplicas,
+            },
             new(new(5), ConflictEvent.Acknowledged, 1, Applied.Nothing),
             new(new(6), ConflictEvent.WonInBackground, 0, 1),
-            new(new(7), ConflictEvent.Received, 2, Applied.Nothing) { MajorityOf = ConflictEntry.AllReplicas },
+            new(new(7), ConflictEvent.Received, 2, Applied.Nothing)
+            {
+                MajorityOf = ConflictEntry.AllReplicas,
+            },
             new(new(8), ConflictEvent.WonInBackground, 2, 1),
         ];
         ConflictLog log = [.. entries.OrderBy(one => one.Time)];
@@ -132,7 +143,17 @@ public sealed class DisplacementChainsTests
         ConflictEvent[] events = Enum.GetValues<ConflictEvent>();
         ConflictEntry[] entries =
         [
-            .. Enumerable.Range(0, 100_000).Select(write => new ConflictEntry(new(write), events[write % events.Length], write, write - 1) { MajorityOf = (short)(write % 301) }),
+            .. Enumerable
+                .Range(0, 100_000)
+                .Select(write => new ConflictEntry(
+                    new(write),
+                    events[write % events.Length],
+                    write,
+                    write - 1
+                )
+                {
+                    MajorityOf = (short)(write % 301),
+                }),
         ];
         ConflictLog log = [.. entries];
 

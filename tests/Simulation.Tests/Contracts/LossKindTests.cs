@@ -96,7 +96,9 @@ public sealed class LossKindTests
     [InlineData("planted: count-hints", 14)]
     public void A_write_that_misses_its_majority_overwrites_nothing(string quorum, int overwritten)
     {
-        RunResult run = Run(Case("quorum-cut").MustReplace("protocol: quorum", $"protocol: quorum, quorum: {{{quorum}}}"));
+        RunResult run = Run(
+            Case("quorum-cut").MustReplace("protocol: quorum", $"protocol: quorum, quorum: {{{quorum}}}")
+        );
 
         Assert.Equal(new LossSplit(0, overwritten), run.Workloads[0].LossSplit);
     }

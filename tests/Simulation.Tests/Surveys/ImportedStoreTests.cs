@@ -11,7 +11,8 @@ public sealed class ImportedStoreTests : IDisposable
     private const int Passes = 0;
     private const int Fails = 1;
     private const int Unknown = 2;
-    private const string OneShard = "partitionings: [{equal: {parts: 1, shardTemplate: {tabletPools: [{type: replica, replicas: 3}]}}}]";
+    private const string OneShard =
+        "partitionings: [{equal: {parts: 1, shardTemplate: {tabletPools: [{type: replica, replicas: 3}]}}}]";
 
     private readonly OutputFolder _folder = new();
 
@@ -126,15 +127,40 @@ public sealed class ImportedStoreTests : IDisposable
     [InlineData("kafka.strimzi.io", "Kafka", "kafka: {replicas: 3}", "down")]
     [InlineData("rabbitmq.com", "RabbitmqCluster", "replicas: 3", "down")]
     [InlineData("planetscale.com", "VitessCluster", "keyspaces: [{" + OneShard + "}]", "primary-down")]
-    [InlineData("planetscale.com", "VitessCluster", "keyspaces: [{durabilityPolicy: semi_sync, " + OneShard + "}]", "primary-down")]
-    public void A_store_without_a_caller_runs_with_its_faults(string group, string kind, string spec, string fault)
+    [InlineData(
+        "planetscale.com",
+        "VitessCluster",
+        "keyspaces: [{durabilityPolicy: semi_sync, " + OneShard + "}]",
+        "primary-down"
+    )]
+    public void A_store_without_a_caller_runs_with_its_faults(
+        string group,
+        string kind,
+        string spec,
+        string fault
+    )
     {
         File.WriteAllText(_folder["k8s.yaml"], Resource(kind, "db", $"spec: {{{spec}}}", group + "/v1"));
-        (int exit, string output, string error) = Simlab("", "import", _folder["k8s.yaml"], "--name", "shop", "--out", _folder[""]);
+        (int exit, string output, string error) = Simlab(
+            "",
+            "import",
+            _folder["k8s.yaml"],
+            "--name",
+            "shop",
+            "--out",
+            _folder[""]
+        );
         Assert.True(exit == 0, output + error);
         Assert.DoesNotContain("the data of", output, StringComparison.Ordinal);
 
-        (exit, output, error) = Simlab("", "run", _folder["shop.yaml"], "--fault", $"db:{fault}", "--no-report");
+        (exit, output, error) = Simlab(
+            "",
+            "run",
+            _folder["shop.yaml"],
+            "--fault",
+            $"db:{fault}",
+            "--no-report"
+        );
 
         Assert.True(exit == 0, output + error);
     }

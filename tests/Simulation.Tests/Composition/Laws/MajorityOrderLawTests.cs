@@ -32,7 +32,9 @@ public sealed class MajorityOrderLawTests
                 .Where(one => !one.OnlyReads)
                 .OrderBy(one => one.Invoked),
         ];
-        bool isSequential = writes.Zip(writes.Skip(1)).All(pair => pair.First.Completed <= pair.Second.Invoked);
+        bool isSequential = writes
+            .Zip(writes.Skip(1))
+            .All(pair => pair.First.Completed <= pair.Second.Invoked);
         ExpectationOutcome check = run.Expectations[0];
         return isSequential && writes.Count(one => one.Outcome == Outcome.Succeeded) > 1
             ? new LawCase(check.Judgement == Judgement.Held ? null : check.Because, text)
@@ -53,10 +55,11 @@ public sealed class MajorityOrderLawTests
             losesData ? "write: 100%" : "read: 40%, write: 20%, cas: 40%",
         ];
         string[] turns = [.. Enumerable.Range(0, TurnCount).Select(_ => Pick(random, Regions))];
-        IEnumerable<string> writers = turns.Select((region, turn) =>
+        IEnumerable<string> writers = turns.Select(
+            (region, turn) =>
                 $"name: w{turn}, clients: {{{region}: 1}}, think: 40ms, timeout: 900ms, "
                 + $"starts: {1_000 + turn * TurnMilliseconds}ms, lasts: 1s, mix: {{{Pick(random, mixes)}}}"
-            );
+        );
         string[] readers =
             random.NextBelow(2) == 0
                 ? []
@@ -75,7 +78,10 @@ public sealed class MajorityOrderLawTests
             components:
               db: { {{{Store(random)}}} }
             workload:
-              - {{{string.Join("\n  - ", writers.Concat(readers).Select(one => $"{{{one}, target: db, {keys}}}"))}}}
+              - {{{string.Join(
+                "\n  - ",
+                writers.Concat(readers).Select(one => $"{{{one}, target: db, {keys}}}")
+            )}}}
             faults:
               - {{{string.Join("\n  - ", Faults(random, turns[^1], losesData))}}}
             expect: [{that: concurrent_overwrites == 0}]
@@ -86,7 +92,13 @@ public sealed class MajorityOrderLawTests
     {
         string quorum =
             $"kind: kv-store, protocol: quorum, quorum: {{versions: {Pick(random, "vector-clocks", "last-writer-wins")}, "
-            + Pick(random, "hinted-handoff: false", "read-repair: false", "read-repair-waits: true", "asks: all");
+            + Pick(
+                random,
+                "hinted-handoff: false",
+                "read-repair: false",
+                "read-repair-waits: true",
+                "asks: all"
+            );
         return Pick(
             random,
             quorum + "}",
@@ -109,7 +121,8 @@ public sealed class MajorityOrderLawTests
     private static string Fault(RandomStream random, string region, bool losesData)
     {
         string[] others = [.. Regions.Where(one => one != region)];
-        string nodes = $"nodes: [{Pick(random, $"{region}1", $"{region}2", $"{region}1, {region}3, {others[0]}1")}]";
+        string nodes =
+            $"nodes: [{Pick(random, $"{region}1", $"{region}2", $"{region}1, {region}3, {others[0]}1")}]";
         string cut = $"partition, groups: [[{region}], [{string.Join(", ", others)}]]";
         return Pick(
             random,

@@ -56,7 +56,11 @@ public sealed class DesignTests
     [InlineData("cockroachdb", "kind: database, product: off", false)]
     [InlineData("cockroachdb", "kind: kv-store, protocol: chain", false)]
     [InlineData("cockroachdb", "kind: service", false)]
-    public void A_design_that_drops_a_product_by_accident_gets_a_warning(string product, string keys, bool warns)
+    public void A_design_that_drops_a_product_by_accident_gets_a_warning(
+        string product,
+        string keys,
+        bool warns
+    )
     {
         string text = $$"""
             {{Header}}duration: 5s
@@ -70,7 +74,10 @@ public sealed class DesignTests
         LoadResult loaded = ScenarioLoader.Load("test.yaml", text, new LoadOptions { ReadFile = _ => null });
 
         Assert.Equal(2, loaded.Cells.Count);
-        Assert.Equal(warns, loaded.Problems.Any(one => one.Message.Contains("drops 'product", StringComparison.Ordinal)));
+        Assert.Equal(
+            warns,
+            loaded.Problems.Any(one => one.Message.Contains("drops 'product", StringComparison.Ordinal))
+        );
     }
 
     [Fact]

@@ -18,7 +18,11 @@ public sealed class PartialEvidenceTests
     [InlineData(Drain, "availability > 50%", false)]
     [InlineData(Rollout, "never rollout-stuck", false)]
     [InlineData(Rollout, "min(other.ready) > 0", false)]
-    public void A_stuck_action_is_evidence_for_a_check_of_its_own_cluster(string fault, string claim, bool passes)
+    public void A_stuck_action_is_evidence_for_a_check_of_its_own_cluster(
+        string fault,
+        string claim,
+        bool passes
+    )
     {
         RunResult run = Run(
             $$"""
@@ -33,7 +37,10 @@ public sealed class PartialEvidenceTests
 
         Assert.Equal(passes ? Judgement.Held : Judgement.Unknown, run.Expectations[0].Judgement);
         Assert.Equal(passes, EvidenceRule.UntestedIn(run).Count == 0);
-        Assert.Equal(passes, run.Notes.Any(note => note.Contains("f did not finish", StringComparison.Ordinal)));
+        Assert.Equal(
+            passes,
+            run.Notes.Any(note => note.Contains("f did not finish", StringComparison.Ordinal))
+        );
     }
 
     [Theory]
@@ -63,9 +70,13 @@ public sealed class PartialEvidenceTests
         Assert.Equal(Judgement.Unknown, idle.Expectations[0].Judgement);
         TestScenario.AssertHeld(EvidenceRule.WithEvidenceAssumed(idle));
         Assert.NotNull(EvidenceRule.FindNeverTested([EvidenceRule.UntestedIn(idle)]));
-        Assert.Null(EvidenceRule.FindNeverTested([EvidenceRule.UntestedIn(idle), EvidenceRule.UntestedIn(busy)]));
+        Assert.Null(
+            EvidenceRule.FindNeverTested([EvidenceRule.UntestedIn(idle), EvidenceRule.UntestedIn(busy)])
+        );
     }
 
     private static RunResult Run(string text) =>
-        TestScenario.RunWithNamedModels(TestScenario.Load("scenario: v1\nname: evidence\nduration: 8s\n" + text).Single());
+        TestScenario.RunWithNamedModels(
+            TestScenario.Load("scenario: v1\nname: evidence\nduration: 8s\n" + text).Single()
+        );
 }
