@@ -71,4 +71,14 @@ internal sealed class ScriptCall(ScriptComponent component, ScriptMethod method,
     /// <see cref="KvStatus.Mismatch"/> means that a conditional write did not write.
     /// </summary>
     public required Action<KvReply> Resume { get; init; }
+
+    /// <summary>Returns the reason with which a reply makes the call throw, or null if the call returns.</summary>
+    public string? ErrorIn(KvReply reply) =>
+        (reply.Status, method)
+            is
+                (KvStatus.Done, _)
+                or
+                (KvStatus.Mismatch, ScriptMethod.Cas or ScriptMethod.PutIfAbsent)
+            ? null
+            : reply.Reason ?? "refused";
 }

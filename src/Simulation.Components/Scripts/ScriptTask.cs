@@ -23,6 +23,9 @@ internal abstract class ScriptTask(ScriptRun run, string name, string function, 
     /// <summary>The key of the request, which calls to endpoints pass on.</summary>
     public string Key { get; init; } = "";
 
+    /// <summary>The user's request, or null unless a workload runs the function.</summary>
+    public RecordedRequest? UserRequest { get; init; }
+
     /// <summary>Whether the function has returned. Promises that it did not await may still run.</summary>
     protected bool HasEnded { get; private set; }
 
@@ -60,6 +63,7 @@ internal abstract class ScriptTask(ScriptRun run, string name, string function, 
             observer.OnCallStarted(this, call);
         }
 
+        UserRequest?.OnCallStarted(call);
         if (call.Transaction is { } begin)
         {
             OutgoingCall transaction =
@@ -100,6 +104,7 @@ internal abstract class ScriptTask(ScriptRun run, string name, string function, 
             observer.OnCallEnded(this, call, reply);
         }
 
+        UserRequest?.OnCallEnded(call, reply, run.World.Loop.Now);
         call.Resume(reply);
     }
 
@@ -172,6 +177,7 @@ internal abstract class ScriptTask(ScriptRun run, string name, string function, 
     public void End(Value result, ScriptFailure? failure)
     {
         HasEnded = true;
+        UserRequest?.OnEnded(failure, run.World.Loop.Now);
         foreach (ScriptObserver observer in run.Observers)
         {
             observer.OnEnded(this, result, failure);

@@ -29,6 +29,7 @@ public sealed class Workload
         RouteOf = routeOf;
         Plan = plan;
         Recorder = recorder;
+        Runs = plan.Function is null ? null : new HistoryRecorder(plan.Name);
         Replicas = replicas;
         Numbers = plan.Share?.Processes ?? new ProcessNumbers();
         Source = LoadSource.For(plan, world.Random);
@@ -52,6 +53,9 @@ public sealed class Workload
     public ulong LoadFingerprint => Source.Fingerprint;
 
     internal HistoryRecorder Recorder { get; }
+
+    /// <summary>Records each run of the script's function, or null if the workload has none.</summary>
+    internal HistoryRecorder? Runs { get; }
 
     /// <summary>The component behind the target in which an operation failed, by the operation's index.</summary>
     internal Dictionary<int, string> FailedIn { get; } = [];

@@ -47,7 +47,13 @@ internal sealed record OutageMeasurement(Impact Impact)
         SurveySchedule times
     )
     {
-        Period all = Period.Of(workload, think, times.Start, times.Repair + times.Recovery);
+        Period all = Period.Of(
+            workload,
+            workload.Requests.Decided(),
+            think,
+            times.Start,
+            times.Repair + times.Recovery
+        );
         return new(new Impact(all.FailedShare, 0) { WritesPerSecond = all.Destroyed / all.Seconds })
         {
             Gap = all.Requests < RequestsMin ? TooFew(all) : null,
@@ -67,12 +73,14 @@ internal sealed record OutageMeasurement(Impact Impact)
     {
         SimDuration repair = run.RepairIn(times);
         SimDuration end = repair + times.Recovery;
+        History requests = workload.Requests.Decided(SimTime.Zero + times.Repair, SimTime.Zero + repair);
         Period LastQuarter(SimDuration start, SimDuration length) =>
-            Period.Of(workload, think, start + length - (length / 4), start + length);
+            Period.Of(workload, requests, think, start + length - (length / 4), start + length);
         double ExcessWrites(SimDuration start, SimDuration until) =>
             DestroyedIn(workload, start, until) - (baseline.WritesPerSecond * (until - start).TotalSeconds);
 
-        Period all = Period.Of(workload, think, times.Start, end);
+        SimDuration onset = workload.Requests.OnsetOf(SimTime.Zero + times.Start) - SimTime.Zero;
+        Period all = Period.Of(workload, requests, think, onset, end);
         Period steady = LastQuarter(times.Start, times.Window);
         Period? between = run.Earlier is null ? null : LastQuarter(times.Repair, run.Stagger);
         Period last = LastQuarter(repair, times.Recovery);
@@ -102,7 +110,8 @@ internal sealed record OutageMeasurement(Impact Impact)
             IsStillDown = isStillDown,
             AreWritesKnown = AreKnown(workload) && !destroysOld,
             Gap =
-                isStillDown ? $"requests still fail {times.Recovery} after the repair; raise --recover-for"
+                workload.Requests.IsOfJob ? null
+                : isStillDown ? $"requests still fail {times.Recovery} after the repair; raise --recover-for"
                 : !run.IsWhole && steady.Requests < RequestsMin ? TooFew(steady) + " or --fault-for"
                 : between is { Requests: < RequestsMin } few ? TooFew(few) + " or --fault-for"
                 : last.Requests < RequestsMin ? TooFew(last) + " or --recover-for"
@@ -135,6 +144,7 @@ internal sealed record OutageMeasurement(Impact Impact)
         /// </summary>
         public static Period Of(
             WorkloadOutcome workload,
+            History decided,
             SimDuration? think,
             SimDuration start,
             SimDuration end
@@ -142,10 +152,13 @@ internal sealed record OutageMeasurement(Impact Impact)
         {
             (double failed, double total, int requests) = (0, 0, 0);
             SimTime previous = SimTime.Zero + start;
-            foreach (Operation one in workload.History.InvokedIn(previous, SimTime.Zero + end))
+            bool areRuns = workload.Requests.CountsRuns;
+            foreach (Operation one in decided.InvokedIn(previous, SimTime.Zero + end))
             {
                 SimDuration weight = think is { } pause
-                    ? (one.Completed ?? (SimTime.Zero + end)) - one.Invoked + pause
+                    ? ((areRuns ? RequestLog.EndOfRun(one) : one.Completed) ?? (SimTime.Zero + end))
+                        - one.Invoked
+                        + pause
                     : one.Invoked - previous;
                 total += weight.TotalSeconds;
                 failed += one.IsAnswered ? 0 : weight.TotalSeconds;

@@ -239,10 +239,26 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
             [
                 .. result.Workloads.Select(
                     (one, index) =>
-                        OutageMeasurement.Of(one, _thinkTimes[index], run, times, baseline[index].Impact)
+                        WithModelGap(
+                            OutageMeasurement.Of(one, _thinkTimes[index], run, times, baseline[index].Impact),
+                            result,
+                            one.Name
+                        )
                 ),
             ];
     }
+
+    private static OutageMeasurement WithModelGap(OutageMeasurement seen, RunResult run, string workload) =>
+        seen.Gap is null
+        && run.MetricDoubts.FirstOrDefault(one =>
+            one.BearsOn(new Claim("availability") { Workload = workload })
+        )
+            is { } gap
+            ? seen with
+            {
+                Gap = $"meets a gap in the model of {gap.Component}. {gap.Because}",
+            }
+            : seen;
 
     private OutageMeasurement[] Unknown(string reason) =>
         [.. _thinkTimes.Select(_ => OutageMeasurement.Missing(reason))];

@@ -2,6 +2,7 @@ using Simulation.Cli.Runs;
 using Simulation.Cli.Surveys;
 using Simulation.Reports.Surveys;
 using Simulation.Scenarios.Format;
+using Simulation.Scenarios.Loading;
 
 namespace Simulation.Cli.Availability;
 
@@ -73,10 +74,18 @@ internal sealed class YearlySurveyor(DerivedRuns runs, FaultFilter filter)
             Unrated = [.. rated?.Unrated.Distinct(StringComparer.Ordinal) ?? []],
             Inapplicable = rated?.Inapplicable ?? [],
         };
-        return variant.Workloads.Count == 0
+        return target.Plan.Cell.Workloads.All(one => one.IsJob())
                 ? year with
                 {
-                    Workloads = [Unknown("", "the scenario has no workload")],
+                    Workloads =
+                    [
+                        Unknown(
+                            "",
+                            variant.Workloads.Count == 0
+                                ? "the scenario has no workload"
+                                : "a one-off job sends no requests"
+                        ),
+                    ],
                 }
             : rated is null
                 ? year with
@@ -131,7 +140,8 @@ internal sealed class YearlySurveyor(DerivedRuns runs, FaultFilter filter)
                     .Select(
                         (model, index) =>
                             FiguresOf(variant, index, model, year.BudgetSeconds, rated.Gaps, SeenBy(index))
-                    ),
+                    )
+                    .Where((_, index) => !plan.Cell.Workloads[index].IsJob()),
             ],
             PairCount = pairs.Results.Values.Count(seen => !seen[0].IsMissing),
         };

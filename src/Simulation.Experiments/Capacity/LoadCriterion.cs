@@ -145,7 +145,7 @@ internal sealed class LoadCriterion(ScenarioCell cell, CapacityOptions options)
     private bool AbortsTooOften(WorkloadLoad workload) => workload.Aborted > AbortsMax * workload.Requests;
 
     private static string? CauseOf(WorkloadLoad workload) =>
-        workload.UndeliveredRate * workload.Requests > workload.Errors
+        workload.UndeliveredRate * workload.Requests > workload.Decided.Failed
             ? "acknowledged, but never delivered by "
                 + workload.Losses.Where(loss => loss.IsUndelivered).MaxBy(loss => loss.Rate)!.Component
             : workload.TopError;
@@ -155,7 +155,7 @@ internal sealed class LoadCriterion(ScenarioCell cell, CapacityOptions options)
     /// <summary>Returns a workload's baseline error rate plus two standard errors of its measurement.</summary>
     private double AllowanceOf(WorkloadLoad workload) =>
         _baselines.TryGetValue(workload.Name, out double baseline)
-            ? baseline + (2 * Math.Sqrt(baseline / workload.Requests))
+            ? baseline + (2 * Math.Sqrt(baseline / workload.Decided.All))
             : 0;
 
     /// <summary>An SLO that allows more errors than the default raises the limit for its workloads.</summary>

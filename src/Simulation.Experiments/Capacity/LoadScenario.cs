@@ -72,6 +72,12 @@ internal sealed class LoadScenario
                 _rates[index] = peak;
                 AddNotesOn(workload);
             }
+            else if (workload.IsJob())
+            {
+                _notes.Add(
+                    $"{workload.Name} is a one-off job. It is not scaled, and its calls are not measured."
+                );
+            }
         }
     }
 
@@ -245,7 +251,7 @@ internal sealed class LoadScenario
         if (workload.Run is { } function)
         {
             _notes.Add(
-                $"The rate of {workload.Name} counts runs of {function}(), and its errors and latencies are those of "
+                $"The rate and errors of {workload.Name} count runs of {function}(), and its latencies are those of "
                     + "single calls. The script's checks were not evaluated."
             );
         }

@@ -22,6 +22,7 @@ internal static class DependencyUse
     public static ScenarioDocument IdleScenario(SurveyPlan plan) =>
         plan
             .Cell.Workloads.Index()
+            .Where(workload => !workload.Item.IsJob())
             .Aggregate(
                 plan.ScenarioFor(SingleFault.None, null),
                 (scenario, workload) =>

@@ -78,14 +78,14 @@ internal sealed record FaultMeasurement(
             Timelines =
             [
                 .. run.Workloads.Select(one => new RecoveryTimeline(
-                    one.History,
+                    one.Requests.Decided(),
                     schedule.RecoveryPeriodOf(fault)
                 )),
             ],
             Windows =
             [
                 .. run.Workloads.Select(one => new RecoveryTimeline(
-                    one.History,
+                    one.Requests.Decided(),
                     (schedule.Start, schedule.End)
                 )),
             ],
@@ -199,27 +199,21 @@ internal sealed record FaultMeasurement(
     )
     {
         (SimTime start, SimTime end) = (SimTime.Zero + schedule.Start, SimTime.Zero + schedule.End);
-        int requests = 0;
-        List<SimDuration> latencies = [];
-        foreach (Operation operation in workload.History.InvokedIn(start, end))
-        {
-            requests++;
-
-            // A very long timeout outlasts the overrun, and a response after the repair is no evidence.
-            if (
-                operation is { IsAnswered: true, Completed: { } completed }
-                && completed < SimTime.Zero + schedule.Repair
-            )
-            {
-                latencies.Add(completed - operation.Invoked);
-            }
-        }
-
+        SimTime repair = SimTime.Zero + schedule.Repair;
+        RequestLog log = workload.Requests;
+        (int requests, List<SimDuration> answered) = Count(
+            log.Decided(repair).InvokedIn(log.OnsetOf(start), end),
+            repair
+        );
+        (int calls, List<SimDuration> latencies) = log.CountsRuns
+            ? Count(log.Calls.InvokedIn(start, end), repair)
+            : (requests, answered);
         latencies.Sort();
         SimDuration? p99 =
             latencies.Count == 0 ? null : latencies[(int)(((latencies.Count * 99L) + 99) / 100) - 1];
-        return new WorkloadEffect(requests, requests - latencies.Count, p99)
+        return new WorkloadEffect(requests, requests - answered.Count, p99)
         {
+            Calls = log.CountsRuns ? new(latencies.Count, calls) : null,
             LostWrites = workload.CanLoseWrites ? workload.LostWrites.Count : null,
             AcknowledgedWrites = workload.AcknowledgedWrites,
             AreAllLossesKnown = workload.AreAllLossesKnown,
@@ -231,5 +225,27 @@ internal sealed record FaultMeasurement(
             Violated = [.. models.Where(one => one.Judgement == Judgement.Failed).Select(one => one.Model)],
             Undecided = [.. models.Where(one => one.Judgement == Judgement.Unknown).Select(one => one.Model)],
         };
+    }
+
+    /// <summary>Returns the number of operations, and the latencies of those that succeeded.</summary>
+    private static (int Count, List<SimDuration> Latencies) Count(
+        IEnumerable<Operation> operations,
+        SimTime repair
+    )
+    {
+        int count = 0;
+        List<SimDuration> latencies = [];
+        foreach (Operation operation in operations)
+        {
+            count++;
+
+            // A very long timeout outlasts the overrun, and a response after the repair is no evidence.
+            if (operation is { IsAnswered: true, Completed: { } completed } && completed < repair)
+            {
+                latencies.Add(completed - operation.Invoked);
+            }
+        }
+
+        return (count, latencies);
     }
 }

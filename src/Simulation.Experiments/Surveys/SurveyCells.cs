@@ -83,7 +83,10 @@ internal sealed class SurveyCells(SurveyPlan plan)
             fault != SingleFault.None
             && healthy.Failed == healthy.Requests
             && WorkloadReach.RequestsPage(plan.Cell, workload);
-        if (marked.Contains(AssumptionMark.Unknown) || effects[0].Requests == 0 || isBrokenAnyway)
+        if (
+            marked.Contains(AssumptionMark.Unknown)
+            || (!workload.IsJob() && (effects[0].Requests == 0 || isBrokenAnyway))
+        )
         {
             return new SurveyCell(workload.Name, [], Certainty.Unknown)
             {
@@ -110,6 +113,7 @@ internal sealed class SurveyCells(SurveyPlan plan)
             : Certainty.Measured;
         return new SurveyCell(workload.Name, effects, certainty)
         {
+            IsOfJob = workload.IsJob(),
             HasUnknownLosses = marked.Contains(AssumptionMark.UnknownLosses),
             Assumptions = IdsOf([
                 .. marked[AssumptionMark.Suspect],

@@ -159,6 +159,19 @@ internal static class SurveyNotes
         return caveats.OfType<string>();
     }
 
+    /// <summary>Gives the error rate of a script's calls if it differs from that of its requests.</summary>
+    public static IEnumerable<string> CallErrorsOf(IEnumerable<SurveyCell> cells) =>
+        from cell in cells
+        from effect in cell.Effects.Take(1)
+        let sample = effect.Calls ?? effect.Sample
+        let calls = new WorkloadEffect(
+            (int)sample.Requests,
+            (int)(sample.Requests - sample.Succeeded),
+            P99: null
+        )
+        where SurveyCell.ErrorsDiffer(effect, calls)
+        select $"{SurveyCell.Percent(calls)} of the single calls of {cell.Workload} failed";
+
     private static IEnumerable<string> WorkloadCaveats(ScenarioCell cell, FaultMeasurement? baseline)
     {
         foreach (
@@ -166,7 +179,7 @@ internal static class SurveyNotes
         )
         {
             string name = cell.Workloads[index].Name;
-            if (effect.Requests < SurveySchedule.RequestsWantedIn(cell))
+            if (effect.Requests < SurveySchedule.RequestsWantedIn(cell) && !cell.Workloads[index].IsJob())
             {
                 yield return effect.Requests == 0
                     ? $"{name} sends no requests during the faults. Use --fault-at to move them."

@@ -209,7 +209,8 @@ internal sealed class SurveyPlan
 
     /// <summary>
     /// Moves the end of the load. The run keeps the time that the scenario leaves for work to finish afterwards.
-    /// A workload that is active for less than half of the scenario is a burst, and keeps its own times.
+    /// A workload that is active for less than half of the scenario is a burst, and keeps its own times. So does a
+    /// one-off job, for which the run lasts at least as long as written.
     /// </summary>
     private ScenarioDocument WithLoadUntil(ScenarioDocument scenario, SimDuration loadEnd)
     {
@@ -226,10 +227,11 @@ internal sealed class SurveyPlan
                     : SimDuration.Zero
             );
 
+        SimDuration needed = loadEnd + steady.Select(one => Quiet(one.Item)).DefaultIfEmpty().Max();
         SimDuration duration =
-            Cell.Workloads.Count == 0
-                ? new[] { written, loadEnd }.Max()
-                : loadEnd + steady.Select(one => Quiet(one.Item)).DefaultIfEmpty().Max();
+            Cell.Workloads.Count == 0 || Cell.Workloads.Any(one => one.IsJob())
+                ? new[] { written, needed }.Max()
+                : needed;
         foreach ((int index, WorkloadOptions workload) in steady.Where(one => one.Item.Starts < loadEnd))
         {
             scenario = scenario.With(
@@ -241,5 +243,6 @@ internal sealed class SurveyPlan
         return scenario.With("duration", $"{duration}");
     }
 
-    private bool IsBurst(WorkloadOptions workload) => workload.Lasts < Cell.Options.Duration / 2;
+    private bool IsBurst(WorkloadOptions workload) =>
+        workload.IsJob() || workload.Lasts < Cell.Options.Duration / 2;
 }

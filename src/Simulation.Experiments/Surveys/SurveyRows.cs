@@ -124,7 +124,7 @@ internal sealed class SurveyRows(
 
         return Row(fault, RowStatus.Measured, cells) with
         {
-            Notes = notes,
+            Notes = [.. notes, .. SurveyNotes.CallErrorsOf(cells)],
             Metrics = [.. MetricsOf(fault, runs)],
             BrokenChecks = [.. runs.SelectMany(run => run.Broken)],
             MetricDoubts = runs[0].MetricDoubts,

@@ -60,7 +60,8 @@ internal sealed record SurveySchedule(SimDuration Start, SimDuration Window, Sim
             cell.Workloads.Count == 0
             || cell.Workloads.Any(workload => WorkloadReach.HasStore(cell, workload));
         SimDuration ready = cell
-            .Workloads.Select(workload => workload.Starts)
+            .Workloads.Where(workload => !workload.IsJob())
+            .Select(workload => workload.Starts)
             .Append(cell.Options.Warmup)
             .Append(isStateful ? StatefulStartMin : StartMin)
             .Max();
@@ -92,7 +93,10 @@ internal sealed record SurveySchedule(SimDuration Start, SimDuration Window, Sim
     {
         double[] rates =
         [
-            .. cell.Workloads.Select(workload => RateOf(cell, workload)).Where(rate => rate > 0),
+            .. cell
+                .Workloads.Where(workload => !workload.IsJob())
+                .Select(workload => RateOf(cell, workload))
+                .Where(rate => rate > 0),
         ];
         if (rates.Length == 0)
         {

@@ -102,8 +102,8 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
     }
 
     /// <summary>Returns whether a client was running at an instant, and any request was sent from then on.</summary>
-    private static bool WasObserved(WorkloadRecord record, SimTime time) =>
-        record.History.InvokedIn(time, SimTime.MaxValue).Any()
+    private static bool WasObserved(WorkloadRecord record, History requests, SimTime time) =>
+        requests.InvokedIn(time, SimTime.MaxValue).Any()
         && (
             record.ClientOutages.Count == 0
             || !record.ClientOutages.All(outages =>
@@ -120,13 +120,15 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
         ];
         Operation[] lost = [.. own.SelectMany(loss => loss).DistinctBy(write => write.Index)];
         SimTime struck = fault.Start;
+        History requests = record.Requests.Decided();
         SimTime? restored = RecoveryTime.FindRestoreTime(
-            record.History,
-            struck,
+            requests,
+            record.Requests.OnsetOf(struck),
             record.End,
             [.. facts.Faults.SelectMany(FaultTimeline.ActivationsOf)]
         );
-        bool isTimeKnown = restored != struck || WasObserved(record, struck);
+        restored = restored < struck ? struck : restored;
+        bool isTimeKnown = restored != struck || WasObserved(record, requests, struck);
         restored = isTimeKnown ? restored : null;
         return new RecoveryOutcome
         {

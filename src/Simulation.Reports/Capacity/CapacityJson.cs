@@ -113,6 +113,11 @@ internal static class CapacityJson
                             .With("name", workload.Name)
                             .With("rate", CapacityText.RateOf(point, workload))
                             .With("requests", workload.Requests)
+                            .WithOnly(
+                                workload.Decided != (workload.Requests, workload.Errors),
+                                "runs",
+                                ScriptJson.Counts(workload.Decided)
+                            )
                 )
             );
 

@@ -111,7 +111,7 @@ internal static class CapacityText
 
     /// <summary>Returns a workload's part of the offered load, in requests per second.</summary>
     public static double RateOf(LoadPoint point, WorkloadLoad workload) =>
-        point.Rate * workload.Requests / point.Requests;
+        point.Rate * workload.Arrivals / point.Requests;
 
     /// <summary>Rounds a positive number to three significant digits.</summary>
     public static double Round(double value) =>

@@ -15,8 +15,8 @@ internal sealed record LoadPoint(double Rate, LoadOutcome Outcome, string? Viola
     /// <summary>Whether the design keeps up with the load.</summary>
     public bool IsSustained => Violation is null;
 
-    /// <summary>The number of measured requests.</summary>
-    public long Requests => Outcome.Workloads.Sum(workload => workload.Requests);
+    /// <summary>The number of measured requests, of which a run of a script's function is one.</summary>
+    public long Requests => Outcome.Workloads.Sum(workload => workload.Arrivals);
 
     /// <summary>The highest error rate of any workload.</summary>
     public double ErrorRate =>

@@ -9,6 +9,7 @@ namespace Simulation.Reports.Designs;
 public static class WorkloadNotes
 {
     private const int PairsShown = 3;
+    private const double ShownDifferenceMin = 0.001;
 
     /// <summary>Returns the notes for a workload.</summary>
     public static IEnumerable<string> Of(Report report, string workload) =>
@@ -24,6 +25,7 @@ public static class WorkloadNotes
         new[]
         {
             NothingWrittenNote(report, workload),
+            FailedRunsNote(report, workload),
             UnlinkedNote(report, workload),
             LongestOutageNote(report, workload),
         }.OfType<string>();
@@ -43,6 +45,29 @@ public static class WorkloadNotes
             : $"Each value is {string.Join(" or ", sizes)}, "
                 + "which counts towards latency, queueing, traffic and cost.";
     }
+
+    /// <summary>Compares a script's requests with its calls, in the design in which they differ most.</summary>
+    private static string? FailedRunsNote(Report report, string workload) =>
+        (
+            from design in report.Designs
+            let outcomes = ClientView.OutcomesOf(design, workload).FindAll(one => one.Requests.CountsRuns)
+            let counts = outcomes.ConvertAll(one => one.Requests.CountFrom(one.Windows[0].Start))
+            let runs = (
+                Good: counts.Sum(one => one.Requests - one.Failed),
+                All: counts.Sum(one => one.Requests)
+            )
+            let windows = outcomes.ConvertAll(one => one.Windows[0])
+            let calls = (
+                Good: windows.Sum(one => one.Succeeded),
+                All: windows.Sum(one => one.Succeeded + one.Refused + one.Lost)
+            )
+            let difference = Math.Abs(((double)runs.Good / runs.All) - ((double)calls.Good / calls.All))
+            where difference >= ShownDifferenceMin
+            orderby difference descending
+            select (report.Designs.Count > 1 ? design.Title + ": " : "")
+                + $"{Figures.Share(runs.Good, runs.All)} of the requests of {workload} succeeded. Its availability of "
+                + $"{Figures.Share(calls.Good, calls.All)} counts each call of the script."
+        ).FirstOrDefault();
 
     /// <summary>Returns a note if all workloads only read, and no keys are preloaded.</summary>
     private static string? NothingWrittenNote(Report report, string workload)

@@ -268,6 +268,13 @@ public static class RunJson
             .With("white_box", ToJsonList(workload.WhiteBox, WhiteBoxJson))
             .With("windows", ToJsonList(workload.Windows, WindowJson))
             .WithOnly(!workload.AreAllLossesKnown, "are_all_losses_known", false)
+            .WithOnly(
+                workload.Requests.CountsRuns,
+                "runs",
+                workload.Requests.CountsRuns
+                    ? ScriptJson.Counts(workload.Requests.CountFrom(WarmupEnd(run)))
+                    : null
+            )
             .WithOnly(!workload.IsKept, "stores_data", false)
             .WithOnly(!workload.IsConvergenceKnown, "is_convergence_known", false);
 

@@ -13,6 +13,9 @@ internal static class ScriptJson
                 .With("errors", script.Errors)
                 .With("most_frequent_error", script.CommonestError);
 
+    public static JsonMap Counts((long All, long Failed) counts) =>
+        new JsonMap().With("count", counts.All).With("failed", counts.Failed);
+
     public static JsonMap? Of(ScriptExplanation? explanation) =>
         explanation is null
             ? null

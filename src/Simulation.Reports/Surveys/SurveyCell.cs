@@ -49,8 +49,12 @@ internal sealed record WorkloadEffect(int Requests, int Failed, SimDuration? P99
     /// <summary>The fraction of requests that failed, or zero if there were none.</summary>
     public double ErrorRatio => Requests == 0 ? 0 : (double)Failed / Requests;
 
-    /// <summary>The requests behind <see cref="P99"/>.</summary>
-    public LatencySample Sample => new(Requests - Failed, Requests);
+    /// <summary>The calls behind <see cref="P99"/>, or the requests if most of those failed.</summary>
+    public LatencySample Sample =>
+        Calls is { } calls && ErrorRatio <= 0.5 ? calls : new(Requests - Failed, Requests);
+
+    /// <summary>The single calls if the requests are runs of a script's function, and otherwise null.</summary>
+    public LatencySample? Calls { get; init; }
 }
 
 /// <summary>The recovery of a workload.</summary>
@@ -102,6 +106,9 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
     /// <summary>Whether the workload reaches a store whose data the model does not have.</summary>
     public bool HasUnknownLosses { get; init; }
 
+    /// <summary>Whether the workload is a one-off job, which has writes and checks but no requests.</summary>
+    public bool IsOfJob { get; init; }
+
     /// <summary>Whether the alternatives change the error rate noticeably.</summary>
     public bool IsErrorRange => Effects.Any(other => ErrorsDiffer(Effects[0], other));
 
@@ -113,10 +120,11 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
     {
         get
         {
-            if (Effects.Count == 0)
+            if (Effects.Count == 0 || IsOfJob)
             {
                 return Certainty switch
                 {
+                    _ when IsOfJob => Figures.Nothing,
                     Certainty.MayAffect => "may affect",
                     Certainty.NoKnownPath => Figures.Nothing,
                     _ => "unknown",
@@ -172,7 +180,7 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
     /// </summary>
     public string Recovery =>
         RecoversEarly ? FormatRecoveries(Effects.Select(ShownRecoveryOf), "until repair") + "*"
-        : !NeverRecovers && Effects.Any(effect => effect.Recovery is null) ? "unknown"
+        : !IsOfJob && !NeverRecovers && Effects.Any(effect => effect.Recovery is null) ? "unknown"
         : FormatRecoveries(Effects.Select(ShownRecoveryOf));
 
     /// <summary>The time from the repair until requests succeed again, as a value or range.</summary>

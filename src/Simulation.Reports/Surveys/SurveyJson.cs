@@ -97,7 +97,12 @@ internal static class SurveyJson
             .With("silent_clients", effect.SilentClients)
             .With("stale_reads", effect.StaleReads)
             .With("undecided_models", effect.Undecided)
-            .With("violated_models", effect.Violated);
+            .With("violated_models", effect.Violated)
+            .WithOnly(
+                effect.Calls is not null,
+                "calls",
+                effect.Calls is var (succeeded, all) ? ScriptJson.Counts((all, all - succeeded)) : null
+            );
 
     private static long? NanosecondsOf(SurveyRecovery? recovery) =>
         recovery is { IsComplete: true } ? recovery.Time.Nanoseconds : null;

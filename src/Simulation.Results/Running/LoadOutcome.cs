@@ -50,8 +50,12 @@ internal sealed record WorkloadLoad(
     /// <summary>The number of arrivals. One of a scripted workload can make any number of requests.</summary>
     public long Arrivals { get; init; } = Requests;
 
-    /// <summary>The fraction of the requests that failed, or whose message was never delivered.</summary>
-    public double ErrorRate => (Errors + (UndeliveredRate * (Requests - Errors))) / Requests;
+    /// <summary>The numbers of arrivals that have an outcome, and of those that failed.</summary>
+    public (long All, long Failed) Decided { get; init; } = (Requests, Errors);
+
+    /// <summary>The fraction of the arrivals that failed, or whose message was never delivered.</summary>
+    public double ErrorRate =>
+        Math.Min(1, (Decided.Failed + (UndeliveredRate * (Requests - Errors))) / Math.Max(1, Decided.All));
 
     /// <summary>The successful requests whose writes were lost, by component.</summary>
     public IReadOnlyList<WriteLoss> Losses { get; init; } = [];

@@ -55,6 +55,13 @@ public sealed record WorkloadOutcome
     /// <summary>The node of each process, and its workload unless it belongs to a component. Empty for a real run.</summary>
     internal IReadOnlyList<(string Node, string? Workload)> ClientOfProcess { get; init; } = [];
 
+    /// <summary>The requests of the workload's users.</summary>
+    internal RequestLog Requests
+    {
+        get => field ?? new(History);
+        init;
+    }
+
     /// <summary>The statistics of the whole run and of each fault's active period.</summary>
     public required IReadOnlyList<WindowOutcome> Windows { get; init; }
 

@@ -1,4 +1,5 @@
 using Simulation.Components.Scripts;
+using Simulation.Components.Workloads;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Loading;
@@ -7,6 +8,9 @@ namespace Simulation.Scenarios.Loading;
 internal static class OneOffJobs
 {
     private const string Target = "target";
+
+    /// <summary>Returns <see cref="WorkloadOptions.RunsOnce"/>, which the commands cannot see.</summary>
+    public static bool IsJob(this WorkloadOptions workload) => workload.RunsOnce;
 
     /// <summary>Gives each job without a target the first component that its function, or else any, calls.</summary>
     public static YamlMap WithTargets(YamlMap root, LoadedScript? script)

@@ -29,7 +29,7 @@ internal static class LoadMeasurer
             [
                 .. from pair in tallies.Zip(cell.Workloads, facts.Records)
                 where pair.First.Requests > 0
-                select pair.First.ToOutcome() with
+                select WithRuns(pair.First.ToOutcome(), pair.Third.Requests, window) with
                 {
                     Endpoint = EndpointOf(pair.Second, cell),
                     Losses = facts.Audit is { } audit ? LossesOf(pair.Third.History, audit, window) : [],
@@ -44,6 +44,28 @@ internal static class LoadMeasurer
             resources,
             [.. cell.Components.SelectMany(component => BacklogsOf(component, cell, facts, window, tallies))]
         );
+    }
+
+    /// <summary>Counts the arrivals and errors of a scripted workload by the runs of its function.</summary>
+    private static WorkloadLoad WithRuns(WorkloadLoad calls, RequestLog requests, Window window)
+    {
+        if (requests.Runs is not { } runs)
+        {
+            return calls;
+        }
+
+        Tally tally = new(calls.Name, window, []);
+        tally.AddAll(requests.Decided());
+        WorkloadLoad decided = tally.ToOutcome();
+        int arrivals = runs.Operations.Count - runs.CountBefore(window.Start);
+        return arrivals == 0
+            ? calls
+            : calls with
+            {
+                Arrivals = arrivals,
+                Decided = decided.Requests == 0 ? calls.Decided : decided.Decided,
+                TopError = decided.TopError ?? calls.TopError,
+            };
     }
 
     /// <summary>Ignores the last third of the window, whose writes may be in flight when the run ends.</summary>
@@ -98,9 +120,9 @@ internal static class LoadMeasurer
         }
 
         var tally = new Tally(name, window, slos);
-        foreach (Operation operation in record.History.InvokedIn(window.Start, window.End))
+        if (!record.Requests.IsOfJob)
         {
-            tally.Add(operation);
+            tally.AddAll(record.History);
         }
 
         return tally;
@@ -162,7 +184,15 @@ internal static class LoadMeasurer
 
         public long Writes { get; private set; }
 
-        public void Add(Operation operation)
+        public void AddAll(History history)
+        {
+            foreach (Operation operation in history.InvokedIn(window.Start, window.End))
+            {
+                Add(operation);
+            }
+        }
+
+        private void Add(Operation operation)
         {
             Requests++;
             Writes += operation.OnlyReads ? 0 : 1;

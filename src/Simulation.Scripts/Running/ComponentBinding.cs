@@ -23,12 +23,6 @@ internal sealed class ComponentBinding(Interpreter interpreter, ScriptComponent 
 
     public JsValue CreateObject() => CreateObject(ApiMethod.Of(component), null);
 
-    private static bool HasFailed(ScriptMethod method, KvReply reply) =>
-        reply.Status != KvStatus.Done
-        && (
-            reply.Status != KvStatus.Mismatch || method is not (ScriptMethod.Cas or ScriptMethod.PutIfAbsent)
-        );
-
     private JsObject CreateObject(IEnumerable<ApiMethod> methods, Transaction? transaction)
     {
         var target = new JsObject(interpreter.Engine);
@@ -176,17 +170,13 @@ internal sealed class ComponentBinding(Interpreter interpreter, ScriptComponent 
     /// <param name="body">The function of a transaction, or its result for the commit.</param>
     private void Complete(ScriptCall call, KvReply reply, ManualPromise result, JsValue body)
     {
-        if (HasFailed(call.Method, reply))
+        if (call.ErrorIn(reply) is { } error)
         {
             // A transaction can take effect only through its commit.
             bool mayWrite =
                 call.Method is ScriptMethod.Commit or ScriptMethod.Endpoint
                 || (call.IsWrite && call.Transaction is null);
-            var failure = new ScriptFailure(
-                reply.Reason ?? "refused",
-                reply.FailedIn ?? component.Name,
-                call.Site
-            );
+            var failure = new ScriptFailure(error, reply.FailedIn ?? component.Name, call.Site);
             result.Reject(
                 interpreter.Errors.CreateCallError(failure, mayWrite && reply.Status == KvStatus.Unknown)
             );

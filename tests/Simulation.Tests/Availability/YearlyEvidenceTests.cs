@@ -148,4 +148,27 @@ public sealed class YearlyEvidenceTests
             StringComparison.Ordinal
         );
     }
+
+    [SlowFact]
+    public void A_gap_of_the_model_leaves_the_target_undecided()
+    {
+        string scenario = Replicated(3)
+            .Replace(
+                "kind: service, replicas: 3",
+                "product: cassandra, consistency_level: EACH_QUORUM",
+                StringComparison.Ordinal
+            );
+
+        var result = RunSurvey(
+            Rated(scenario, "node: {rate: 1/year, repair: 1m}"),
+            [.. Short, "--fail-on=yearly_target"]
+        );
+
+        Assert.Contains(
+            "a gap in the model of web",
+            (result.Output + result.Error).Unwrapped(),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(2, result.Exit);
+    }
 }

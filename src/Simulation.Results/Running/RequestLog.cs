@@ -1,0 +1,82 @@
+using Simulation.Histories;
+using Simulation.Kernel.Time;
+
+namespace Simulation.Scenarios.Running;
+
+/// <summary>
+/// The requests of a workload's users, by which outages are measured. A request is one operation, or one run of a
+/// scripted workload's function.
+/// </summary>
+/// <param name="Calls">The workload's operations.</param>
+internal sealed record RequestLog(History Calls)
+{
+    /// <summary>
+    /// One operation for each run of the function, or null without a script. It completes with the run's last call,
+    /// and its result is the number of nanoseconds for which the function went on after that.
+    /// </summary>
+    public History? Runs { get; init; }
+
+    /// <summary>The time at which <see cref="Runs"/> was read.</summary>
+    public SimTime ReadAt { get; init; }
+
+    /// <summary>Whether the workload is a one-off job, which has no requests.</summary>
+    public bool IsOfJob { get; init; }
+
+    /// <summary>Whether the requests are runs. If the function never ends, its calls count instead.</summary>
+    public bool CountsRuns => !IsOfJob && Runs?.Lend().Any(run => run.Completed is not null) == true;
+
+    /// <summary>Returns the requests whose outcome is evidence.</summary>
+    /// <param name="repairs">The times, in order, at which an experiment cut a longer failure short.</param>
+    public History Decided(params SimTime[] repairs) =>
+        IsOfJob ? new History(Calls.Name, [])
+        : CountsRuns ? repairs.Append(ReadAt).Aggregate(Runs!, Interrupt)
+        : Calls;
+
+    /// <summary>Returns how many decided requests started from a time on, and how many of them failed.</summary>
+    public (int Requests, int Failed) CountFrom(SimTime start) =>
+        (CountsRuns ? WithCutOff(Runs!, Runs!.Lend(), ReadAt) : Decided().Lend())
+            .Where(one => one.Invoked >= start)
+            .Aggregate(
+                (Requests: 0, Failed: 0),
+                (sum, one) => (sum.Requests + 1, sum.Failed + (one.IsAnswered ? 0 : 1))
+            );
+
+    /// <summary>Returns the start of a fault, or of the first run that was then in progress and failed.</summary>
+    public SimTime OnsetOf(SimTime fault) =>
+        Runs?.Lend()
+            .TakeWhile(run => run.Invoked < fault)
+            .FirstOrDefault(run => !run.IsAnswered && run.Completed > fault)
+            ?.Invoked
+        ?? fault;
+
+    /// <summary>Returns when the function of a run ended, or null if it did not.</summary>
+    public static SimTime? EndOfRun(Operation run) =>
+        run.Completed is { } completed ? completed + new SimDuration(run.Result.AsNumber) : null;
+
+    private static History Interrupt(History runs, SimTime time) =>
+        runs.Lend().Any(run => IsUndecidedAt(run, time))
+            ? runs with
+            {
+                Operations = [.. WithCutOff(runs, runs.Operations, time)],
+            }
+            : runs;
+
+    /// <summary>
+    /// A run has no timeout. If it is in progress at the cut-off, it has failed once it has taken twice as long as any
+    /// earlier success, as a loop of retries does. A younger run may only be sleeping, so it is left out.
+    /// </summary>
+    private static IEnumerable<Operation> WithCutOff(History all, IEnumerable<Operation> runs, SimTime time)
+    {
+        SimDuration? Longest(bool isSuccess) =>
+            all.Lend()
+                .Where(run => run.IsAnswered == isSuccess && run.Completed < time)
+                .Max(run => EndOfRun(run) - run.Invoked);
+        SimDuration? limit = (Longest(isSuccess: true) ?? Longest(isSuccess: false)) * 2;
+        return from run in runs
+            where !IsUndecidedAt(run, time) || time - run.Invoked > limit
+            select IsUndecidedAt(run, time) ? run with { Outcome = Outcome.Lost } : run;
+    }
+
+    private static bool IsUndecidedAt(Operation run, SimTime time) =>
+        run.Invoked < time && (run.Completed is null || (run.IsAnswered && run.Completed >= time));
+}
