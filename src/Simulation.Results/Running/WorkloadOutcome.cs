@@ -52,7 +52,7 @@ public sealed record WorkloadOutcome
     /// <summary>The region of each process in the history, indexed by process number.</summary>
     public required IReadOnlyList<string> RegionOfProcess { get; init; }
 
-    /// <summary>The node of each process, and its workload unless it belongs to a component. Empty for a real run.</summary>
+    /// <summary>The node and workload, if any, of each process in the history. Empty for a real run.</summary>
     internal IReadOnlyList<(string Node, string? Workload)> ClientOfProcess { get; init; } = [];
 
     /// <summary>The requests of the workload's users.</summary>
