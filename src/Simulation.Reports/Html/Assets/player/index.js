@@ -1,9 +1,11 @@
 // Defines the global object SimlabPlayer, through which pages use the player.
 
-import { readPlayback } from "./dom.js";
+import { create, createButton, readPlayback } from "./dom.js";
 import { formatQuantity, formatTime } from "./format.js";
 import { Player } from "./player.js";
 import { still } from "./stage.js";
+import { requestedTime, shareTime } from "./view-links.js";
+import { offerFaults } from "./what-if-menu.js";
 
 /** Draws the deployment in its `data-playback` attribute, for the editor's preview. */
 class StageElement extends HTMLElement {
@@ -18,6 +20,12 @@ export const SimlabPlayer = {
   still,
   formatTime,
   formatQuantity,
+  create,
+  createButton,
+  readPlayback,
+  offerFaults,
+  requestedTime,
+  shareTime,
 };
 
 customElements.define("simlab-stage", StageElement);

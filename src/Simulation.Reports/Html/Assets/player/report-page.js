@@ -9,6 +9,8 @@ function start(element) {
     element,
     [...document.querySelectorAll("data[data-playback]")].map(readPlayback),
   );
+  SimlabPlayer.offerFaults(player);
+  SimlabPlayer.shareTime(() => player.time);
 
   /** @param {string} hash A moment such as `#t=25000&run=7f3c91`, in which the run is optional. */
   const open = hash => {

@@ -1,0 +1,177 @@
+// The menu that opens on a part of the stage: "What if n3 ... crashes, at 25 s, for 10 s?"
+
+import { create, createButton } from "./dom.js";
+import { formatTime } from "./format.js";
+import { faultChoices, faultYaml } from "./what-if-faults.js";
+
+/** @import { Pick, Player } from "./player.js" */
+/** @import { Playback } from "./types.js" */
+/** @import { FaultChoice } from "./what-if-faults.js" */
+
+/**
+ * @typedef {object} AddedFault
+ * @property {string} id
+ * @property {string} yaml
+ * @property {string} words A clause such as "n3 crashes at 25.0 s, for 10 s".
+ * @property {number} start
+ * @property {number} peak A time at which the fault's effect should be visible.
+ */
+
+/**
+ * @typedef {object} FaultRunner
+ * @property {() => string[]} takenIds The ids of the faults that were added before.
+ * @property {(fault: AddedFault, playback: Playback) => void} add
+ */
+
+const LENGTHS = [0.1, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600, 21600].map(
+  seconds => seconds * 1000,
+);
+const MARGIN = 8;
+
+/**
+ * Opens the menu whenever the user picks a part of a stage.
+ * @param {Player} player
+ * @param {FaultRunner} [runner] Without one, the menu shows the YAML of the chosen fault.
+ */
+export function offerFaults(player, runner) {
+  const menu = Object.assign(create("div", "what-if-menu"), {
+    popover: "auto",
+    role: "dialog",
+    ariaLabel: "What if",
+  });
+  document.body.append(menu);
+  player.onPick(pick => {
+    const { target, playback } = pick;
+    const period = new PeriodFields(pick, time => player.seek(time));
+    const anchor = pick.element.getBoundingClientRect();
+    const subject = target.kind === "workload" ? `the workload ${target.label}` : target.label;
+
+    /** @param {FaultChoice} choice */
+    function choose(choice) {
+      const id = unusedId([...playback.faults.map(fault => fault.id), ...(runner?.takenIds() ?? [])]);
+      const fault = period.createFault(id, subject, choice);
+      if (runner) {
+        menu.hidePopover();
+        runner.add(fault, playback);
+      } else {
+        show(menu, anchor, explainYaml(fault));
+      }
+    }
+
+    const buttons = faultChoices(target, playback).map(choice =>
+      createButton("", () => choose(choice), choice.words),
+    );
+    const question = create("p", "", "What if ", create("b", "", subject), "…");
+    const refusal = create(
+      "p",
+      "",
+      create("b", "", subject),
+      " has no process of its own. Pick what it calls.",
+    );
+    show(menu, anchor, buttons.length > 0 ? [period.element, question, ...buttons] : [refusal]);
+  });
+}
+
+/** The fields that say when a fault starts and how long it lasts. */
+class PeriodFields {
+  #slider = Object.assign(create("input", ""), { type: "range" });
+  #clock = create("b", "");
+  #lengths = create("select", "");
+  #duration;
+  #preferredLength;
+  element = create(
+    "div",
+    "what-if-period",
+    create("label", "", create("span", "", "At ", this.#clock), this.#slider),
+    create("label", "", create("span", "", "Lasting"), this.#lengths),
+  );
+
+  /**
+   * @param {Pick} pick
+   * @param {(time: number) => void} seek
+   */
+  constructor({ time, playback: { duration, step } }, seek) {
+    this.#duration = duration;
+    this.#preferredLength = LENGTHS.findLast(length => length <= duration / 6) ?? Infinity;
+
+    // Rounding up keeps the fault after the event that the cursor is on.
+    const precision = duration < 1000 ? 1 : 100;
+    const value = precision * Math.ceil(time / precision);
+    Object.assign(this.#slider, { max: Math.max(0, duration - step), step: precision, value });
+    this.#slider.addEventListener("input", () => {
+      this.#update();
+      seek(this.#slider.valueAsNumber);
+    });
+    this.#lengths.addEventListener("change", () => (this.#preferredLength = Number(this.#lengths.value)));
+    this.#update();
+  }
+
+  /**
+   * @param {string} id
+   * @param {string} subject
+   * @param {FaultChoice} choice
+   * @returns {AddedFault}
+   */
+  createFault(id, subject, choice) {
+    const start = this.#slider.valueAsNumber;
+    const length = Number(this.#lengths.value);
+    const lasting = choice.isInstant ? "" : `, for ${formatLength(length)}`;
+    const delay = choice.isInstant ? this.#duration / 60 : 0.7 * Math.min(length, this.#duration - start);
+    const words = `${subject} ${choice.words} at ${formatTime(start)}${lasting}`;
+    return { id, yaml: faultYaml(id, choice, start, length), words, start, peak: start + delay };
+  }
+
+  /** Offers the lengths that end within the run. */
+  #update() {
+    const start = this.#slider.valueAsNumber;
+    const lengths = [...LENGTHS.filter(length => start + length < this.#duration), Infinity];
+    this.#clock.textContent = this.#slider.ariaValueText = formatTime(start);
+    this.#lengths.replaceChildren(...lengths.map(length => new Option(formatLength(length), String(length))));
+    this.#lengths.selectedIndex = lengths.findIndex(length => length >= this.#preferredLength);
+  }
+}
+
+/** @param {number} length */
+function formatLength(length) {
+  if (length === Infinity) return "the rest of the run";
+  return length > 60_000 ? `${length / 60_000} min` : `${length / 1000} s`;
+}
+
+/** @param {string[]} taken */
+function unusedId(taken) {
+  let number = 1;
+  while (taken.includes(`what-if-${number}`)) number++;
+  return `what-if-${number}`;
+}
+
+/** @param {AddedFault} fault */
+function explainYaml(fault) {
+  // Under `simlab serve`, a report has a link to the player's page.
+  const playerLink = document.querySelector("a[data-view=Player]")?.cloneNode(true);
+  return [
+    create("p", "", create("b", "", `What if ${fault.words}?`)),
+    create("p", "", "Add this line to the scenario's ", create("code", "", "faults"), ", and run it again:"),
+    create("pre", "", `- ${fault.yaml}`),
+    playerLink
+      ? create("p", "", "Or try it with a click in the ", playerLink, ".")
+      : create("p", "", "Or try it with a click in your own ", create("code", "", "simlab serve"), "."),
+  ];
+}
+
+/**
+ * Shows the menu beside a part of the stage, and within the window.
+ * @param {HTMLElement} menu
+ * @param {DOMRect} anchor
+ * @param {HTMLElement[]} content
+ */
+function show(menu, anchor, content) {
+  menu.replaceChildren(...content);
+  menu.togglePopover(true);
+  const { clientWidth, clientHeight } = document.documentElement;
+  const fitsRight = anchor.right + menu.offsetWidth + 2 * MARGIN <= clientWidth;
+  const left = fitsRight ? anchor.right + MARGIN : anchor.left - MARGIN - menu.offsetWidth;
+  const top = Math.min(anchor.top - menu.offsetHeight / 3, clientHeight - MARGIN - menu.offsetHeight);
+  menu.style.left = `${Math.max(MARGIN, left)}px`;
+  menu.style.top = `${Math.max(MARGIN, top)}px`;
+  menu.querySelector("button")?.focus();
+}
