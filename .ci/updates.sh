@@ -35,6 +35,13 @@ update-fingerprints() {
         --filter-method "$every_scenario" --parallel all | grep -v '^\[slow\] still running'
 }
 
+# Rewrites the recorded runs that the gallery of simlab serve plays.
+update-gallery() {
+    dotnet build tests/Simulation.Tests --nologo -v quiet
+    GOLDEN=update SIMLAB_TESTS=full tests/Simulation.Tests/bin/Debug/net10.0/Simulation.Tests \
+        --filter-method '*.GalleryTests.Each_recorded_playback_*'
+}
+
 update-import-validation() {
     local code=0
     require src/Simulation.Cli

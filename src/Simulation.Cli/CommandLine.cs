@@ -43,6 +43,7 @@ public static class CommandLine
                         or "capacity"
                         or "real"
                         or "validate-models"
+                        or ValidatorProcess.CommandName
                 || (verb is "bench" && words.Contains("models"))
                 || (verb is "check" && !HistorySource.AreAllFiles(FollowLatest(words)))
             ) && !words.Any(word => word is "--help" or "-h" or "-?");

@@ -9,6 +9,7 @@ using Simulation.Campaigns.Storage;
 using Simulation.Server.Answers;
 using Simulation.Server.Lab;
 using Simulation.Server.Live;
+using Simulation.Server.Playing;
 using Simulation.Server.Runs;
 using Simulation.Server.Starting;
 using Simulation.Server.Stepping;
@@ -30,14 +31,19 @@ public sealed class LabServer : IAsyncDisposable
     private readonly StartedRuns? _startedRuns;
     private readonly StartRoutes? _startRoutes;
 
-    private LabServer(WebApplication application, SteppingRoutes stepping, ServerOptions options)
+    private LabServer(
+        WebApplication application,
+        SteppingRoutes stepping,
+        ServerOptions options,
+        RunCatalogue runs
+    )
     {
         _application = application;
         _steppingRoutes = stepping;
         if (options.OpenWorkbench is { } workbench)
         {
             _startedRuns = new StartedRuns(workbench, options.Complain);
-            _startRoutes = new StartRoutes(workbench, _startedRuns);
+            _startRoutes = new StartRoutes(workbench, _startedRuns, runs);
         }
     }
 
@@ -60,7 +66,7 @@ public sealed class LabServer : IAsyncDisposable
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
             kestrel.AddServerHeader = false;
-            kestrel.Limits.MaxRequestBodySize = StartRoutes.BytesMax;
+            kestrel.Limits.MaxRequestBodySize = JsonRequest.BytesMax;
             kestrel.Listen(options.Address, options.Port);
         });
         builder.Services.AddRoutingCore();
@@ -73,7 +79,7 @@ public sealed class LabServer : IAsyncDisposable
         // Scan the results in the background, so that the first page loads quickly.
         _ = Task.Run(runs.Preload);
         SteppingRoutes stepping = new(options, runs);
-        LabServer server = new(application, stepping, options);
+        LabServer server = new(application, stepping, options, runs);
         server.Map(options, runs);
         try
         {
@@ -109,6 +115,12 @@ public sealed class LabServer : IAsyncDisposable
         new RunRoutes(options, runs).Map(_application);
         _steppingRoutes.Map(_application);
         _startRoutes?.Map(_application);
+        new PlayRoutes(options, runs).Map(_application);
+        if (options.OpenWorkbench is { } workbench)
+        {
+            new WhatIfRoute(workbench, runs).Map(_application);
+        }
+
         LiveFeed feed = new(runs, new CampaignJournal(Path.Combine(options.Root, "campaigns.db")));
         new SweepRoutes(options, runs, feed).Map(_application);
         _application.MapRead("/live", (HttpContext context) => StreamLiveFeedAsync(context, feed));

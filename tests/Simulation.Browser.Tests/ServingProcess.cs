@@ -28,7 +28,6 @@ internal sealed class ServingProcess : IAsyncDisposable
     /// <summary>Starts the server on a free port.</summary>
     public async Task ServeAsync(params string[] arguments)
     {
-        Directory.CreateDirectory(Path.Combine(Folder, "results"));
         _server = Start(["serve", "--port", "0", .. arguments]);
         string line = (await _server.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken))!;
         Address = line.Split(' ').Single(word => word.StartsWith("http", StringComparison.Ordinal));

@@ -49,7 +49,7 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
 
         await Expect(open.Page.Locator("#words")).ToContainTextAsync(new Regex("[1-9]\\d* % .*protocol="));
         await open.Page.WaitForURLAsync(
-            new Regex("/runs/[0-9a-f]+/report$"),
+            new Regex("/runs/[0-9a-f]+/play$"),
             new PageWaitForURLOptions { Timeout = 300_000 }
         );
         await Expect(open.Page.Locator("h1")).ToContainTextAsync("which loses writes?");
@@ -160,7 +160,8 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
         await Expect(page.Locator("#checked")).ToHaveTextAsync("No problems");
         await page.Locator("#run").ClickAsync();
 
-        await page.WaitForURLAsync(new Regex("/report$"), new PageWaitForURLOptions { Timeout = 300_000 });
+        await page.WaitForURLAsync(new Regex("/play$"), new PageWaitForURLOptions { Timeout = 300_000 });
+        await page.Locator("[data-view=Report]").ClickAsync();
         await Expect(page.Locator("body")).ToContainTextAsync("script.edited");
     }
 

@@ -14,8 +14,9 @@ namespace Simulation.Cli.Commands;
 internal sealed class ServeCommand : Command
 {
     private const string HelpText = """
-        Browse results in a web browser: filter and compare runs, follow sweeps, and step through events.
-        Local users can also edit and run scenarios, unless --read-only or --listen is given.
+        Open the lab in a web browser: watch examples and your own runs, compare them, and follow sweeps.
+        Local users can also add faults with a click, and edit and run scenarios, unless --read-only or
+        --listen is given.
 
         Examples:
           simlab serve
@@ -104,7 +105,7 @@ internal sealed class ServeCommand : Command
     private async Task<ExitCode> RunAsync(ParseResult parsed)
     {
         string root = parsed.GetValue(_outFolder)!;
-        if (!Directory.Exists(root))
+        if (!Directory.Exists(root) && parsed.GetResult(_outFolder) is { Implicit: false })
         {
             throw new CommandFailure(
                 ExitCode.NoSuchFile,
@@ -119,8 +120,9 @@ internal sealed class ServeCommand : Command
             Directory.GetCurrentDirectory(),
             parsed.GetValue(_allowScripts)
         );
+        using ValidatorProcess rerunner = new(Directory.GetCurrentDirectory(), validator.AllowsScripts);
         using RecreatedEventLog events = new(_shell.Say, validator.AllowsScripts);
-        LabServer server = await OpenAsync(root, validator, events, parsed).ConfigureAwait(false);
+        LabServer server = await OpenAsync(root, validator, rerunner, events, parsed).ConfigureAwait(false);
         await using (server.ConfigureAwait(false))
         {
             _shell.Out.Write($"{root} is at {server.Address}   Press Ctrl+C to stop\n");
@@ -136,6 +138,7 @@ internal sealed class ServeCommand : Command
     private async Task<LabServer> OpenAsync(
         string root,
         ValidatorProcess validator,
+        ValidatorProcess rerunner,
         RecreatedEventLog events,
         ParseResult parsed
     )
@@ -162,7 +165,7 @@ internal sealed class ServeCommand : Command
                         Port = port,
                         States = new ReplayProcess(_shell.Say, validator.AllowsScripts),
                         RecreateEvents = events.OpenAsync,
-                        Workbench = isReadOnly ? null : new Workbench(_laboratory, root, validator),
+                        Workbench = isReadOnly ? null : new Workbench(_laboratory, root, validator, rerunner),
                         Sweeps = new StoredSweeps(_laboratory, root, validator),
                         Complain = text => _shell.Say("simlab: " + text),
                     }

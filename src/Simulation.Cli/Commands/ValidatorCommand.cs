@@ -13,61 +13,73 @@ namespace Simulation.Cli.Commands;
 /// <summary>The child process of a <see cref="ValidatorProcess"/>. Exits when its input is closed.</summary>
 internal sealed class ValidatorCommand : Command
 {
+    private readonly Shell _shell;
+    private readonly ILaboratory _laboratory;
+
+    /// <summary>The server sends a request only after the previous reply, so this is about the current one.</summary>
+    private volatile bool _isCancelled;
+
     public ValidatorCommand(Shell shell, ILaboratory laboratory)
         : base(
             ValidatorProcess.CommandName,
-            "Validate scenarios for 'serve', which starts this command itself."
+            "Validate and rerun scenarios for 'serve', which starts this command itself."
         )
     {
+        _shell = shell;
+        _laboratory = laboratory;
         Hidden = true;
         Add(new ExtensionFlags().NoExtensions);
         SetAction(_ =>
         {
-            // Replies are computed on another thread, so that a slow one cannot outlive the server. One thread
-            // serves all requests, because each thread that draws a diagram creates its own simulator.
-            BlockingCollection<string> requests = [];
-            new Thread(() => ReplyToAll(shell, laboratory, requests)) { IsBackground = true }.Start();
-            while (shell.In.ReadLine() is { } line)
+            // The main thread replies, because only its simulations can use the thread pool.
+            using BlockingCollection<string> requests = [];
+            new Thread(() => ReadRequests(requests)) { IsBackground = true }.Start();
+            foreach (string line in requests.GetConsumingEnumerable())
             {
-                requests.Add(line);
+                Send(ReplyTo(JsonSerializer.Deserialize(line, ValidatorJson.Default.ValidatorRequest)!));
             }
-
-            return (int)ExitCode.Held;
         });
     }
 
-    private static void ReplyToAll(Shell shell, ILaboratory laboratory, BlockingCollection<string> requests)
+    private void ReadRequests(BlockingCollection<string> requests)
     {
-        foreach (string line in requests.GetConsumingEnumerable())
+        while (_shell.In.ReadLine() is { } line)
         {
-            Reply(shell, laboratory, line);
+            _isCancelled = line == ValidatorProcess.CancelLine;
+            if (!_isCancelled)
+            {
+                requests.Add(line);
+            }
         }
+
+        // A slow reply must not outlive the server.
+        Environment.Exit((int)ExitCode.Held);
     }
 
-    private static void Reply(Shell shell, ILaboratory laboratory, string line)
-    {
-        try
+    private ValidatorReply ReplyTo(ValidatorRequest request) =>
+        request switch
         {
-            ValidatorRequest request = JsonSerializer.Deserialize(
-                line,
-                ValidatorJson.Default.ValidatorRequest
-            )!;
-            ValidatorReply reply = request switch
+            { Text: { } text, AddedFaults: { } faults } => new([], null)
             {
-                { Text: { } text, DrawnDesign: { } design } => new([], null)
-                {
-                    Diagram = Workbench.Draw(laboratory, text, design),
-                },
-                { Text: { } text } => new(Workbench.Check(laboratory, text), null),
-                _ => new([], SweepPlan.CellsOf(SweepBrief.ReadOfAnyVersion(request.Sweep!)!, laboratory)),
-            };
-            shell.Out.WriteLine(JsonSerializer.Serialize(reply, ValidatorJson.Default.ValidatorReply));
-            shell.Out.Flush();
-        }
-        catch (Exception)
-        {
-            // The server reports the failure. An unhandled exception would also write a core dump.
-            Environment.Exit((int)ExitCode.LabBug);
-        }
+                Rerun = WhatIf.Run(
+                    _laboratory,
+                    text,
+                    faults,
+                    percent => Send(new([], null) { Percent = percent }),
+                    () => _isCancelled
+                ),
+            },
+            { Text: { } text, DrawnDesign: { } design } => new([], null)
+            {
+                Diagram = Workbench.Draw(_laboratory, text, design),
+            },
+            { Text: { } text } => new(Workbench.Check(_laboratory, text), null),
+            _ => new([], SweepPlan.CellsOf(SweepBrief.ReadOfAnyVersion(request.Sweep!)!, _laboratory)),
+        };
+
+    private void Send(ValidatorReply reply)
+    {
+        _shell.Out.WriteLine(JsonSerializer.Serialize(reply, ValidatorJson.Default.ValidatorReply));
+        _shell.Out.Flush();
     }
 }

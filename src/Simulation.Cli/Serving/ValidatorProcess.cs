@@ -8,7 +8,7 @@ using Simulation.Server.Lab;
 namespace Simulation.Cli.Serving;
 
 /// <summary>
-/// Loads scenarios for the server in a child process with a time and memory limit, so that no scenario can crash or
+/// Loads and reruns scenarios for the server in a child process with a time and memory limit, so that none can crash or
 /// hang the server. The process handles one request at a time and is reused until a request fails.
 /// </summary>
 /// <param name="folder">The folder to which the paths in a scenario are confined.</param>
@@ -17,10 +17,13 @@ internal sealed class ValidatorProcess(string folder, bool allowsScripts = false
     /// <summary>The hidden command that the child process runs.</summary>
     public const string CommandName = "validator";
 
+    /// <summary>The input line that cancels the latest request.</summary>
+    public const string CancelLine = "cancel";
+
     private const string HeapLimitHex = "40000000";
 
-    /// <summary>How long one request may take, including the start of the process.</summary>
-    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(15);
+    /// <summary>How long the process may take to abandon a cancelled request. If it does, it stays warm.</summary>
+    private static readonly TimeSpan CancelTimeLimit = TimeSpan.FromSeconds(5);
 
     private readonly SemaphoreSlim _requestLock = new(1);
     private ChildProcess? _process;
@@ -29,25 +32,38 @@ internal sealed class ValidatorProcess(string folder, bool allowsScripts = false
     public bool AllowsScripts => allowsScripts;
 
     /// <summary>Returns the reply to a request. If a limit is exceeded, the reply holds that as a problem.</summary>
-    public async Task<ValidatorReply> SendAsync(ValidatorRequest request, CancellationToken cancel)
+    public Task<ValidatorReply> SendAsync(ValidatorRequest request, CancellationToken cancel) =>
+        SendAsync(request, _ => { }, cancel);
+
+    /// <summary>Returns the reply to a request, and meanwhile reports the completed percentage of a rerun.</summary>
+    public async Task<ValidatorReply> SendAsync(
+        ValidatorRequest request,
+        Action<int> onProgress,
+        CancellationToken cancel
+    )
     {
+        // The time limit includes the start of the process.
+        (string work, string command, int secondsMax) = request.AddedFaults is null
+            ? ("validation", "validate", 15)
+            : ("the run", "run", 120);
         await _requestLock.WaitAsync(cancel).ConfigureAwait(false);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        limit.CancelAfter(TimeLimit);
         try
         {
-            return await ExchangeAsync(request).WaitAsync(limit.Token).ConfigureAwait(false);
+            return await ExchangeAsync(request, onProgress, cancel)
+                .WaitAsync(TimeSpan.FromSeconds(secondsMax), CancellationToken.None)
+                .ConfigureAwait(false);
         }
-        catch (Exception failure) when (failure is OperationCanceledException or IOException or JsonException)
+        catch (Exception failure) when (failure is TimeoutException or IOException or JsonException)
         {
             Kill();
             cancel.ThrowIfCancellationRequested();
             string cause =
-                failure is OperationCanceledException
-                    ? $"took longer than {TimeLimit.TotalSeconds:0} s"
+                failure is TimeoutException
+                    ? $"took longer than {secondsMax} s"
                     : "crashed or needed more than 1 GiB of memory";
-            string message = $"validation {cause}; run 'simlab validate' on this scenario in a terminal";
-            return new ValidatorReply([new ScenarioProblem(0, 0, 0, IsWarning: false, message)], null);
+            return ValidatorReply.Error(
+                $"{work} {cause}; run 'simlab {command}' on this scenario in a terminal"
+            );
         }
         finally
         {
@@ -62,7 +78,11 @@ internal sealed class ValidatorProcess(string folder, bool allowsScripts = false
         _requestLock.Dispose();
     }
 
-    private async Task<ValidatorReply> ExchangeAsync(ValidatorRequest request)
+    private async Task<ValidatorReply> ExchangeAsync(
+        ValidatorRequest request,
+        Action<int> onProgress,
+        CancellationToken cancel
+    )
     {
         if (_process is { HasExited: true })
         {
@@ -73,9 +93,33 @@ internal sealed class ValidatorProcess(string folder, bool allowsScripts = false
         await process
             .Input.WriteLineAsync(JsonSerializer.Serialize(request, ValidatorJson.Default.ValidatorRequest))
             .ConfigureAwait(false);
-        string line =
-            await process.Output.ReadLineAsync().ConfigureAwait(false) ?? throw new EndOfStreamException();
-        return JsonSerializer.Deserialize(line, ValidatorJson.Default.ValidatorReply)!;
+        Task<ValidatorReply> reply = ReadReplyAsync(process, onProgress);
+        try
+        {
+            return await reply.WaitAsync(cancel).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException)
+        {
+            process.Send(CancelLine);
+            await reply.WaitAsync(CancelTimeLimit, CancellationToken.None).ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    private static async Task<ValidatorReply> ReadReplyAsync(ChildProcess process, Action<int> onProgress)
+    {
+        while (await process.Output.ReadLineAsync().ConfigureAwait(false) is { } line)
+        {
+            ValidatorReply reply = JsonSerializer.Deserialize(line, ValidatorJson.Default.ValidatorReply)!;
+            if (reply.Percent is not { } percent)
+            {
+                return reply;
+            }
+
+            onProgress(percent);
+        }
+
+        throw new EndOfStreamException();
     }
 
     private ChildProcess Start()
@@ -95,6 +139,9 @@ internal sealed record ValidatorRequest(string? Text, string? Sweep)
 {
     /// <summary>The index of the design to draw, or null to return the problems in <see cref="Text"/>.</summary>
     public int? DrawnDesign { get; init; }
+
+    /// <summary>The faults with which to run <see cref="Text"/>, or null not to run it.</summary>
+    public IReadOnlyList<string>? AddedFaults { get; init; }
 }
 
 /// <summary>The result of loading a scenario in the validator process.</summary>
@@ -107,6 +154,15 @@ internal sealed record ValidatorReply(
 {
     /// <summary>The requested diagram, or null if none was requested or the scenario has errors.</summary>
     public ScenarioDiagram? Diagram { get; init; }
+
+    /// <summary>The requested rerun, or null if none was requested or a limit was exceeded.</summary>
+    public Rerun? Rerun { get; init; }
+
+    /// <summary>The completed percentage of a rerun whose reply is still to come, or null in the final reply.</summary>
+    public int? Percent { get; init; }
+
+    public static ValidatorReply Error(string message) =>
+        new([new ScenarioProblem(0, 0, 0, IsWarning: false, message)], null);
 }
 
 /// <summary>The JSON format of the validator's requests and replies, one per line.</summary>

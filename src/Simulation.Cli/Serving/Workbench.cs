@@ -19,10 +19,13 @@ namespace Simulation.Cli.Serving;
 /// <param name="root">The results folder.</param>
 /// <param name="validator">The process that checks text for the server, or null to check in this
 /// process.</param>
+/// <param name="rerunner">The process for reruns, so that typing does not wait for them, or null to rerun in this
+/// process.</param>
 internal sealed partial class Workbench(
     ILaboratory laboratory,
     string root,
-    ValidatorProcess? validator = null
+    ValidatorProcess? validator = null,
+    ValidatorProcess? rerunner = null
 ) : IWorkbench
 {
     /// <summary>The maximum number of output characters sent to the browser.</summary>
@@ -142,7 +145,26 @@ internal sealed partial class Workbench(
         );
     }
 
-    private static LoadedScenario Load(ILaboratory laboratory, string text) =>
+    /// <inheritdoc/>
+    public async Task<Rerun> RerunAsync(
+        string resolved,
+        IReadOnlyList<string> faults,
+        Action<int> onProgress,
+        CancellationToken cancel
+    )
+    {
+        if (rerunner is null)
+        {
+            return WhatIf.Run(laboratory, resolved, faults, onProgress, () => cancel.IsCancellationRequested);
+        }
+
+        var request = new ValidatorRequest(resolved, null) { AddedFaults = faults };
+        ValidatorReply reply = await rerunner.SendAsync(request, onProgress, cancel).ConfigureAwait(false);
+        return reply.Rerun ?? new Rerun(null, "", [.. reply.Problems.Select(problem => problem.Message)]);
+    }
+
+    /// <summary>Loads untrusted scenario text in this process.</summary>
+    public static LoadedScenario Load(ILaboratory laboratory, string text) =>
         laboratory.Load(
             new ScenarioSource
             {

@@ -15,6 +15,13 @@ internal static class Assets
     {
         ["report.css"] = (StyleContentType, HtmlReport.Style),
         ["serve.css"] = (StyleContentType, ReadEmbeddedText("serve.css")),
+        ["lab.css"] = (StyleContentType, ReadEmbeddedText("views.css") + ReadEmbeddedText("lab.css")),
+        ["player.js"] = (ScriptContentType, HtmlReport.PlayerScript),
+        ["gallery.js"] = (ScriptContentType, ReadEmbeddedText("gallery.js")),
+        ["play.js"] = (ScriptContentType, ReadEmbeddedText("play.js")),
+        ["requests.js"] = (ScriptContentType, ReadEmbeddedText("requests.js")),
+        ["what-if.js"] = (ScriptContentType, ReadEmbeddedText("what-if.js")),
+        ["what-if-panel.js"] = (ScriptContentType, ReadEmbeddedText("what-if-panel.js")),
         ["theme.js"] = (ScriptContentType, ReadEmbeddedText("theme.js")),
         ["home.js"] = (ScriptContentType, ReadEmbeddedText("home.js")),
         ["complete.js"] = (ScriptContentType, ReadEmbeddedText("complete.js")),
@@ -28,7 +35,7 @@ internal static class Assets
     public static (string Type, string Text)? Find(string name) =>
         ByName.TryGetValue(name, out var file) ? file : null;
 
-    private static string ReadEmbeddedText(string name)
+    public static string ReadEmbeddedText(string name)
     {
         using Stream stream = Assembly.GetExecutingAssembly().GetManifestResourceStream(name)!;
         using StreamReader reader = new(stream);

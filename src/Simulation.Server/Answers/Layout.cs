@@ -11,7 +11,14 @@ internal static class Layout
     /// <param name="title">The heading.</param>
     /// <param name="body">The content, already escaped.</param>
     /// <param name="script">The name of the page's script, or empty for none.</param>
-    public static string Write(string eyebrow, string title, HtmlText body, string script = "")
+    /// <param name="views">The links to the other views of the page's run, already escaped.</param>
+    public static string Write(
+        string eyebrow,
+        string title,
+        HtmlText body,
+        string script = "",
+        string views = ""
+    )
     {
         HtmlText page = new();
         page.Raw("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n")
@@ -20,10 +27,12 @@ internal static class Layout
             .Element("title", $"{title} - simlab")
             .Raw("<script src=\"/assets/theme.js\"></script>\n")
             .Raw("<link rel=\"stylesheet\" href=\"/assets/report.css\">\n")
-            .Raw("<link rel=\"stylesheet\" href=\"/assets/serve.css\">\n");
+            .Raw("<link rel=\"stylesheet\" href=\"/assets/serve.css\">\n")
+            .Raw("<link rel=\"stylesheet\" href=\"/assets/lab.css\">\n")
+            .Raw("<script src=\"/assets/player.js\" defer></script>\n");
         if (script.Length > 0)
         {
-            page.Raw($"<script src=\"/assets/{script}\" defer></script>\n");
+            page.Raw($"<script type=\"module\" src=\"/assets/{script}\"></script>\n");
         }
 
         page.Raw("</head>\n<body>\n<header>\n")
@@ -31,7 +40,9 @@ internal static class Layout
             .Element("h1", title)
             .Raw("<button id=\"theme\" type=\"button\" aria-label=\"Switch between light and dark\">")
             .Raw("Theme</button>\n</header>\n<nav aria-label=\"Pages\"><ul>\n")
+            .Raw("<li><a href=\"/\">Examples</a></li>\n")
             .Raw("<li><a href=\"/#sweeps\">Sweeps</a></li>\n<li><a href=\"/#runs\">Runs</a></li>\n")
+            .Raw($"<li class=\"views\">{views}</li>\n")
             .Raw("</ul></nav>\n<main>\n")
             .Raw(body.ToString())
             .Raw("</main>\n</body>\n</html>\n");

@@ -6,6 +6,8 @@ const [scenario, title, run, stop, checked, problems, going, words, report, said
 const meter = going.querySelector(".meter");
 let begunWith = "";
 let current = "";
+// The player hands over its what-if scenario as the draft of this name.
+const WHAT_IF = "what-if";
 
 // Edits are saved as drafts, so they survive opening another scenario or the report.
 const draft = name => "draft " + name;
@@ -95,9 +97,8 @@ const changed = () => {
 
 const open = async () => {
   const name = scenario.value;
-  history.replaceState(null, "", "/new#" + encodeURIComponent(name));
   title.textContent = scenario.selectedOptions[0]?.dataset.title ?? "";
-  const answer = await (await fetch("/new/text?" + new URLSearchParams({ name }))).json();
+  const answer = name === WHAT_IF ? {} : await (await fetch("/new/text?" + new URLSearchParams({ name }))).json();
   if (name !== scenario.value) return;
   current = name;
   begunWith = answer.text ?? "";
@@ -108,7 +109,11 @@ const open = async () => {
   diagram.replaceChildren();
   check();
 };
-scenario.addEventListener("change", open);
+scenario.addEventListener("change", () => {
+  history.replaceState(null, "", "/new#" + encodeURIComponent(scenario.value));
+  document.querySelector(".views").replaceChildren();
+  open();
+});
 
 const show = one => {
   going.hidden = false;
@@ -124,9 +129,8 @@ const show = one => {
   words.textContent = isOver ? sentence : `${one.percent} %  ${one.words}`;
   report.replaceChildren();
   if (one.report) {
-    const link = element("a", "strong", "Report");
-    link.href = one.report;
-    report.append(link);
+    const link = (name, href) => Object.assign(element("a", "strong", name), { href });
+    report.append(link("Player", one.play), " \u00b7 ", link("Report", one.report));
   }
   said.hidden = !one.said;
   said.textContent = one.said;
@@ -141,7 +145,10 @@ const watch = async id => {
       show(one);
       if (one.exit !== null) {
         // Stay on the editor if the user has kept typing.
-        if (one.report && editor.text() === started && !document.hidden) location.href = one.report;
+        if (one.report && editor.text() === started && !document.hidden) {
+          const time = SimlabPlayer.requestedTime();
+          location.href = one.play + (time === undefined ? "" : `#t=${time}`);
+        }
         return;
       }
     } else if (answer) return;
@@ -166,6 +173,10 @@ run.addEventListener("click", async () => {
 });
 stop.addEventListener("click", () => post(`/new/run/${id}/stop`, {}));
 
-const wanted = decodeURIComponent(location.hash.slice(1));
-if ([...scenario.options].some(option => option.value === wanted)) scenario.value = wanted;
+if (sessionStorage.getItem(draft(WHAT_IF)) !== null) scenario.prepend(new Option("Your what-if", WHAT_IF));
+const wanted = new URLSearchParams(location.search).get("name") ?? decodeURIComponent(location.hash.slice(1));
+const firstFile = scenario.querySelector("option[value$='.yaml']")?.value;
+const offered = [...scenario.options].map(option => option.value);
+scenario.value = [wanted, firstFile, "hello-partition", offered[0]].find(name => offered.includes(name));
+SimlabPlayer.shareTime(SimlabPlayer.requestedTime);
 open();

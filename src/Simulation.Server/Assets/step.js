@@ -190,6 +190,10 @@
     load("since", Math.min(Math.max(0, wanted || 0), duration || Number.MAX_SAFE_INTEGER));
   });
   about.addEventListener("search", () => byId("jump").requestSubmit());
-  byId("other")?.addEventListener("change", event => (location.href = `/runs/${event.target.value}/step`));
-  go[location.hash === "#wrong" && section.dataset.moment ? "wrong" : "first"]();
+  const milliseconds = () => Math.round(scrub.value / 1e6);
+  byId("other")?.addEventListener("change", event => (location.href = `/runs/${event.target.value}/step#t=${milliseconds()}`));
+  SimlabPlayer.shareTime(milliseconds);
+  const requested = SimlabPlayer.requestedTime();
+  if (requested) load("since", (scrub.value = requested * 1e6));
+  else go[location.hash === "#wrong" && section.dataset.moment ? "wrong" : "first"]();
 })();

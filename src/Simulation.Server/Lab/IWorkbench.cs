@@ -35,7 +35,25 @@ public interface IWorkbench
     /// <param name="told">Receives progress updates.</param>
     /// <param name="cancel">Stops the run without storing anything.</param>
     Task<FinishedRun> RunAsync(string text, Action<RunProgress> told, CancellationToken cancel);
+
+    /// <summary>Repeats one run with more faults, and stores nothing.</summary>
+    /// <param name="resolved">The run's resolved scenario.</param>
+    /// <param name="faults">The faults to append, each as a YAML map.</param>
+    /// <param name="onProgress">Receives the completed percentage.</param>
+    /// <param name="cancel">Stops the run.</param>
+    Task<Rerun> RerunAsync(
+        string resolved,
+        IReadOnlyList<string> faults,
+        Action<int> onProgress,
+        CancellationToken cancel
+    ) => Task.FromResult(new Rerun(null, "", ["this server cannot repeat runs"]));
 }
+
+/// <summary>The outcome of repeating a run with more faults.</summary>
+/// <param name="Playback">The text of the run's <c>playback.json</c>, or null if it could not run.</param>
+/// <param name="Resolved">The scenario that repeats the run. Its secrets are not masked.</param>
+/// <param name="Problems">Why there is no playback, or else warnings about the added faults.</param>
+public sealed record Rerun(string? Playback, string Resolved, IReadOnlyList<string> Problems);
 
 /// <summary>A scenario that the editor offers as a starting point.</summary>
 /// <param name="Name">The scenario's name or path.</param>

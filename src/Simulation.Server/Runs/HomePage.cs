@@ -1,14 +1,16 @@
 using Simulation.Reports.Html.Parts;
 using Simulation.Server.Answers;
+using Simulation.Server.Gallery;
+using Simulation.Server.Lab;
 
 namespace Simulation.Server.Runs;
 
-/// <summary>The home page, which lists sweeps and stored runs.</summary>
+/// <summary>The home page, which lists the examples, the user's scenarios, sweeps and stored runs.</summary>
 internal static class HomePage
 {
     private static readonly string[] Verdicts =
     [
-        "held",
+        "passed",
         "failed",
         "unknown",
         "no expectations",
@@ -20,22 +22,33 @@ internal static class HomePage
     /// <param name="root">The results folder, as the user typed it.</param>
     /// <param name="all">All stored reports.</param>
     /// <param name="filter">Selects the reports to list.</param>
-    /// <param name="canRun">Whether to link to the scenario editor.</param>
-    public static string Write(string root, IReadOnlyList<StoredReport> all, RunFilter filter, bool canRun)
+    /// <param name="workbench">The editor's back end, or null for a read-only server.</param>
+    public static string Write(
+        string root,
+        IReadOnlyList<StoredReport> all,
+        RunFilter filter,
+        IWorkbench? workbench
+    )
     {
         HtmlText body = new();
+        bool isFiltered = filter is not ("", "", "");
+        if (!isFiltered)
+        {
+            GallerySections.Write(body, workbench);
+        }
+
         body.Raw("<section id=\"sweeps\">\n<h2>Sweeps</h2>\n")
             .Raw("<div id=\"campaigns\"><p class=\"quiet\">No sweeps yet. A sweep such as ")
             .Raw("<code class=\"command\">simlab sweep scenarios/swarm.yaml --seeds 1..500</code> ")
             .Raw("appears here while it runs.</p></div>\n</section>\n")
-            .Raw("<section id=\"runs\">\n<h2>Runs</h2>\n")
-            .Raw(canRun ? "<p><a class=\"action\" href=\"/new\">Run a scenario</a></p>\n" : "");
+            .Raw("<section id=\"runs\">\n<h2>Runs</h2>\n");
         WriteFilterForm(body, all, filter);
         body.Raw("<form id=\"compare\" action=\"/compare\" method=\"get\">\n<div id=\"table\">\n")
             .Raw(RunTable.Write(all, filter).ToString())
             .Raw("</div>\n<p class=\"bar\"><button type=\"submit\">Compare selected</button> ")
             .Raw("<span id=\"ticked\" class=\"quiet\" role=\"status\"></span></p>\n</form>\n</section>\n");
-        return Layout.Write(root, "Results", body, "home.js");
+        string title = isFiltered || workbench is null ? "Results" : "What do you want to break?";
+        return Layout.Write(root, title, body, "home.js");
     }
 
     private static void WriteFilterForm(HtmlText body, IReadOnlyList<StoredReport> all, RunFilter filter)

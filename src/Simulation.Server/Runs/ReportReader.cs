@@ -94,7 +94,13 @@ internal static class ReportReader
     {
         if (runs.Count == 1)
         {
-            return [new StoredRun(report.Key, report.Folder, runs[0].Label, runs[0].Exit, runs[0].Id)];
+            return
+            [
+                new StoredRun(report.Key, report.Folder, runs[0].Label, runs[0].Exit, runs[0].Id)
+                {
+                    Seed = runs[0].Seed,
+                },
+            ];
         }
 
         return
@@ -113,7 +119,10 @@ internal static class ReportReader
                         place < 0 ? name : runs[place].Label,
                         place < 0 ? null : runs[place].Exit,
                         place < 0 ? "" : runs[place].Id
-                    );
+                    )
+                    {
+                        Seed = place < 0 ? null : runs[place].Seed,
+                    };
                     return (place, stored);
                 })
                 .OrderBy(one => one.place < 0 ? runs.Count : one.place)

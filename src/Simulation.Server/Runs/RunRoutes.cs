@@ -28,7 +28,7 @@ internal sealed class RunRoutes(ServerOptions options, RunCatalogue runs)
                 options.Root,
                 runs.Reports(),
                 CreateFilter(name, tag, verdict),
-                options.OpenWorkbench is not null
+                options.OpenWorkbench
             )
         );
 
@@ -38,8 +38,9 @@ internal sealed class RunRoutes(ServerOptions options, RunCatalogue runs)
             RunTable.Write(runs.Reports(), CreateFilter(name, tag, verdict)).ToString()
         );
 
+    /// <summary>Creates a filter. It also accepts <c>held</c>, which is the stored name of a pass.</summary>
     private static RunFilter CreateFilter(string? name, string? tag, string? verdict) =>
-        new(name ?? "", tag ?? "", verdict ?? "");
+        new(name ?? "", tag ?? "", verdict == "held" ? "passed" : verdict ?? "");
 
     private async Task CompareAsync(HttpContext context, string[] run, int baseline = 0)
     {
@@ -108,6 +109,13 @@ internal sealed class RunRoutes(ServerOptions options, RunCatalogue runs)
         SecurityMiddleware.Sandbox(context.Response);
         context.Response.ContentType = "text/html; charset=utf-8";
         await context.Response.SendFileAsync(file, context.RequestAborted).ConfigureAwait(false);
+
+        // Only a browser's page gets the links. A download is exactly the stored file.
+        if (context.Request.Headers["Sec-Fetch-Dest"] == "document" && runs.FindRun(key) is { } found)
+        {
+            string links = ViewLinks.ForStoredReport(report, found.Run, options.OpenWorkbench is not null);
+            await context.Response.WriteAsync(links, context.RequestAborted).ConfigureAwait(false);
+        }
     }
 
     private async Task SendZipAsync(HttpContext context, string key)

@@ -49,7 +49,9 @@ internal static class RunTable
             .Raw("</td>\n<td>");
         WriteVerdict(text, report.Verdict, report.Verdict);
         text.Raw("</td>\n<th scope=\"row\">");
-        WriteLink(text, report, "report", report.Scenario, "Report of " + name);
+        bool hasPlayback = report.Runs is [{ HasPlayback: true }, ..];
+        (string view, string action) = hasPlayback ? ("play", "Play ") : ("report", "Report of ");
+        WriteLink(text, report, view, report.Scenario, action + name);
         text.Raw(" <code class=\"quiet\">").Text(report.Id).Raw("</code>");
         text.Raw("<p class=\"quiet\">").Text(report.Problem ?? report.Title).Raw("</p>");
         foreach (string tag in report.Tags)
@@ -69,6 +71,12 @@ internal static class RunTable
             .Raw("</td>\n<td class=\"nowrap\">");
         text.Text(report.WrittenAt.UtcDateTime.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture));
         text.Raw("</td>\n<td class=\"nowrap\">");
+        if (hasPlayback)
+        {
+            WriteLink(text, report, "report", "Report", "Report of " + name);
+            text.Raw(" ");
+        }
+
         WriteLink(text, report, "step", "Step", "Step through " + name);
         text.Raw(" ");
         WriteLink(text, report, "zip", "Zip", "Download " + name);
@@ -86,7 +94,7 @@ internal static class RunTable
     {
         (string style, string sign) = verdict switch
         {
-            "held" => ("good", "✓"),
+            "passed" => ("good", "✓"),
             "no expectations" => ("quiet", "–"),
             "failed" or "not deterministic" => ("bad", "✗"),
             _ => ("doubtful", "?"),

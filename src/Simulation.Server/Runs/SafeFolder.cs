@@ -44,6 +44,12 @@ internal static class SafeFolder
         return file is { Exists: true, LinkTarget: null, Length: > 0 } ? file.FullName : null;
     }
 
+    /// <summary>Returns the text of a file, or null if <see cref="FileIn"/> refuses it or it is too large.</summary>
+    public static string? ReadText(string folder, string name, int bytesMax) =>
+        FileIn(folder, name) is { } file && new FileInfo(file).Length <= bytesMax
+            ? File.ReadAllText(file)
+            : null;
+
     /// <summary>Returns an opaque, URL-safe key for a path.</summary>
     public static string KeyOf(string relative) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(relative)))[..12];

@@ -11,7 +11,7 @@ internal static class ScenarioTags
     public static IReadOnlyList<string> Read(IEnumerable<string> folders)
     {
         string? scenario = folders
-            .Select(folder => SafeFolder.FileIn(folder, "scenario.resolved.yaml"))
+            .Select(folder => SafeFolder.FileIn(folder, StoredRun.ScenarioFile))
             .FirstOrDefault(file => file is not null);
         string? line = scenario is null
             ? null

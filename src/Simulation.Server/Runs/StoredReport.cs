@@ -50,7 +50,7 @@ internal sealed record StoredReport
     public string VerdictName(ExitCode? exit) =>
         exit switch
         {
-            ExitCode.Held => HasExpectations ? "held" : "no expectations",
+            ExitCode.Held => HasExpectations ? "passed" : "no expectations",
             ExitCode.Failed => "failed",
             ExitCode.Unknown => "unknown",
             ExitCode.NotDeterministic => "not deterministic",
@@ -64,4 +64,21 @@ internal sealed record StoredReport
 /// <param name="Label">The design and seed.</param>
 /// <param name="Exit">The verdict, or null if it is unreadable.</param>
 /// <param name="Id">The run id, derived from the scenario and seed, or empty if it is unreadable.</param>
-internal sealed record StoredRun(string Key, string Folder, string Label, ExitCode? Exit, string Id);
+internal sealed record StoredRun(string Key, string Folder, string Label, ExitCode? Exit, string Id)
+{
+    public const string ScenarioFile = "scenario.resolved.yaml";
+
+    private const string PlaybackFile = "playback.json";
+
+    /// <summary>The seed, or null if it is unreadable.</summary>
+    public ulong? Seed { get; init; }
+
+    /// <summary>Whether the player can show the run. Older versions stored no playback.</summary>
+    public bool HasPlayback => SafeFolder.FileIn(Folder, PlaybackFile) is not null;
+
+    /// <summary>Returns the untrusted text of the playback, or null if it is missing or too large.</summary>
+    public string? ReadPlayback() => SafeFolder.ReadText(Folder, PlaybackFile, bytesMax: 1 << 20);
+
+    /// <summary>Returns the resolved scenario, with its secrets, or null if it is missing or too large.</summary>
+    public string? ReadScenario() => SafeFolder.ReadText(Folder, ScenarioFile, bytesMax: 16 << 20);
+}

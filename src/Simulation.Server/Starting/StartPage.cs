@@ -1,6 +1,8 @@
 using Simulation.Reports.Html.Parts;
 using Simulation.Server.Answers;
+using Simulation.Server.Gallery;
 using Simulation.Server.Lab;
+using Simulation.Server.Runs;
 
 namespace Simulation.Server.Starting;
 
@@ -10,11 +12,24 @@ namespace Simulation.Server.Starting;
 internal static class StartPage
 {
     /// <summary>Returns the page's HTML, with a menu of the given scenarios.</summary>
-    public static string Write(IReadOnlyList<OfferedScenario> scenarios)
+    /// <param name="name">The scenario or run key that the page's address names, or empty.</param>
+    /// <param name="stored">The run with that key, or null.</param>
+    public static string Write(
+        IReadOnlyList<OfferedScenario> scenarios,
+        string name,
+        (StoredReport Report, StoredRun Run)? stored
+    )
     {
         HtmlText body = new();
         body.Raw("<section id=\"start\">\n<noscript><p>This page requires JavaScript.</p></noscript>\n")
             .Raw("<p class=\"bar\"><label>Start from <select id=\"scenario\" autocomplete=\"off\">\n");
+        string views = Example.Find(name) is { } example ? ViewLinks.Of(example, RunView.Editor) : "";
+        if (stored is var (report, run))
+        {
+            WriteOption(body, name, report.Title, $"{report.Scenario}: {run.Label}");
+            views = ViewLinks.Of(report, run, RunView.Editor, canEdit: true);
+        }
+
         WriteGroup(body, "Files in this folder", scenarios.Where(one => one.IsFile));
         WriteGroup(body, "Bundled scenarios", scenarios.Where(one => !one.IsFile));
         body.Raw("</select></label></p>\n<p id=\"title\" class=\"quiet\"></p>\n")
@@ -37,8 +52,8 @@ internal static class StartPage
                 "<select id=\"design\" autocomplete=\"off\" aria-label=\"Design in the diagram\" hidden></select> "
             )
             .Raw("<span id=\"drawn\" class=\"quiet\"></span></p>\n<div id=\"diagram\"></div></aside></div>\n")
-            .Raw("</section>\n<script type=\"module\" src=\"/assets/start.js\"></script>\n");
-        return Layout.Write("simlab", "Run a scenario", body);
+            .Raw("</section>\n");
+        return Layout.Write("simlab", "Run a scenario", body, "start.js", views);
     }
 
     private static void WriteGroup(HtmlText body, string label, IEnumerable<OfferedScenario> scenarios)
@@ -52,10 +67,15 @@ internal static class StartPage
         body.Raw($"<optgroup label=\"{label}\">\n");
         foreach (OfferedScenario scenario in all)
         {
-            body.Raw("<option value=\"").Text(scenario.Name).Raw("\" data-title=\"").Text(scenario.Title);
-            body.Raw("\">").Text(scenario.Name).Raw("</option>\n");
+            WriteOption(body, scenario.Name, scenario.Title, scenario.Name);
         }
 
         body.Raw("</optgroup>\n");
+    }
+
+    private static void WriteOption(HtmlText body, string name, string title, string label)
+    {
+        body.Raw("<option value=\"").Text(name).Raw("\" data-title=\"").Text(title);
+        body.Raw("\">").Text(label).Raw("</option>\n");
     }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -10,11 +9,8 @@ using Simulation.Server.Runs;
 namespace Simulation.Server.Starting;
 
 /// <summary>The routes of the scenario editor.</summary>
-internal sealed class StartRoutes(IWorkbench workbench, StartedRuns started) : IDisposable
+internal sealed class StartRoutes(IWorkbench workbench, StartedRuns started, RunCatalogue runs) : IDisposable
 {
-    /// <summary>The maximum request size, about twenty times that of the largest bundled scenario.</summary>
-    public const int BytesMax = 256 << 10;
-
     /// <summary>Allows one validation at a time, because a large scenario occupies a core.</summary>
     private readonly SemaphoreSlim _validationLock = new(1);
 
@@ -33,11 +29,15 @@ internal sealed class StartRoutes(IWorkbench workbench, StartedRuns started) : I
     /// <inheritdoc/>
     public void Dispose() => _validationLock.Dispose();
 
-    private Task SendPageAsync(HttpContext context) =>
-        Layout.SendAsync(context, StartPage.Write(workbench.Scenarios()));
+    /// <summary>Sends the editor, which opens the scenario of a stored run or an example if one is named.</summary>
+    private Task SendPageAsync(HttpContext context, string? name) =>
+        Layout.SendAsync(
+            context,
+            StartPage.Write(workbench.Scenarios(), name ?? "", runs.FindRun(name ?? ""))
+        );
 
-    private Task SendScenarioAsync(HttpContext context, string? name) =>
-        workbench.Text(name ?? "") is { } text
+    private Task SendScenarioAsync(HttpContext context, string name = "") =>
+        (workbench.Text(name) ?? runs.FindRun(name)?.Run.ReadScenario()) is { } text
             ? JsonResponse.SendAsync(context, new JsonMap().With("text", text))
             : JsonResponse.SendProblemAsync(
                 context,
@@ -138,48 +138,12 @@ internal sealed class StartRoutes(IWorkbench workbench, StartedRuns started) : I
     /// <summary>
     /// Returns the scenario text of a request. If the request is invalid, sends an error and returns null.
     /// </summary>
-    private static async Task<string?> ReadScenarioAsync(HttpContext context)
-    {
-        try
-        {
-            using JsonDocument document = await JsonDocument
-                .ParseAsync(context.Request.Body, default, context.RequestAborted)
-                .ConfigureAwait(false);
-            if (
-                document.RootElement.ValueKind == JsonValueKind.Object
-                && document.RootElement.TryGetProperty("text", out JsonElement text)
-                && text.ValueKind == JsonValueKind.String
-            )
-            {
-                return text.GetString();
-            }
-        }
-        catch (Exception failure) when (failure is JsonException or InvalidOperationException)
-        {
-            // An InvalidOperationException means that the text is not valid Unicode.
-        }
-        catch (BadHttpRequestException failure)
-            when (failure.StatusCode == StatusCodes.Status413PayloadTooLarge)
-        {
-            await JsonResponse
-                .SendProblemAsync(
-                    context,
-                    failure.StatusCode,
-                    $"The scenario is larger than {BytesMax >> 10} KB. Run it from a terminal instead."
-                )
-                .ConfigureAwait(false);
-            return null;
-        }
-
-        await JsonResponse
-            .SendProblemAsync(
-                context,
-                StatusCodes.Status400BadRequest,
-                "The request must be a JSON object with the scenario in its 'text' field."
-            )
-            .ConfigureAwait(false);
-        return null;
-    }
+    private static Task<string?> ReadScenarioAsync(HttpContext context) =>
+        JsonRequest.ReadAsync(
+            context,
+            "the scenario in its 'text' field",
+            body => body.GetProperty("text").GetString()
+        );
 
     private static JsonMap ToJson(ScenarioProblem problem) =>
         new JsonMap()
@@ -194,12 +158,13 @@ internal sealed class StartRoutes(IWorkbench workbench, StartedRuns started) : I
             .With("exit", run.Result?.Exit)
             .With("id", run.Id)
             .With("percent", run.Progress.Percent)
-            .With(
-                "report",
-                run.Result?.Folder is { } folder ? $"/runs/{SafeFolder.KeyOf(folder)}/report" : null
-            )
+            .With("play", AddressOf(run, "play"))
+            .With("report", AddressOf(run, "report"))
             .With("said", run.Result?.Said ?? "")
             .With("words", run.Progress.Words);
+
+    private static string? AddressOf(StartedRun run, string view) =>
+        run.Result?.Folder is { } folder ? $"/runs/{SafeFolder.KeyOf(folder)}/{view}" : null;
 
     private static Task SendUnknownRunAsync(HttpContext context) =>
         JsonResponse.SendProblemAsync(context, StatusCodes.Status404NotFound, "No recent run has this id.");

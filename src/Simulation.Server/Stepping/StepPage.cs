@@ -12,7 +12,7 @@ internal static class StepPage
 {
     private const double Width = 1000;
 
-    public static string Write(StoredReport report, StoredRun run)
+    public static string Write(StoredReport report, StoredRun run, bool canEdit)
     {
         (long duration, long? firstFailureTime, IReadOnlyList<(string Name, long Start, long End)> faults) =
             Outline(run.Folder);
@@ -40,7 +40,10 @@ internal static class StepPage
             )
             .Raw("<label>Filter <input id=\"about\" type=\"search\" size=\"20\" autocomplete=\"off\" ")
             .Raw("placeholder=\"node, key, message\"></label>\n<button type=\"submit\">Go</button></form>\n")
-            .Raw("<p id=\"now\" role=\"status\" class=\"finding\"></p>\n<div class=\"halves\">\n<div>")
+            .Raw("<p id=\"now\" role=\"status\" class=\"finding\">Loading the events. ")
+            .Raw(
+                "If they were not all stored, simlab first repeats the run.</p>\n<div class=\"halves\">\n<div>"
+            )
             .Raw("<h2>Events</h2>\n<p id=\"gaps\" class=\"doubtful\" hidden></p>\n")
             .Raw("<div class=\"scroll tall\" tabindex=\"0\" id=\"events\"><table><thead><tr>")
             .Raw("<th scope=\"col\" class=\"number\">time (s)</th><th scope=\"col\">event</th>")
@@ -49,15 +52,20 @@ internal static class StepPage
             .Raw("<p id=\"made\" class=\"quiet\"></p>\n<div class=\"scroll\" tabindex=\"0\"><table>")
             .Raw("<thead><tr><th scope=\"col\">node</th><th scope=\"col\">state</th></tr></thead>")
             .Raw("<tbody id=\"nodes\"></tbody></table></div></div>\n</div>\n</section>\n");
-        return Layout.Write($"{report.Scenario} {report.Id}", "Step through " + run.Label, body, "step.js");
+        return Layout.Write(
+            $"{report.Scenario} {report.Id}",
+            "Step through " + run.Label,
+            body,
+            "step.js",
+            ViewLinks.Of(report, run, RunView.Step, canEdit)
+        );
     }
 
     private static void WriteRunSelector(HtmlText body, StoredReport report, StoredRun run)
     {
-        body.Raw("<p>");
         if (report.Runs.Count > 1)
         {
-            body.Raw("<label>Run <select id=\"other\">");
+            body.Raw("<p><label>Run <select id=\"other\">");
             foreach (StoredRun one in report.Runs)
             {
                 body.Raw($"<option value=\"{one.Key}\"")
@@ -66,10 +74,8 @@ internal static class StepPage
                     .Raw("</option>");
             }
 
-            body.Raw("</select></label> ");
+            body.Raw("</select></label></p>\n");
         }
-
-        body.Raw($"<a href=\"/runs/{report.Key}/report\">Report</a></p>\n");
     }
 
     /// <summary>Writes the timeline slider, with the periods of faults shaded.</summary>

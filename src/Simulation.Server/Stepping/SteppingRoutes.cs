@@ -12,7 +12,6 @@ namespace Simulation.Server.Stepping;
 internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) : IDisposable
 {
     private const int DefaultCount = 100;
-    private const string ScenarioFile = "scenario.resolved.yaml";
 
     /// <summary>Allows one replay at a time, because a replay occupies a core.</summary>
     private readonly SemaphoreSlim _replayLock = new(1);
@@ -28,7 +27,11 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
     public void Dispose() => _replayLock.Dispose();
 
     private Task SendStepPageAsync(HttpContext context, string key) =>
-        runs.FindRun(key) is { } found ? Layout.SendAsync(context, StepPage.Write(found.Report, found.Run))
+        runs.FindRun(key) is { } found
+            ? Layout.SendAsync(
+                context,
+                StepPage.Write(found.Report, found.Run, options.OpenWorkbench is not null)
+            )
         : runs.FindReport(key)?.Problem is { } problem
             ? ErrorPage.WriteAsync(context, StatusCodes.Status404NotFound, "Unreadable result", problem)
         : ErrorPage.WriteNotFoundAsync(context);
@@ -101,7 +104,7 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
         if (
             stored is { IsComplete: true }
             || options.RecreateEvents is not { } recreate
-            || SafeFolder.FileIn(folder, ScenarioFile) is null
+            || SafeFolder.FileIn(folder, StoredRun.ScenarioFile) is null
         )
         {
             return stored;
@@ -176,9 +179,9 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
 
     /// <summary>Tests whether a run has a scenario that is safe to read, or stored states and no scenario.</summary>
     private static bool CanReplay(string folder) =>
-        SafeFolder.FileIn(folder, ScenarioFile) is not null
+        SafeFolder.FileIn(folder, StoredRun.ScenarioFile) is not null
         || (
-            !Path.Exists(Path.Combine(folder, ScenarioFile))
+            !Path.Exists(Path.Combine(folder, StoredRun.ScenarioFile))
             && SafeFolder.FileIn(folder, "nodes-at-failure.json") is not null
         );
 

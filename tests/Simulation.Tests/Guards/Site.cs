@@ -28,6 +28,8 @@ internal sealed class Site : IDisposable
     /// <summary>The environment variables that the processes get besides those of the tests.</summary>
     public Dictionary<string, string> Variables { get; } = [];
 
+    public int LatestProcessId => _processes[^1].Id;
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public string PathOf(string name) => Path.GetFullPath(Path.Combine(_home.FullName, "site", name));

@@ -19,10 +19,30 @@ public sealed class LabServerTests
         string page = await folder.TextAsync("");
 
         Assert.Contains("2 reports", page, StringComparison.Ordinal);
-        Assert.Contains("</span> held", page, StringComparison.Ordinal);
+        Assert.Contains("</span> passed", page, StringComparison.Ordinal);
         Assert.Contains("</span> failed", page, StringComparison.Ordinal);
         Assert.Contains("href=\"/?tag=session\"", page, StringComparison.Ordinal);
         Assert.Contains("2026-01-02 03:04", page, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_result_without_a_playback_opens_its_report()
+    {
+        await using ServedFolder folder = await ServedFolder.WithAsync("linearizable");
+        string key = (await folder.KeysAsync())[0];
+        Assert.Contains($"/runs/{key}/play", await folder.TextAsync("table"), StringComparison.Ordinal);
+
+        Array.ForEach(
+            Directory.GetFiles(folder.Root, "playback.json", SearchOption.AllDirectories),
+            File.Delete
+        );
+
+        Assert.DoesNotContain("/play", await folder.TextAsync("table"), StringComparison.Ordinal);
+        Assert.Contains(
+            $"Location: /runs/{key}/report",
+            await folder.RawAsync($"/runs/{key}/play"),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -33,6 +53,7 @@ public sealed class LabServerTests
     [InlineData("table?tag=sample", 3)]
     [InlineData("table?tag=sess", 0)]
     [InlineData("table?verdict=held", 1)]
+    [InlineData("table?verdict=passed", 1)]
     [InlineData("table?verdict=failed", 2)]
     [InlineData("table?verdict=failed&tag=eventual", 1)]
     public async Task Filters_select_matching_runs(string path, int expected)
@@ -204,7 +225,7 @@ public sealed class LabServerTests
         string page = await folder.TextAsync($"runs/{key}/step");
 
         Assert.Contains("Step through session, seed 42", page, StringComparison.Ordinal);
-        Assert.Contains("linearizable, seed 42: held", page, StringComparison.Ordinal);
+        Assert.Contains("linearizable, seed 42: passed", page, StringComparison.Ordinal);
         Assert.Contains("<title>cut: partition</title>", page, StringComparison.Ordinal);
     }
 

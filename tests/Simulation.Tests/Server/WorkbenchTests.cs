@@ -9,7 +9,7 @@ namespace Simulation.Tests.Server;
 /// <summary>Tests the access control and concurrency limit for running scenarios from the browser.</summary>
 public sealed class WorkbenchTests
 {
-    private const string Scenario = """{"text":"scenario: v1"}""";
+    private const string Scenario = """{"text":"scenario: v1","run":"throughput-limit.0","faults":[]}""";
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -31,7 +31,9 @@ public sealed class WorkbenchTests
         (ServedFolder folder, FakeWorkbench bench) = await ServeAsync();
         await using ServedFolder served = folder;
 
-        foreach (string path in new[] { "new/check", "new/topology", "new/run", "new/run/1/stop" })
+        foreach (
+            string path in new[] { "new/check", "new/topology", "new/what-if", "new/run", "new/run/1/stop" }
+        )
         {
             using HttpRequestMessage request = Post(path, Scenario);
             if (site.Length > 0)
@@ -104,12 +106,47 @@ public sealed class WorkbenchTests
         Assert.Equal(0, bench.Started);
     }
 
+    [Theory]
+    [InlineData("""{"run":"throughput-limit.0"}""", HttpStatusCode.BadRequest)]
+    [InlineData("""{"run":"throughput-limit.0","faults":"{}"}""", HttpStatusCode.BadRequest)]
+    [InlineData("""{"run":"throughput-limit.0","faults":[{}]}""", HttpStatusCode.BadRequest)]
+    [InlineData("""{"run":"../secret.txt","faults":[]}""", HttpStatusCode.NotFound)]
+    public async Task An_invalid_what_if_request_is_explained(string body, HttpStatusCode expected)
+    {
+        (ServedFolder folder, _) = await ServeAsync();
+        await using ServedFolder served = folder;
+        using HttpRequestMessage request = Post("new/what-if", body);
+
+        using HttpResponseMessage response = await folder.Client.SendAsync(request, Cancel);
+
+        Assert.Equal(expected, response.StatusCode);
+        Assert.Contains(
+            "\"problem\"",
+            await response.Content.ReadAsStringAsync(Cancel),
+            StringComparison.Ordinal
+        );
+    }
+
     [Fact]
-    public async Task Running_scenarios_is_disabled_on_a_non_loopback_address()
+    public async Task A_read_only_server_refuses_a_what_if()
+    {
+        await using ServedFolder folder = await ServedFolder.WithAsync();
+        using HttpRequestMessage request = Post("new/what-if", Scenario);
+
+        Assert.Equal(
+            HttpStatusCode.MethodNotAllowed,
+            (await folder.Client.SendAsync(request, Cancel)).StatusCode
+        );
+    }
+
+    [Theory]
+    [InlineData("new/run")]
+    [InlineData("new/what-if")]
+    public async Task Running_scenarios_is_disabled_on_a_non_loopback_address(string path)
     {
         (ServedFolder folder, FakeWorkbench bench) = await ServeAsync(IPAddress.Any);
         await using ServedFolder served = folder;
-        using HttpRequestMessage request = Post("new/run", Scenario);
+        using HttpRequestMessage request = Post(path, Scenario);
 
         Assert.Equal(
             HttpStatusCode.MethodNotAllowed,

@@ -1,0 +1,123 @@
+using Simulation.Cli.Invocation;
+using Simulation.Cli.Lab;
+using Simulation.Kernel.Faults;
+using Simulation.Reports.Playbacks;
+using Simulation.Scenarios.Problems;
+using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Yaml;
+using Simulation.Server.Lab;
+
+namespace Simulation.Cli.Serving;
+
+/// <summary>Repeats one run with more faults, in this process. It stores nothing and tests no blame.</summary>
+internal static class WhatIf
+{
+    /// <summary>The name of a changed scenario, so that its results are stored apart from the original's.</summary>
+    private const string ScenarioName = "what-if";
+
+    private const string FaultsKey = "faults";
+
+    /// <inheritdoc cref="IWorkbench.RerunAsync"/>
+    public static Rerun Run(
+        ILaboratory laboratory,
+        string resolved,
+        IReadOnlyList<string> faults,
+        Action<int> onProgress,
+        Func<bool> isCancelled
+    )
+    {
+        ProblemList problems = new();
+        if (Append(resolved, faults, problems) is not { } text)
+        {
+            return Refuse(problems.Sorted(), "the stored scenario is damaged");
+        }
+
+        LoadedScenario loaded = Workbench.Load(laboratory, text);
+        if (loaded.Runs is not [{ Scenario: { } cell } planned])
+        {
+            return Refuse(loaded.Found, "the stored scenario does not describe exactly one run");
+        }
+
+        RunWishes options = new()
+        {
+            NamesObserved = true,
+            RecordsTopology = true,
+            Progress = fraction => onProgress((int)(fraction * 100)),
+            IsCancelled = isCancelled,
+        };
+        try
+        {
+            return planned.Run(options) is { } run
+                ? new Rerun(
+                    PlaybackJson.Write(run),
+                    text,
+                    [.. WarningsOf(run, cell.Faults, faults.Count).Select(Redaction.Mask)]
+                )
+                : Refuse("the run was cancelled");
+        }
+        catch (CommandFailure failure)
+        {
+            return Refuse(failure.Message);
+        }
+    }
+
+    /// <summary>
+    /// Returns a scenario with faults after its own, or null if either cannot be read. Each fault is parsed on its own,
+    /// so that its text can add nothing but a fault.
+    /// </summary>
+    public static string? Append(string resolved, IReadOnlyList<string> faults, ProblemList problems)
+    {
+        YamlNode[] added =
+        [
+            .. faults.Select(fault => YamlReader.Read("fault", fault, problems)).OfType<YamlNode>(),
+        ];
+        if (YamlReader.Read("scenario", resolved, problems) is not YamlMap root || problems.HasErrors)
+        {
+            return null;
+        }
+
+        YamlList all = new(root.Span, [.. (root[FaultsKey] as YamlList)?.Items ?? [], .. added]);
+        return faults.Count == 0
+            ? resolved
+            : new ScenarioDocument(root).With("name", ScenarioName).With(FaultsKey, all).Text;
+    }
+
+    /// <summary>Returns the reasons why a comparison with the original run could mislead.</summary>
+    private static IEnumerable<string> WarningsOf(
+        RunResult run,
+        IReadOnlyList<PlannedFault> faults,
+        int addedCount
+    )
+    {
+        PlannedFault[] own = [.. faults.SkipLast(addedCount)];
+        PlannedFault[] added = [.. faults.TakeLast(addedCount)];
+        foreach (FaultOutcome fault in run.Faults.Where(fault => added.Any(one => one.Id == fault.Id)))
+        {
+            if (fault.Status == FaultStatus.NotApplied)
+            {
+                yield return $"fault '{fault.Id}' had no effect, because {fault.Reason}";
+            }
+        }
+
+        if (
+            own.Length > 0
+            && added.MinBy(fault => fault.At) is { } first
+            && own.All(fault => first.At < fault.At)
+        )
+        {
+            yield return $"'{first.Id}' is now the first fault, which some metrics use as their reference";
+        }
+    }
+
+    private static Rerun Refuse(IEnumerable<Problem> problems, string otherwise) =>
+        Refuse(
+            problems.FirstOrDefault(one => one.Severity == ProblemSeverity.Error) switch
+            {
+                null => otherwise,
+                { Suggestion: null } error => error.Message,
+                var error => $"{error.Message}; {error.Suggestion}",
+            }
+        );
+
+    private static Rerun Refuse(string problem) => new(null, "", [Redaction.Mask(problem)]);
+}

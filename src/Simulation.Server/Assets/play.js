@@ -1,0 +1,192 @@
+// The player's page. It shows the original designs, or each design beside its what-if branch.
+
+import { rerun, runAndStore, scenarioText } from "./requests.js";
+import { WhatIfPanel } from "./what-if-panel.js";
+import { messageOf, runExperiment } from "./what-if.js";
+
+/** @import { Playback } from "../../Simulation.Reports/Html/Assets/player/types.js" */
+/** @import { AddedFault } from "../../Simulation.Reports/Html/Assets/player/what-if-menu.js" */
+/** @import { Job } from "./requests.js" */
+/** @import { Branch, Design, Experiment } from "./what-if.js" */
+
+const { create, mount, offerFaults, readPlayback, requestedTime, shareTime } = SimlabPlayer;
+const WARM_UP_MS = 20_000;
+
+const section = /** @type {HTMLElement} */ (document.getElementById("play"));
+const designs = [...section.querySelectorAll("data")].map(readDesign);
+const originals = designs.map(design => design.playback);
+const player = mount(section.appendChild(create("div", "")), originals, { time: requestedTime() });
+const panel = new WhatIfPanel();
+
+/** @type {Experiment[]} The steps that the user can undo. The last one is shown. */
+let experiments = [];
+/** The designs that were shown when the first fault was added. */
+let compared = shownDesigns();
+let currentJob = new AbortController();
+let pauseAt = Infinity;
+
+shareTime(() => player.time);
+if ("canRun" in section.dataset) startWhatIf();
+else offerFaults(player);
+
+function startWhatIf() {
+  section.prepend(panel.root);
+  showPanel();
+  offerFaults(player, {
+    add: addFault,
+    takenIds: () => experiments.at(-1)?.faults.map(fault => fault.id) ?? [],
+  });
+  player.onTime(time => {
+    if (time < pauseAt) return;
+    pauseAt = Infinity;
+    player.pause();
+  });
+
+  // The experiment survives a reload, and a visit to the editor or the report.
+  const restored = designs.filter(design => history.state?.keys.includes(design.key));
+  if (restored.length > 0) tryFaults(restored, history.state.faults);
+  else warmUp();
+}
+
+/**
+ * @param {HTMLDataElement} data
+ * @returns {Design}
+ */
+function readDesign(data) {
+  // A damaged playback may be anything. The player reports it, and gives it no card.
+  const playback = /** @type {Playback} */ (readPlayback(data));
+  return { key: data.dataset.key ?? "", name: playback?.design || playback?.scenario, playback };
+}
+
+function shownDesigns() {
+  return designs.filter(design => player.shown.includes(design.playback));
+}
+
+/** Has the server compile this scenario's code while the user is still watching. */
+function warmUp() {
+  const job = currentJob;
+  setTimeout(() => job.abort(), WARM_UP_MS);
+  rerun(designs[0].key, [], { signal: job.signal, onProgress() {} }).catch(() => {
+    // A click would meet the same problem, and report it.
+  });
+}
+
+/**
+ * @param {AddedFault} fault
+ * @param {Playback} clicked
+ */
+function addFault(fault, clicked) {
+  const current = experiments.at(-1);
+  if (current) {
+    const branched = current.branches.map(branch => branch.design);
+    tryFaults(branched, [...current.faults, fault]);
+  } else {
+    compared = shownDesigns();
+    const chosen = designs.filter(design => design.playback === clicked);
+    tryFaults(chosen, [fault]);
+  }
+}
+
+/**
+ * @param {Design[]} chosen
+ * @param {AddedFault[]} faults
+ * @param {Branch[]} known
+ */
+function tryFaults(chosen, faults, known = []) {
+  const latest = faults[faults.length - 1];
+  startJob(`Simulating: ${latest.words}…`, async job => {
+    show([...experiments, await runExperiment(chosen, faults, known, job)]);
+    panel.root.scrollIntoView({ block: "start" });
+    playFault(latest);
+  });
+}
+
+/**
+ * Plays from the start of a fault, and pauses while its effect is still in the picture.
+ * @param {AddedFault} fault
+ */
+function playFault({ start, peak }) {
+  if (matchMedia("(prefers-reduced-motion: reduce)").matches) {
+    player.seek(peak);
+  } else {
+    player.seek(start);
+    pauseAt = peak;
+    player.play();
+  }
+}
+
+/** @param {string | Promise<string>} scenario */
+function save(scenario) {
+  startJob("Running the scenario and writing its report…", async job => {
+    const report = await runAndStore(await scenario, job);
+    location.href = `${report}#t=${Math.round(player.time)}`;
+  });
+}
+
+/**
+ * Runs a job with a progress bar, in place of the one that is running.
+ * @param {string} words
+ * @param {(job: Job) => Promise<void>} work
+ */
+async function startJob(words, work) {
+  cancelJob();
+  const { signal } = (currentJob = new AbortController());
+  try {
+    await work({ signal, onProgress: panel.showProgress(words, cancelJob) });
+    panel.clearStatus();
+  } catch (error) {
+    if (!signal.aborted) panel.showProblem(messageOf(error));
+  }
+}
+
+function cancelJob() {
+  currentJob.abort();
+  panel.clearStatus();
+}
+
+/** @param {Experiment[]} steps */
+function goBackTo(steps) {
+  cancelJob();
+  player.pause();
+  pauseAt = Infinity;
+  show(steps);
+}
+
+/** @param {Experiment[]} steps */
+function show(steps) {
+  experiments = steps;
+  const current = steps.at(-1);
+  showPanel();
+  player.show(current ? cardsOf(current) : originals);
+  compared.forEach(design => player.reveal(design.playback.id));
+  const keys = current?.branches.map(branch => branch.design.key) ?? [];
+  history.replaceState({ keys, faults: current?.faults }, "");
+}
+
+/** @param {Experiment} experiment */
+function cardsOf({ branches, faults }) {
+  const change = faults.length === 1 ? "the added fault" : `${faults.length} added faults`;
+  return branches.flatMap(({ design, playback }) => [
+    { playback: design.playback, heading: `${design.name}, as written` },
+    {
+      playback: { ...playback, design: design.playback.design },
+      heading: `${design.name}, with ${change}`,
+      isBranch: true,
+    },
+  ]);
+}
+
+function showPanel() {
+  const current = experiments.at(-1);
+  const { example } = section.dataset;
+  if (current) {
+    panel.showExperiment(current, compared.length, {
+      undo: () => goBackTo(experiments.slice(0, -1)),
+      startOver: () => goBackTo([]),
+      applyToAll: () => tryFaults(compared, current.faults, current.branches),
+      save,
+    });
+  } else {
+    panel.showInvitation(example ? () => save(scenarioText(example)) : undefined);
+  }
+}

@@ -1,0 +1,96 @@
+using System.Text.Json;
+using Simulation.Server.Answers;
+
+namespace Simulation.Server.Gallery;
+
+/// <summary>A bundled scenario with recorded runs, which the player opens without simulating.</summary>
+/// <param name="Subject">The heading of the example's tile.</param>
+/// <param name="Question">The question that the runs answer.</param>
+/// <param name="Scenario">The name of the bundled scenario.</param>
+/// <param name="Designs">The indexes of the recorded designs in the scenario's matrix.</param>
+/// <param name="Pictured">The index of the recorded run that the tile shows.</param>
+internal sealed record Example(
+    string Subject,
+    string Question,
+    string Scenario,
+    IReadOnlyList<int> Designs,
+    int Pictured = 0
+)
+{
+    /// <summary>The examples of the gallery. After a change, run <c>.ci/run update-gallery</c>.</summary>
+    public static IReadOnlyList<Example> All { get; } =
+    [
+        new(
+            "Network partitions",
+            "Two regions are cut apart. Which side keeps serving, and which writes are lost?",
+            "consistency-under-partition",
+            [0, 1, 2, 3],
+            Pictured: 2
+        ),
+        new(
+            "Sharded databases",
+            "A primary dies while four shards grow to eight. Does the move finish?",
+            "grow-to-eight-shards",
+            [0, 1, 2, 3, 4]
+        ),
+        new(
+            "Caches",
+            "The database behind a cache fails over. Which TTL keeps reads available?",
+            "cache-in-front-of-postgres",
+            [0, 1]
+        ),
+        new(
+            "Multi-cloud failover",
+            "A cloud fails. How long are we down, and how much data do we lose?",
+            "multi-cloud-failover",
+            [0, 1, 2, 3, 4]
+        ),
+        new(
+            "Consistency levels",
+            "From linearizable to eventual: which reads are stale, and what do fresh ones cost?",
+            "consistency-ladder",
+            [0, 4, 6, 8]
+        ),
+        new(
+            "Throughput",
+            "The load keeps rising. Which design saturates first, and where?",
+            "throughput-limit",
+            [0, 1]
+        ),
+    ];
+
+    /// <summary>The name of the file in <c>Gallery/Recorded</c>, which has one line of JSON for each run.</summary>
+    public string FileName => Scenario + ".jsonl";
+
+    /// <summary>The recorded run of each design.</summary>
+    public IReadOnlyList<ExampleRun> Runs =>
+        field ??= [
+            .. Assets
+                .ReadEmbeddedText(FileName)
+                .Split('\n', StringSplitOptions.RemoveEmptyEntries)
+                .Select(ParseRun),
+        ];
+
+    /// <summary>Returns the example of a bundled scenario, or null if it has none.</summary>
+    public static Example? Find(string scenario) => All.FirstOrDefault(one => one.Scenario == scenario);
+
+    /// <summary>Returns the recorded run with a key, or null if there is none.</summary>
+    public static ExampleRun? FindRun(string key) =>
+        All.SelectMany(one => one.Runs).FirstOrDefault(run => run.Key == key);
+
+    private ExampleRun ParseRun(string line, int index)
+    {
+        JsonElement run = JsonElement.Parse(line);
+        return new(
+            $"{Scenario}.{index}",
+            run.GetProperty("playback").GetRawText(),
+            run.GetProperty("resolved").GetString()!
+        );
+    }
+}
+
+/// <summary>One recorded run of an example.</summary>
+/// <param name="Key">The key by which clients refer to the run.</param>
+/// <param name="Playback">The text of its <c>playback.json</c>.</param>
+/// <param name="Resolved">The scenario that repeats it.</param>
+internal sealed record ExampleRun(string Key, string Playback, string Resolved);

@@ -1,0 +1,84 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Simulation.Reports.Html.Parts;
+using Simulation.Server.Answers;
+using Simulation.Server.Gallery;
+using Simulation.Server.Lab;
+using Simulation.Server.Runs;
+
+namespace Simulation.Server.Playing;
+
+/// <summary>
+/// The player's page for a stored run or an example. Unlike a stored report, it may send requests, so it takes its
+/// script from this server and only data from the results folder.
+/// </summary>
+internal sealed class PlayRoutes(ServerOptions options, RunCatalogue runs)
+{
+    private const int DesignsMax = 32;
+
+    private bool CanRun => options.OpenWorkbench is not null;
+
+    public void Map(IEndpointRouteBuilder routes)
+    {
+        routes.MapRead("/runs/{key}/play", SendStoredAsync);
+        routes.MapRead("/examples/{name}/play", SendExampleAsync);
+    }
+
+    /// <summary>Plays the designs that have the seed of a run. Without a playback, the report opens instead.</summary>
+    private Task SendStoredAsync(HttpContext context, string key)
+    {
+        if (runs.FindRun(key) is not var (report, run))
+        {
+            return ErrorPage.WriteNotFoundAsync(context);
+        }
+
+        if (!run.HasPlayback)
+        {
+            context.Response.Redirect($"/runs/{report.Key}/report");
+            return Task.CompletedTask;
+        }
+
+        HtmlText body = WriteBody(
+            example: "",
+            report
+                .Runs.Where(one => one.Seed == run.Seed)
+                .Take(DesignsMax)
+                .Union([run])
+                .Select(one => (one.Key, one.ReadPlayback() ?? ""))
+        );
+        string title = report.Title.Length > 0 ? report.Title : report.Scenario;
+        string views = ViewLinks.Of(report, run, RunView.Player, CanRun);
+        return Layout.SendAsync(
+            context,
+            Layout.Write($"{report.Scenario} {report.Id}", title, body, "play.js", views)
+        );
+    }
+
+    private Task SendExampleAsync(HttpContext context, string name)
+    {
+        if (Example.Find(name) is not { } example)
+        {
+            return ErrorPage.WriteNotFoundAsync(context);
+        }
+
+        HtmlText body = WriteBody(example.Scenario, example.Runs.Select(run => (run.Key, run.Playback)));
+        string views = CanRun ? ViewLinks.Of(example, RunView.Player) : "";
+        return Layout.SendAsync(
+            context,
+            Layout.Write(example.Scenario, example.Question, body, "play.js", views)
+        );
+    }
+
+    private HtmlText WriteBody(string example, IEnumerable<(string Key, string Playback)> designs)
+    {
+        HtmlText body = new();
+        body.Raw($"<section id=\"play\" data-example=\"{example}\"{(CanRun ? " data-can-run" : "")}>\n")
+            .Raw("<noscript><p>This page requires JavaScript.</p></noscript>\n");
+        foreach ((string key, string playback) in designs)
+        {
+            body.Raw($"<data data-key=\"{key}\" data-playback=\"").Text(playback).Raw("\"></data>\n");
+        }
+
+        return body.Raw("</section>\n");
+    }
+}

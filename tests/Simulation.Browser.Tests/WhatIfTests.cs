@@ -1,0 +1,180 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+using Simulation.Testing;
+using static Microsoft.Playwright.Assertions;
+
+namespace Simulation.Browser.Tests;
+
+public sealed class WhatIfTests(Browser browser) : IClassFixture<Browser>
+{
+    private const string Small = """
+        scenario: v1
+        name: small
+        duration: 12s
+        params: {protocol: raft}
+        matrix: {protocol: [raft, quorum]}
+        topology: {regions: {West Europe: {nodes: [n1, n2, n3]}}}
+        components: {db: {kind: kv-store, protocol: "${protocol}"}}
+        workload: [{name: users, target: db, rate: 20/s}]
+        """;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [SlowFact]
+    public async Task A_click_in_the_gallery_gives_a_scenario_that_repeats_with_the_same_fingerprint()
+    {
+        await using ServingProcess lab = new();
+        await lab.ServeAsync();
+        OpenReport open = await browser.OpenAsync(lab.Address);
+        IPage page = open.Page;
+        await Expect(page.Locator(".tile svg")).ToHaveCountAsync(6);
+        await Link(page, "Network partitions").ClickAsync();
+        await page.GetByLabel("Time", new() { Exact = true }).FillAsync("25000");
+
+        await AddFaultAsync(page, "n3", "crashes");
+
+        await Expect(Panel(page)).ToContainTextAsync("Same past. Both runs are identical until 25.0 s");
+        IDownload download = await page.RunAndWaitForDownloadAsync(() => Link(page, "Download").ClickAsync());
+        Assert.Empty(Directory.GetFileSystemEntries(lab.Folder));
+        await download.SaveAsAsync(Path.Combine(lab.Folder, download.SuggestedFilename));
+
+        // Two of five replicas are no majority, so the expectation that Europe is served fails.
+        Assert.Equal(1, await lab.SimlabAsync("run", "what-if.yaml"));
+        string result = await File.ReadAllTextAsync(
+            Path.Combine(lab.Folder, "results/what-if/latest/result.json"),
+            Cancel
+        );
+        string fingerprint = JsonElement
+            .Parse(result)
+            .GetProperty("runs")[0]
+            .GetProperty("fingerprint")
+            .GetString()!;
+        await Expect(Link(page, "Download")).ToHaveAttributeAsync("title", new Regex(fingerprint));
+        Assert.Empty(open.ConsoleErrors);
+    }
+
+    [SlowFact]
+    public async Task Faults_can_be_added_applied_to_all_designs_undone_and_edited()
+    {
+        await using ServingProcess lab = new();
+        OpenReport open = await OpenSmallAsync(lab);
+        IPage page = open.Page;
+        ILocator faults = Panel(page).Locator("li code");
+        ILocator proofs = Panel(page).GetByText("Same past");
+        await page.SetViewportSizeAsync(390, 800);
+
+        await AddFaultAsync(page, "n1", "freezes", length: "5 s");
+        await Expect(faults)
+            .ToHaveTextAsync(["{id: what-if-1, at: 4s, for: 5s, inject: pause, nodes: [n1]}"]);
+        await AddFaultAsync(page, "region West Europe", "goes down", length: "the rest of the run");
+        await Expect(faults).ToHaveCountAsync(2);
+        await Button(page, "Apply to both designs").ClickAsync();
+        await Expect(proofs).ToHaveCountAsync(2);
+        Assert.Equal(390, await page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
+        await Button(page, "Undo").ClickAsync();
+        await Expect(proofs).ToHaveCountAsync(1);
+        await Button(page, "Undo").ClickAsync();
+        await page.ReloadAsync();
+        await Expect(faults).ToHaveCountAsync(1);
+
+        await Link(page, "Open in the editor").ClickAsync();
+        await Expect(page.Locator("#checked")).ToHaveTextAsync("No problems");
+        await Button(page, "Run").ClickAsync();
+        await Expect(page.Locator(".player")).ToContainTextAsync("what-if-1");
+        await AddFaultAsync(page, "users", "sends twice the load");
+        await Expect(faults).ToContainTextAsync("id: what-if-2");
+        await Button(page, "Save and open the report").ClickAsync();
+        await Expect(page).ToHaveURLAsync(new Regex(@"/report#t=\d+$"));
+        Assert.Empty(open.ConsoleErrors);
+    }
+
+    [SlowFact]
+    public async Task The_views_of_a_run_keep_the_moment_and_a_report_shows_only_YAML()
+    {
+        await using ServingProcess lab = new();
+        OpenReport open = await OpenSmallAsync(lab);
+        IPage page = open.Page;
+        Task OpenViewAsync(string view) => page.Locator($".views [data-view={view}]").ClickAsync();
+
+        await OpenViewAsync("Report");
+        await page.WaitForURLAsync(new Regex("/report"));
+        await AddFaultAsync(page, "n2", "cannot hear other servers");
+        await Expect(page.GetByRole(AriaRole.Dialog))
+            .ToContainTextAsync("at: 4s, for: 2s, inject: partition, nodes: [n2], direction: to}");
+        await OpenViewAsync("Step");
+        await Expect(page.Locator("#now")).ToContainTextAsync(new Regex(@"^4\.0\d+ s"));
+        await OpenViewAsync("Editor");
+        await Expect(page.Locator(".cm-content")).ToContainTextAsync("name: small");
+        await OpenViewAsync("Player");
+
+        await Expect(page.Locator(".player-clock")).ToHaveTextAsync("4.0 s");
+        Assert.Empty(open.ConsoleErrors);
+    }
+
+    [SlowFact]
+    public async Task A_rerun_can_be_cancelled_replaced_or_refused_and_a_changed_past_is_reported()
+    {
+        await using ServingProcess lab = new();
+        IPage page = (await OpenSmallAsync(lab)).Page;
+        ILocator status = page.Locator(".what-if-status");
+        string[] files = Directory.GetFiles(
+            Path.Combine(lab.Folder, "results/small/latest/runs"),
+            "scenario.resolved.yaml",
+            SearchOption.AllDirectories
+        );
+        void Edit(string from, string to) =>
+            Array.ForEach(
+                files,
+                file => File.WriteAllText(file, File.ReadAllText(file).MustReplace(from, to))
+            );
+
+        Edit("duration: 12s", "duration: 2s");
+        await AddFaultAsync(page, "n1", "crashes");
+        await Expect(status).ToContainTextAsync("starts outside the run");
+        Edit("duration: 2s", "duration: 20h");
+        await AddFaultAsync(page, "n1", "crashes");
+        await Button(page, "Cancel").ClickAsync();
+        await Expect(status).ToBeEmptyAsync();
+        await AddFaultAsync(page, "n1", "crashes");
+        await Expect(status.Locator("progress[value]")).ToBeVisibleAsync();
+        Edit("duration: 20h", "duration: 12s");
+        Edit("rate: 20/s", "rate: 30/s");
+        await AddFaultAsync(page, "n2", "freezes");
+
+        await Expect(Panel(page).Locator("li b")).ToHaveTextAsync(["What if n2 freezes at 4.0 s, for 2 s?"]);
+        await Expect(Panel(page)).ToContainTextAsync("Different past");
+    }
+
+    private static ILocator Panel(IPage page) => page.Locator(".what-if-panel");
+
+    private static ILocator Link(IPage page, string name) =>
+        page.GetByRole(AriaRole.Link, new() { Name = name });
+
+    private static ILocator Button(IPage page, string name) =>
+        page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
+
+    private static async Task AddFaultAsync(IPage page, string target, string fault, string? length = null)
+    {
+        await page.Locator($"[data-label='{target}']").First.ClickAsync();
+        if (length is not null)
+        {
+            await page.GetByLabel("Lasting").SelectOptionAsync(length);
+        }
+
+        await Button(page, fault).ClickAsync();
+    }
+
+    /// <summary>Stores two designs, and opens their player at 4 s.</summary>
+    private async Task<OpenReport> OpenSmallAsync(ServingProcess lab)
+    {
+        await File.WriteAllTextAsync(Path.Combine(lab.Folder, "small.yaml"), Small, Cancel);
+        Assert.Equal(0, await lab.SimlabAsync("run", "small.yaml"));
+        await lab.ServeAsync();
+        OpenReport open = await browser.OpenAsync(lab.Address);
+        await Expect(open.Page.Locator("#scenarios")).ToContainTextAsync("small.yaml");
+        await Link(open.Page, "Play small").ClickAsync();
+        await open.Page.GetByLabel("Time", new() { Exact = true }).FillAsync("4000");
+        return open;
+    }
+}

@@ -1,0 +1,93 @@
+using System.Text.Json;
+using Simulation.Reports.Playbacks;
+using Simulation.Scenarios.Loading;
+using Simulation.Server.Gallery;
+using Simulation.Testing;
+using Simulation.Tests.Contracts;
+using Simulation.Tests.Guards;
+
+namespace Simulation.Tests.Server;
+
+/// <summary>Tests the recorded runs of the gallery. <c>.ci/run update-gallery</c> rewrites them.</summary>
+public sealed class GalleryTests
+{
+    private const string Outdated = "the gallery is out of date: run .ci/run update-gallery";
+
+    public static TheoryData<string> Scenarios => [.. Example.All.Select(one => one.Scenario)];
+
+    [Theory]
+    [MemberData(nameof(Scenarios))]
+    public void Each_recorded_run_has_its_current_scenario_and_fingerprint(string scenario)
+    {
+        Example example = Example.Find(scenario)!;
+        PinnedRun[] rows = [.. FingerprintFile.Read().Where(row => row.Scenario == scenario)];
+
+        IEnumerable<(string, string)> expected = CellsOf(example)
+            .Select(cell =>
+                (
+                    cell.Resolved,
+                    rows.Single(row =>
+                        row.Cell == PinnedRun.CellOf(cell.Cell) && row.Seed == cell.Seed
+                    ).Fingerprint
+                )
+            );
+        IEnumerable<(string, string)> recorded = example.Runs.Select(run =>
+            (run.Resolved, JsonElement.Parse(run.Playback).GetProperty("fingerprint").GetString()!)
+        );
+
+        Assert.True(expected.SequenceEqual(recorded), Outdated);
+    }
+
+    [SlowTheory]
+    [MemberData(nameof(Scenarios))]
+    public async Task Each_recorded_playback_equals_that_of_simlab_run(string scenario)
+    {
+        Example example = Example.Find(scenario)!;
+        string path = Repository.PathOf("src", "Simulation.Server", "Gallery", "Recorded", example.FileName);
+        ScenarioCell[] cells = [.. CellsOf(example)];
+        using Site site = new();
+
+        await site.RunAsync("run", scenario, "--seed", $"{cells[0].Seed}", "--events", "none");
+
+        string[] folders = Directory.GetDirectories(site.PathOf($"results/{scenario}/latest/runs"));
+        string actual = string.Concat(cells.Select(cell => LineOf(cell, folders)));
+        Assert.True(Golden.ExpectedAt(path, actual) == actual, Outdated);
+    }
+
+    [Fact]
+    public async Task A_server_without_a_workbench_plays_every_example()
+    {
+        await using ServedFolder folder = await ServedFolder.WithAsync();
+        string home = await folder.TextAsync("");
+
+        foreach (Example example in Example.All)
+        {
+            string path = $"/examples/{example.Scenario}/play";
+            string page = await folder.TextAsync(path);
+
+            Assert.Contains($"href=\"{path}\"", home, StringComparison.Ordinal);
+            Assert.Equal(example.Designs.Count, page.AsSpan().Count("<data "));
+            Assert.DoesNotMatch("data-can-run|/new", page);
+        }
+    }
+
+    private static IEnumerable<ScenarioCell> CellsOf(Example example)
+    {
+        ScenarioCell[] designs =
+        [
+            .. TestScenario
+                .LoadFile(example.Scenario + ".yaml")
+                .DistinctBy(cell => PinnedRun.CellOf(cell.Cell), StringComparer.Ordinal),
+        ];
+        return example.Designs.Select(index => designs[index]);
+    }
+
+    private static string LineOf(ScenarioCell cell, string[] folders)
+    {
+        string folder = folders.Single(one =>
+            File.ReadAllText(Path.Combine(one, "scenario.resolved.yaml")) == cell.Resolved
+        );
+        string playback = File.ReadAllText(Path.Combine(folder, PlaybackJson.FileName)).TrimEnd();
+        return $"{{\"resolved\":{JsonSerializer.Serialize(cell.Resolved)},\"playback\":{playback}}}\n";
+    }
+}

@@ -1,0 +1,122 @@
+using System.Text.Json;
+using Jint;
+using Simulation.Cli.Lab;
+using Simulation.Cli.Serving;
+using Simulation.Components;
+using Simulation.Kernel.Time;
+using Simulation.Reports.Playbacks;
+using Simulation.Reports.Rendering;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Problems;
+using Simulation.Scenarios.Running;
+using Simulation.Server.Lab;
+using Simulation.Testing;
+using Simulation.Tests.Contracts;
+
+namespace Simulation.Tests.Server;
+
+/// <summary>Passes the faults that the player's own scripts offer to the loader and the simulator.</summary>
+public sealed class WhatIfMenuTests
+{
+    /// <summary>A scenario with every kind of target, and with a name that needs quotes.</summary>
+    private const string Everything = """
+        scenario: v1
+        name: everything
+        duration: 6s
+        topology:
+          regions:
+            West Europe: {cloud: aws, zones: [a, b], nodes: [n1, n2]}
+            us: {cloud: gcp, nodes: [n3]}
+          links: [{between: [West Europe, us], latency: 10ms}]
+        components:
+          db: {kind: database, shards: 2}
+          hot: {kind: cache, of: db}
+        workload: [{name: users, target: hot, rate: 30/s, keys: {count: 10}, mix: {read: 90%, write: 10%}}]
+        faults: [{id: noise, at: 1s, inject: packet-loss, loss: 1%}]
+        """;
+
+    private static readonly string[] Modules = ["model", "stage", "what-if-faults"];
+
+    public static TheoryData<string> Scenarios => FingerprintTests.SelectedScenarios;
+
+    [SlowTheory]
+    [MemberData(nameof(Scenarios))]
+    public void Every_entry_loads_for_every_bundled_scenario(string scenario)
+    {
+        // The menu depends on the deployment, which the start of a run shows. Requests that need the thread pool
+        // cannot run in this process.
+        ScenarioCell cell = TestScenario.LoadFile(scenario + ".yaml")[0];
+        SimDuration start = cell.Isolation == Isolation.None ? 2.Seconds : 1.Milliseconds;
+        RunResult run = ScenarioRunner.Run(
+            cell,
+            new RunOptions { Until = SimTime.Zero + start, NamesObserved = false }
+        );
+        string[] faults = EntriesOf(PlaybackJson.Write(run));
+
+        ScenarioCell changed = TestScenario.Load(WhatIf.Append(cell.Resolved, faults, new ProblemList())!)[0];
+
+        Assert.NotEmpty(faults);
+        Assert.Equal(cell.Faults.Count + faults.Length, changed.Faults.Count);
+    }
+
+    [SlowFact]
+    public void Every_entry_takes_effect_at_its_start_and_leaves_the_past_unchanged()
+    {
+        ScenarioCell cell = TestScenario.Load(Everything)[0];
+        string original = PlaybackJson.Write(TestScenario.Run(cell));
+        string[] faults = EntriesOf(original);
+        string[] hashes = HashesOf(original);
+        ILaboratory laboratory = Laboratory.Create();
+
+        Assert.All(
+            [
+                "nodes:",
+                "shards:",
+                "service:",
+                "cache-flush",
+                "zone:",
+                "region:",
+                "cloud:",
+                "link:",
+                "load-spike",
+            ],
+            key => Assert.Contains(faults, fault => fault.Contains(key, StringComparison.Ordinal))
+        );
+        Assert.All(
+            faults,
+            fault =>
+            {
+                Rerun rerun = WhatIf.Run(laboratory, cell.Resolved, [fault], _ => { }, () => false);
+                Assert.Equal("", string.Concat(rerun.Problems));
+                Assert.Equal(
+                    hashes.Length / 2,
+                    hashes.AsSpan().CommonPrefixLength(HashesOf(rerun.Playback!))
+                );
+            }
+        );
+    }
+
+    private static string[] HashesOf(string playback) =>
+        [
+            .. JsonElement
+                .Parse(playback)
+                .GetProperty("hashes")
+                .EnumerateArray()
+                .Select(hash => hash.GetString()!),
+        ];
+
+    private static string[] EntriesOf(string playback)
+    {
+        string modules = string.Join(
+            ", ",
+            Modules.Select(name => "..." + ScriptBundle.Of($"player/{name}.js"))
+        );
+        string script = File.ReadAllText(Repository.PathOf("tests", "data", "what-if", "menu-entries.js"));
+        using Engine engine = new();
+        return engine
+            .Execute(script.MustReplace("export ", ""))
+            .Evaluate($"menuEntries({{{modules}}}, {playback})")
+            .AsString()
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    }
+}
