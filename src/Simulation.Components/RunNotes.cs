@@ -13,8 +13,11 @@ internal sealed class RunNotes
     /// <summary>The first few distinct notes, one sentence each.</summary>
     public IReadOnlyList<string> All => _notes;
 
-    /// <summary>What components assumed because the scenario does not say.</summary>
-    public List<(string Id, string Reason)> Assumptions { get; } = [];
+    /// <summary>
+    /// What components assumed because the scenario does not say. An entry has a component if it matters only when a
+    /// fault hits that component.
+    /// </summary>
+    public List<(string Id, string Reason, string? Component)> Assumptions { get; } = [];
 
     /// <summary>Returns the notes of a world.</summary>
     public static RunNotes Of(World world)

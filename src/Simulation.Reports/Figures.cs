@@ -102,6 +102,14 @@ public static class Figures
         return text == "-0" ? "0" : text;
     }
 
+    /// <summary>Formats a number with some significant digits, such as <c>1,300</c>.</summary>
+    internal static string Approximate(double value, int digits)
+    {
+        string rounded = value.ToString($"G{digits}", CultureInfo.InvariantCulture);
+        return double.Parse(rounded, CultureInfo.InvariantCulture)
+            .ToString("#,0.######", CultureInfo.InvariantCulture);
+    }
+
     /// <summary>Formats a hash as 16 hexadecimal digits.</summary>
     public static string Hash(ulong hash) => hash.ToString("x16", CultureInfo.InvariantCulture);
 

@@ -81,6 +81,14 @@ public static partial class Prose
             );
     }
 
+    /// <summary>Joins items as in <c>a, b and c</c>, and only counts those beyond a maximum.</summary>
+    internal static string List(IEnumerable<string> items, int countMax = int.MaxValue)
+    {
+        string[] all = [.. items];
+        all = all.Length - 1 > countMax ? [.. all[..countMax], $"{all.Length - countMax} more"] : all;
+        return all.Length > 1 ? $"{string.Join(", ", all[..^1])} and {all[^1]}" : string.Concat(all);
+    }
+
     private static bool IsZero(char digit) => digit == '0';
 
     private static string ShortenTime(string time, int decimals)

@@ -37,6 +37,7 @@ internal sealed class CounterexampleFormatter
     )
     {
         HashSet<int> wanted = [.. operations.Select(operation => operation.Index)];
+        wanted.UnionWith(OmittedSources(operations, history, failedCas));
         List<Operation> originals =
         [
             .. history.Operations.Where(operation => wanted.Contains(operation.Index)),
@@ -50,6 +51,31 @@ internal sealed class CounterexampleFormatter
                     + ": "
                     + string.Join("; ", Enumerable.Range(0, originals.Count).Select(formatter.Describe));
         return new Verdict.Violated(anomaly, explanation, originals);
+    }
+
+    /// <summary>
+    /// Returns the index of the write that each read may have seen, if the counterexample has only later writes of the
+    /// same value. A reader would otherwise take one of those for its source.
+    /// </summary>
+    private static IEnumerable<int> OmittedSources(
+        List<Operation> operations,
+        ObjectHistory history,
+        FailedCas failedCas
+    )
+    {
+        Effect EffectOf(Operation operation) => history.Specification.EffectOf(operation, failedCas);
+        bool WritesValueOf(Operation read, Operation write) =>
+            EffectOf(write) is { Kind: EffectKind.Writes or EffectKind.Replaces } effect
+            && effect.Written.Equals(EffectOf(read).Expected);
+        return from read in operations
+            where EffectOf(read).Kind is EffectKind.Reads or EffectKind.Replaces
+            where
+                operations.Where(one => WritesValueOf(read, one)).Min(one => (int?)one.InvokedOrder)
+                > read.CompletedOrder
+            from source in history
+                .Operations.Where(one => one.InvokedOrder < read.CompletedOrder && WritesValueOf(read, one))
+                .TakeLast(1)
+            select source.Index;
     }
 
     private (string Anomaly, string Headline, int DescribedCount) Classify()
@@ -145,6 +171,7 @@ internal sealed class CounterexampleFormatter
                 && Precedes(other, read)
                 && !seen.Equals(value)
                 && newer >= 0
+                && !Precedes(other, newer)
                 && AllWritersPrecede(value, newer);
             if (isInverted)
             {

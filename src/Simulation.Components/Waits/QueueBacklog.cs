@@ -20,6 +20,9 @@ internal sealed record QueueBacklog(ProcessRef Owner, SimTime Since, int Workers
 
     /// <summary>What reports call the <see cref="Workers"/>, such as <c>connections to db</c>.</summary>
     public string WorkersName { get; init; } = "workers";
+
+    /// <summary>The store whose connections the workers are, or null if this is no connection pool.</summary>
+    public string? PooledStore { get; init; }
 }
 
 /// <summary>Tracks since when a queue has not been empty.</summary>

@@ -39,10 +39,11 @@ internal static class LockWorkload
     /// <summary>Reports the assumption that a SQL database's locks are rows.</summary>
     public static void NoteRowLocks(World world, string database)
     {
-        (string, string) assumption = (
+        (string, string, string?) assumption = (
             "lock-row",
             $"A lock in '{database}' is a row with an owner, a token and an expiry. It is not an "
-                + "advisory lock, which would end with its connection."
+                + "advisory lock, which would end with its connection.",
+            null
         );
         if (!RunNotes.Of(world).Assumptions.Contains(assumption))
         {

@@ -75,7 +75,7 @@ public sealed class AddedLatency(AddedLatencyOptions options) : MessageFault(opt
 
             _delayedTally.Add();
             long added = options.Add.Draw(context.Random) + DrawJitter();
-            return PacketFate.DelayBy(new SimDuration(Math.Max(0, added)));
+            return PacketFate.DelayBy(context.Effect.RecordDelay(added));
         }
 
         private long DrawJitter()

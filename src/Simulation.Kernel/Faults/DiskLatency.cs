@@ -45,7 +45,7 @@ public sealed class DiskLatency(DiskLatencyOptions options) : DiskFault(options)
             _slowedTally.Add();
             long jitter = options.Jitter.Nanoseconds;
             long offset = jitter == 0 ? 0 : context.Random.NextBelow((2 * jitter) + 1) - jitter;
-            return new SimDuration(Math.Max(0, options.Add.Draw(context.Random) + offset));
+            return context.Effect.RecordDelay(options.Add.Draw(context.Random) + offset);
         }
     }
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
 
 namespace Simulation.Kernel.Faults;
 
@@ -21,6 +22,9 @@ public sealed class FaultEffect
 
     /// <summary>Whether the fault was applied to nodes of which none runs a process.</summary>
     internal bool HasHitIdleNodes { get; private set; }
+
+    /// <summary>The longest delay that was added to one message, sync or request. Null if none was recorded.</summary>
+    internal SimDuration? LongestDelay { get; private set; }
 
     /// <summary>Returns the counter with this label, creating it if needed. Cache the result on hot paths.</summary>
     /// <param name="one">The singular label, such as <c>message dropped</c>.</param>
@@ -45,6 +49,14 @@ public sealed class FaultEffect
                     .Where(tally => tally.Count > 0)
                     .Select(tally => tally + (isQualified && tally.IsPartial ? " in part" : ""))
             );
+
+    /// <summary>Records a delay that the fault adds, and returns it. A negative delay becomes zero.</summary>
+    internal SimDuration RecordDelay(long nanoseconds)
+    {
+        SimDuration delay = new(Math.Max(0, nanoseconds));
+        LongestDelay = LongestDelay > delay ? LongestDelay : delay;
+        return delay;
+    }
 
     /// <summary>Adds affected nodes to a counter, unless none of them runs a process.</summary>
     internal void AddNodes(Tally tally, IReadOnlyList<Node> nodes)

@@ -1,7 +1,6 @@
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
-using Simulation.Kernel.Time;
 
 namespace Simulation.Kernel.Faults;
 
@@ -83,7 +82,7 @@ public sealed class ReplicationLag(ReplicationLagOptions options) : Fault
             }
 
             _delayedTally.Add();
-            return PacketFate.DelayBy(new SimDuration(Math.Max(0, add.Draw(context.Random))));
+            return PacketFate.DelayBy(context.Effect.RecordDelay(add.Draw(context.Random)));
         }
     }
 }

@@ -65,6 +65,7 @@ public sealed class SlowService(SlowServiceOptions options) : Fault
     {
         _selection = options.SelectReplicas(context);
         context.Effect.Of("replica slowed", "replicas slowed").Add(_selection.ReplicaCount);
+        _ = context.Effect.RecordDelay(options.Add.Nanoseconds);
         var component = ComponentProcesses.Of(context.World, options.Service!);
         if (component.AddsServiceTime)
         {

@@ -1,4 +1,6 @@
+using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Kernel.Topologies;
 
 namespace Simulation.Kernel.Nodes;
 
@@ -22,6 +24,12 @@ internal sealed record Resource(string Kind, string Setting, Func<ResourceReadin
 
     /// <summary>The node that the resource is a part of, or null for a link or a resource of a process.</summary>
     public Node? Node { get; init; }
+
+    /// <summary>The ends of a link, or null for any other resource.</summary>
+    public (Place Source, Place Target)? Link { get; init; }
+
+    /// <summary>The throughput of a resource that is limited in bytes, or null.</summary>
+    public Bandwidth? Bandwidth { get; init; }
 
     /// <summary>Returns whether another resource has reported all of this one's work so far.</summary>
     public Func<bool>? IsDuplicate { get; init; }
@@ -57,6 +65,9 @@ internal readonly record struct ResourceReading(double BusyNanoseconds, long Job
     /// <summary>The number of jobs that have arrived, including those that were rejected.</summary>
     public double Offered { get; init; } = Jobs;
 
+    /// <summary>The service time of all work that has arrived. Only a FIFO server records it.</summary>
+    public double OfferedNanoseconds { get; init; }
+
     /// <summary>The number of jobs that it has started to serve.</summary>
     public double Started { get; init; } = Jobs - Waiting;
 
@@ -65,6 +76,9 @@ internal readonly record struct ResourceReading(double BusyNanoseconds, long Job
     {
         double left = Math.Clamp(backlog.Nanoseconds, 0, submitted.Nanoseconds);
         double waiting = left == 0 ? 0 : left / submitted.Nanoseconds * submitted.Jobs;
-        return new(submitted.Nanoseconds - left, submitted.Jobs, waiting);
+        return new(submitted.Nanoseconds - left, submitted.Jobs, waiting)
+        {
+            OfferedNanoseconds = submitted.Nanoseconds,
+        };
     }
 }

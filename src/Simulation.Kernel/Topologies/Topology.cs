@@ -1,5 +1,7 @@
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
+using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Kernel.Topologies;
@@ -130,6 +132,8 @@ public sealed class Topology
             select new Resource("link", "bandwidth", () => ReadLink(source.Index, target.Index))
             {
                 Location = $"{NameOf(source.Item)} to {NameOf(target.Item)}",
+                Link = (source.Item, target.Item),
+                Bandwidth = ProfileOf(source.Item, target.Item).Bandwidth,
             };
         return _nodes.Where(node => !node.IsClient).SelectMany(ResourcesOf).Concat(links);
 
@@ -165,17 +169,25 @@ public sealed class Topology
         }
 
         // Syncs alone do not limit throughput, because waiting writes share the next sync.
-        if (node.Device is { WriteRate: not null } disk)
+        if (node.Device is { WriteRate: { } rate })
         {
-            yield return new Resource(
-                "disk",
-                "disk.rate",
-                () => ResourceReading.Of(disk.Writing, disk.Backlog)
-            )
+            yield return new Resource("disk", "disk.rate", () => ReadDisk(node, rate))
             {
                 Node = node,
+                Bandwidth = rate,
             };
         }
+    }
+
+    /// <summary>Reads a disk, whose offered work includes the writes that wait for the next sync.</summary>
+    private static ResourceReading ReadDisk(Node node, Bandwidth rate)
+    {
+        DiskDevice disk = node.Device;
+        SimDuration waiting = rate.TimeFor(node.Processes.Sum(process => process.UnsyncedBytes));
+        return ResourceReading.Of(disk.Writing, disk.Backlog) with
+        {
+            OfferedNanoseconds = disk.Writing.Plus(waiting * disk.SlowdownFactor).Nanoseconds,
+        };
     }
 
     private IEnumerable<PlaceTraffic> Traffic(Func<Link, long> bytes)

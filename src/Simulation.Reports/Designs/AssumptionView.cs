@@ -45,9 +45,15 @@ internal sealed record AssumptionView(string Id, string Reason, IReadOnlyList<st
         Formats valuesIn = Formats.All
     ) => new("Assumptions", [.. assumptions.SelectMany(assumption => assumption.Describe(valuesIn))]);
 
-    /// <summary>Explains the first assumptions and all that make results doubtful, and names the others.</summary>
-    public static IEnumerable<string> InShort(IReadOnlyList<AssumptionView> assumptions)
+    /// <summary>Warns of the assumptions that make results doubtful or that a fault touched.</summary>
+    public static IEnumerable<string> InShort(Report report)
     {
+        IReadOnlyList<AssumptionView> assumptions = Of(
+            from run in report.Runs
+            from one in run.Assumptions
+            where !one.NeedsFault || Consequence(one) is not null || IsTouched(run, one)
+            select one
+        );
         AssumptionView[] explained =
         [
             .. assumptions
@@ -87,6 +93,21 @@ internal sealed record AssumptionView(string Id, string Reason, IReadOnlyList<st
                 In = valuesIn,
             },
         ];
+
+    /// <summary>A fault on links counts as touching every component.</summary>
+    private static bool IsTouched(RunResult run, AssumptionOutcome assumption)
+    {
+        bool Hosts(NodeOutcome node) =>
+            node.Components.Contains(assumption.Component, StringComparer.Ordinal);
+        bool Touches(FaultHit hit) =>
+            assumption.Component is null
+            || (
+                hit.Component is not null
+                    ? hit.Component == assumption.Component
+                    : hit.Nodes.Count == 0 || run.Nodes.Any(node => hit.Includes(node.Name) && Hosts(node))
+            );
+        return run.Faults.SelectMany(fault => fault.Hits).Any(Touches);
+    }
 
     private static string? Consequence(AssumptionOutcome assumption)
     {

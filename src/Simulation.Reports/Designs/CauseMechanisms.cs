@@ -56,9 +56,17 @@ internal static class CauseMechanisms
         return lines.OfType<string>();
     }
 
+    /// <summary>Formats the load on a resource in the unit of its limit.</summary>
+    public static string Offered(OverloadOutcome load) =>
+        load.Bytes is { } bytes ? ByteRate(bytes.Offered, bytes.IsNetwork) : Rate(load.Offered);
+
+    /// <summary>Formats the capacity of a resource in the unit of its limit.</summary>
+    public static string Capacity(OverloadOutcome load) =>
+        load.Bytes is { } bytes ? ByteRate(bytes.Capacity, bytes.IsNetwork) : Rate(load.Capacity);
+
     private static string Describe(OverloadOutcome load)
     {
-        if (load.Offered == 0)
+        if (load is { Offered: 0, Bytes: null })
         {
             return $"{load.Resource}: fully used";
         }
@@ -68,11 +76,11 @@ internal static class CauseMechanisms
                 + $"{Figures.Length(new SimDuration((long)(1e9 * load.Size / load.Capacity)))} each)"
             : "";
         string before =
-            load.UsualCapacity > CapacityLossMin * load.Capacity
+            load.Bytes is null && load.UsualCapacity > CapacityLossMin * load.Capacity
                 ? $", down from {Rate(load.UsualCapacity.Value)}"
                 : "";
         string backlog =
-            load.Offered <= load.Capacity && load.Backlog >= 1
+            load.Demand <= 1 && load.Backlog >= 1
                 ? $", with a backlog of {Figures.Count((long)load.Backlog)}"
                 : "";
         double attempts = Math.Round(load.Attempts, 1);
@@ -82,12 +90,17 @@ internal static class CauseMechanisms
                     + "without which the load would fit"
             : attempts > 1 ? $"; at least {Figures.Number(attempts)} attempts per call"
             : "";
-        return $"{load.Resource}: offered {Rate(load.Offered)}, capacity {Rate(load.Capacity)}"
+        return $"{load.Resource}: offered {Offered(load)}, capacity {Capacity(load)}"
             + each
             + before
             + backlog
             + retries;
     }
+
+    private static string ByteRate(double perSecond, bool isNetwork) =>
+        isNetwork
+            ? $"{Figures.Approximate(perSecond * 8 / 1e6, digits: 3)} Mbit/s"
+            : $"{Figures.Size((long)perSecond)}/s";
 
     private static string Rate(double perSecond) =>
         Figures.Number(Math.Round(perSecond, perSecond < 10 ? 1 : 0)) + "/s";

@@ -20,11 +20,12 @@ internal sealed record CauseChain(
     /// <summary>What the components did that the lines describe.</summary>
     public IReadOnlyList<MechanismOutcome> Mechanisms { get; init; } = [];
 
-    /// <summary>One line with the number of requests, the fault and where the requests waited.</summary>
-    public string Summary { get; init; } = "";
+    /// <summary>What a controller did not do that the lines describe, or null.</summary>
+    public InactionOutcome? Inaction { get; init; }
 
-    /// <summary>The lines that say why they waited, without their times.</summary>
-    public IReadOnlyList<string> Reasons { get; init; } = [];
+    public bool HasManyFailed => Exceeds(WorkloadHarm.FailedMin, cause => cause.Failed);
+
+    public bool HasManySlow => Exceeds(WorkloadHarm.SlowMin, cause => cause.Slow);
 
     /// <summary>Whether the requests fail for a reason that applied before the run's first fault.</summary>
     public bool IsBackground =>
@@ -38,6 +39,12 @@ internal sealed record CauseChain(
 
     /// <summary>The number of slow requests.</summary>
     public int Slow => Causes.Sum(cause => cause.Slow);
+
+    private bool Exceeds(double fraction, Func<CauseOutcome, int> countOf) =>
+        Run.Workloads.Any(workload =>
+            Causes.Where(one => one.Workload == workload.Name).Sum(countOf)
+            > fraction * workload.Windows[0].Succeeded
+        );
 }
 
 /// <summary>Explains the failed and slow requests of a design in a few lines for each fault.</summary>
@@ -72,20 +79,28 @@ internal static class CausesView
                 .OrderByDescending(chain => (chain.Failed, chain.Slow)),
         ];
 
-    /// <summary>Returns the lines of a design's chains. Each line after a heading is indented by two spaces.</summary>
-    /// <param name="chainsMax">The maximum number of chains.</param>
-    public static IReadOnlyList<string> Lines(Design design, int chainsMax = int.MaxValue) =>
-        [
-            .. ChainsOf(design)
-                .Take(chainsMax)
-                .SelectMany(chain => chain.Lines.Select((line, index) => index == 0 ? line : "  " + line)),
-        ];
+    /// <summary>Returns the worst chain among the requests that a failed limit on outages covers, or null.</summary>
+    public static CauseChain? ChainBehind(RunResult run, ExpectationOutcome check)
+    {
+        bool IsCovered(CauseOutcome cause) =>
+            (check.Claim.Workload ?? cause.Workload) == cause.Workload
+            && (cause.Failed > 0 || check.Claim.Metric is not ("availability" or "error_rate"))
+            && cause.First < check.WindowEnd
+            && cause.Last > check.WindowStart;
+        return
+            check.Claim.LimitsOutages
+            && ChainsOf(run with { Causes = [.. run.Causes.Where(IsCovered)] }) is [var worst, ..]
+            ? worst
+            : null;
+    }
 
     /// <summary>Returns a line for each controller and action, with the reason that applied longest.</summary>
     public static IEnumerable<string> Inactions(IEnumerable<InactionOutcome> inactions) =>
+        LongestOfEach(inactions).Select(one => $"{one.Action} {When(one.First, one.Last)}: {one.Reason}");
+
+    private static IEnumerable<InactionOutcome> LongestOfEach(IEnumerable<InactionOutcome> inactions) =>
         from same in inactions.GroupBy(inaction => inaction.Action, StringComparer.Ordinal)
-        let longest = same.MaxBy(one => (one.Last - one.First, one.IsBlocked))!
-        select $"{longest.Action} {When(longest.First, longest.Last)}: {longest.Reason}";
+        select same.MaxBy(one => (one.Last - one.First, one.IsBlocked))!;
 
     /// <summary>Formats a time with at most one decimal, such as <c>45.3s</c>.</summary>
     public static string Time(SimTime time) => Figures.Number(Math.Round(time.TotalSeconds, 1)) + "s";
@@ -96,7 +111,11 @@ internal static class CausesView
 
         // A request that was in flight when the fault started was not harmed by it before.
         first = fault?.Start > first && fault.Start <= last ? fault.Start : first;
-        string[] controllers = Controllers(run, causes, first, last);
+        InactionOutcome[] inactions = [.. LongestOfEach(InactionsBehind(run, causes, first, last)).Take(1)];
+        string controllers = string.Join(
+            "; ",
+            Inactions(inactions).Concat(ScaleUps(run, causes, first, last).Take(1))
+        );
         SimTime since =
             fault?.Activations.Select(one => one.Start).LastOrDefault(start => start <= first, first)
             ?? first;
@@ -121,24 +140,12 @@ internal static class CausesView
             .. states,
             .. mechanisms.Select(MechanismView.Describe),
             $"{Victims(causes)}, {When(run, first, last)}",
-            .. controllers,
+            .. controllers.Length == 0 ? [] : (string[])[controllers],
         ];
-        string count = causes.Sum(one => one.Failed) is > 0 and int failed
-            ? $"{Figures.Count(failed)} failed"
-            : $"{Figures.Count(causes.Sum(one => one.Slow))} slow";
         return new CauseChain(run, fault, causes, lines)
         {
             Mechanisms = mechanisms,
-            Summary =
-                (fault is null ? heading[0] : $"{relation}{Name(run, fault)}, requests {Waits(causes, 1)}")
-                + $": {count} {When(run, first, last)}",
-            Reasons =
-            [
-                .. states
-                    .Concat(mechanisms.Select(one => one.Text))
-                    .Concat(controllers)
-                    .OrderBy(line => line == causes[0].HealthCheck),
-            ],
+            Inaction = inactions.FirstOrDefault(),
         };
     }
 
@@ -167,27 +174,33 @@ internal static class CausesView
     private static string Sentence(Cause cause) =>
         cause.Verb is CauseVerb.FailedAt or CauseVerb.FailedCalling ? $"{cause}" : $"were {cause}";
 
-    /// <summary>Returns a line on what the controllers did or did not do in a period, if there is anything.</summary>
-    private static string[] Controllers(RunResult run, List<CauseOutcome> causes, SimTime first, SimTime last)
-    {
-        IEnumerable<InactionOutcome> related =
-            from inaction in run.Inactions
-            where inaction.First <= last && inaction.Last >= first
-            where causes.Exists(cause => Explains(inaction, cause))
-            select inaction with
-            {
-                First = inaction.First > first ? inaction.First : first,
-                Last = inaction.Last < last ? inaction.Last : last,
-            };
-        IEnumerable<string> scaleUps =
-            from step in run.ScaleUps
-            where step.Time >= first && step.Time <= last
-            where causes.Exists(cause => cause.QueueOwner == step.Component)
-            group step by step.Component into same
-            select Describe([.. same]);
-        string controllers = string.Join("; ", Inactions(related).Take(1).Concat(scaleUps.Take(1)));
-        return controllers.Length == 0 ? [] : [controllers];
-    }
+    /// <summary>Returns what the controllers did not do for some requests, within a period.</summary>
+    private static IEnumerable<InactionOutcome> InactionsBehind(
+        RunResult run,
+        List<CauseOutcome> causes,
+        SimTime first,
+        SimTime last
+    ) =>
+        from inaction in run.Inactions
+        where inaction.First <= last && inaction.Last >= first
+        where causes.Exists(cause => Explains(inaction, cause))
+        select inaction with
+        {
+            First = inaction.First > first ? inaction.First : first,
+            Last = inaction.Last < last ? inaction.Last : last,
+        };
+
+    private static IEnumerable<string> ScaleUps(
+        RunResult run,
+        List<CauseOutcome> causes,
+        SimTime first,
+        SimTime last
+    ) =>
+        from step in run.ScaleUps
+        where step.Time >= first && step.Time <= last
+        where causes.Exists(cause => cause.QueueOwner == step.Component)
+        group step by step.Component into same
+        select Describe([.. same]);
 
     /// <summary>Returns the words before a fault. Only a repeat without it can show that it is the cause.</summary>
     private static string Relation(BlameVerdict? verdict) =>
@@ -289,7 +302,7 @@ internal static class CausesView
     }
 
     /// <summary>Lists the main causes of the failures, or of the slow requests if none failed.</summary>
-    private static string Waits(List<CauseOutcome> causes, int shownMax = CausesShown)
+    private static string Waits(List<CauseOutcome> causes)
     {
         bool hasFailures = causes.Exists(cause => cause.Failed > 0);
         int CountOf(IEnumerable<CauseOutcome> same) => same.Sum(one => hasFailures ? one.Failed : one.Slow);
@@ -311,7 +324,8 @@ internal static class CausesView
                 ? Sentence(rows[0].Cause)
                 : string.Join(
                     " or ",
-                    rows.Take(shownMax).Select(row => $"{Sentence(row.Cause)} [{Percent(row.Count / total)}]")
+                    rows.Take(CausesShown)
+                        .Select(row => $"{Sentence(row.Cause)} [{Percent(row.Count / total)}]")
                 );
 
         // Retries matter if they add to an overload.
@@ -367,7 +381,8 @@ internal static class CausesView
             + (others > 0 ? $"; {Figures.Some(others, "other workload")}" : "");
     }
 
-    private static string When(RunResult run, SimTime start, SimTime end) =>
+    /// <summary>Formats a period that may last to the end of a run.</summary>
+    public static string When(RunResult run, SimTime start, SimTime end) =>
         end < SimTime.Zero + run.Duration ? When(start, end) : $"from {Time(start)} to the end";
 
     /// <summary>Formats a period, or an instant if its ends look the same.</summary>

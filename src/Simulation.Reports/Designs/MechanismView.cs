@@ -139,6 +139,16 @@ internal static class MechanismView
             select (pair.First, own is [_, var second] && IsRare(pair.First, second) ? own[..1] : own);
     }
 
+    /// <summary>Returns the paths across regions on which even a typical request is too slow.</summary>
+    public static IEnumerable<MechanismOutcome> TypicalPaths(RunResult run, CauseOutcome cause) =>
+        OfDifferences(run)
+            .Where(one =>
+                cause.Condition is null
+                && one.Count == 0
+                && one.Component == cause.Component
+                && one.Weight >= cause.SlowAfter.Nanoseconds
+            );
+
     /// <summary>Returns the safeguards that were used, the rarest first.</summary>
     public static IEnumerable<MechanismOutcome> Safeguards(RunResult run) =>
         OfDifferences(run)
@@ -149,6 +159,10 @@ internal static class MechanismView
     /// <summary>Returns whether a mechanism concerned so few requests that it may be incidental.</summary>
     public static bool IsRare(Design design, MechanismOutcome mechanism) =>
         mechanism.Count > 0 && mechanism.Count < RareFraction * CausesView.SuccessesOf(design.Runs[0]);
+
+    /// <summary>Returns a sentence for each mechanism, without its times.</summary>
+    public static string Sentences(IEnumerable<MechanismOutcome> mechanisms) =>
+        string.Join(' ', mechanisms.Select(one => (one.Weight > 0 ? Summarize(one) : one.Text) + "."));
 
     /// <summary>Returns a mechanism's text with only the number of occurrences.</summary>
     public static string Summarize(MechanismOutcome mechanism) =>

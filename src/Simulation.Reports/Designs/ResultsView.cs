@@ -124,9 +124,6 @@ internal sealed class ResultsView
     public static ResultsView? Of(Report report) =>
         new ResultsView(report) is { Shown.Count: > 0 } view ? view : null;
 
-    /// <summary>Returns the first rows of the first table, or all rows if the scenario selects them.</summary>
-    public MetricGrid GridOfFirst(int count) => IsChosen ? Grid : ToGrid(Shown.Take(count));
-
     /// <summary>Returns whether a row counts a correctness problem. It is shown even if all designs have it.</summary>
     public static bool IsProblem(HeadlineRow row) =>
         row.Values.Any(value => value is { IsAnomaly: true, Value: > 0 });

@@ -10,10 +10,11 @@ namespace Simulation.Reports.Designs;
 /// <param name="Slow">The fraction of requests that a fault made slow.</param>
 internal sealed record WorkloadHarm(string Workload, double Failed, double Slow)
 {
-    private const double FailedMin = 0.002;
+    /// <summary>The fraction of failed requests that deserves a reader's attention.</summary>
+    public const double FailedMin = 0.002;
 
     /// <summary>The fraction of slow requests from which the 99th percentile shows them clearly.</summary>
-    private const double SlowMin = 0.02;
+    public const double SlowMin = 0.02;
 
     /// <summary>Whether enough requests failed or were slow to deserve a reader's attention.</summary>
     public bool IsHarmed => Failed >= FailedMin || Slow >= SlowMin;

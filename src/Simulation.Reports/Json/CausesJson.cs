@@ -79,7 +79,9 @@ internal static class CausesJson
             .With("is_retry_storm", overload.IsRetryStorm)
             .With("offered_per_second", overload.Offered)
             .With("resource", overload.Resource)
-            .With("start_ns", overload.Start.Nanoseconds);
+            .With("start_ns", overload.Start.Nanoseconds)
+            .WithOnly(overload.Bytes is not null, "capacity_bytes_per_second", overload.Bytes?.Capacity)
+            .WithOnly(overload.Bytes is not null, "offered_bytes_per_second", overload.Bytes?.Offered);
 
     private static JsonMap Of(RegionCount count) =>
         new JsonMap().With("failed", count.Failed).With("region", count.Region).With("slow", count.Slow);

@@ -135,6 +135,7 @@ public static class RunJson
             .With("that", expectation.That)
             .With("was", expectation.Was)
             .WithOnly(expectation.Blame is not null, "blame", CausesJson.Of(expectation.Blame))
+            .WithOnly(expectation.Delay is not null, "cause", expectation.Delay?.Cause.Cause.ToString())
             .WithOnly(
                 expectation.Explanation is not null,
                 "explanation",

@@ -17,6 +17,15 @@ public sealed class Page
     /// <summary>Adds a line that is never wrapped.</summary>
     public void Add(params Span[] spans) => _lines.Add(new Line(spans));
 
+    /// <summary>Adds a label, and text that wraps in a column beside it.</summary>
+    internal void Labelled(Span label, string text, int column = 9) =>
+        _lines.Add(
+            new Line(
+                [label with { Text = label.Text.PadRight(column) }, new Span(text.ReplaceLineEndings(" "))],
+                column
+            )
+        );
+
     /// <summary>Adds text that wraps with a constant indentation.</summary>
     /// <param name="indent">The number of leading spaces.</param>
     /// <param name="text">The text. Line breaks become spaces.</param>

@@ -25,7 +25,7 @@ internal static class RunDocument
     ];
 
     /// <summary>Returns the document. Only the sections of one format are computed.</summary>
-    /// <param name="format">The format. The brief one lacks the results and causes, which are fitted.</param>
+    /// <param name="format">The format. The brief one has only what follows the first screen.</param>
     /// <param name="charts">The chart files that Markdown shows, or null if there are none.</param>
     public static Document Of(Report report, Formats format, IReadOnlyList<ImageFile>? charts = null)
     {
@@ -43,12 +43,12 @@ internal static class RunDocument
             In(FullText, _ => ResultsBlocks.Of(report, isLead[true])),
             In(Formats.Html, ScriptBlocks.Timelines),
             Drawn("watch", "Watch", PlayerSection.Write),
-            In(FullText, _ => ScriptBlocks.Expected(report, format)),
+            In(FullText, ScriptBlocks.Expected),
             In(FullText, ResultsBlocks.Events),
             In(Formats.Full, ReshardingBlocks.Of),
             .. ContainedBlocks.BuildAll(report, TablesSection.Of),
             In(FullText, CausesBlocks.Of),
-            In(Formats.Html, VerdictSection.Causes),
+            In(Formats.Html, CausesBlocks.Folded),
             In(Formats.Full, ScriptBlocks.ErrorSection),
             In(Formats.Text, WarningBlocks.Stopped),
             In(Formats.Terminal, WarningBlocks.Of),

@@ -1,33 +1,64 @@
 using Simulation.Reports.Designs;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Terminal;
 
-/// <summary>Prints the report's path, the exit code and the seeds that reproduce the runs.</summary>
+/// <summary>Prints the verdict, and where to read more.</summary>
 internal static class ClosingSection
 {
-    public static void Write(Page page, Report report, TerminalFacts facts)
+    public static void Write(Page page, Report report, TerminalFacts facts, bool isBrief)
     {
+        Span verdict = facts.Exit switch
+        {
+            ExitCode.Held => report.HasExpectations ? new("Passed", Tone.Good) : new("Done"),
+            ExitCode.Unknown => new("Unknown", Tone.Doubtful),
+            ExitCode.Interrupted => new("Stopped", Tone.Doubtful),
+            _ => new("Failed", Tone.Bad),
+        };
+        string meaning = Prose.Sentence(
+            $"{Verdicts.DescribeExitCode(facts.Exit, report.Runs).TrimEnd('.')} (exit code {(int)facts.Exit})"
+        );
         page.Gap();
+        page.Labelled(
+            verdict,
+            meaning
+                + (
+                    facts.Exit == ExitCode.Held && report.HasExpectations && Tolerated(report) is { } harm
+                        ? $" They allow the {harm}."
+                        : ""
+                )
+                + (
+                    report.Runs.All(run => run.IsRepeatable)
+                        ? ""
+                        : " Runs on real systems are not exactly reproducible."
+                )
+        );
+        if (isBrief)
+        {
+            page.Labelled(new Span("Next"), "Add -v for all metrics, causes and expectations.");
+        }
+
         if (facts.Folder is { } folder)
         {
             page.Add(new Span("Report   "), new Span(folder, Tone.Strong));
         }
+    }
 
-        Tone tone = facts.Exit switch
-        {
-            ExitCode.Held => report.HasExpectations ? Tone.Good : Tone.Plain,
-            ExitCode.Unknown or ExitCode.Interrupted => Tone.Doubtful,
-            _ => Tone.Bad,
-        };
-        string seeds = (report.Seeds.Count == 1 ? "seed " : "seeds ") + string.Join(' ', report.Seeds);
-        string again =
-            facts.Exit == ExitCode.NotDeterministic ? $"The results may differ if you run {seeds} again."
-            : report.Runs.All(run => run.IsRepeatable) ? $"Reproducible with {seeds}"
-            : report.Runs.Any(run => run.IsRepeatable) ? $"The simulated runs are reproducible with {seeds}"
-            : "Runs on real systems are not exactly reproducible.";
-        page.Add(
-            new Span($"Exit {(int)facts.Exit}   {Verdicts.DescribeExitCode(facts.Exit, report.Runs)}", tone),
-            new Span("   " + again, Tone.Quiet)
-        );
+    /// <summary>Names the worst harm that a reader would not expect in a passing run, or returns null.</summary>
+    private static string? Tolerated(Report report)
+    {
+        bool Has(Func<RunResult, bool> harm) => report.Runs.Any(harm);
+        return Has(run => run.Expectations.Any(one => one.Judgement != Judgement.Held)) ? null
+            : Has(run => run.Headlines.Any(HeadlineRow.IsFailedCheck)) ? "failed checks"
+            : Has(run =>
+                run.Workloads.Any(one => one.LostWrites.Count > 0) || run.Writes.Any(one => one.Lost > 0)
+            )
+                ? "lost writes"
+            : Has(run => run.Writes.Any(one => one.Duplicates > 0)) ? "duplicates"
+            : Has(run => run.Models.Any(one => one.Judgement == Judgement.Failed))
+            || HeadlineRow.Of(report).Any(ResultsView.IsProblem)
+                ? "anomalies"
+            : Has(run => CausesView.ChainsOf(run).Any(chain => chain.HasManyFailed)) ? "failed requests"
+            : null;
     }
 }

@@ -5,96 +5,74 @@ using Simulation.Reports.Runs.Blocks;
 
 namespace Simulation.Reports.Terminal;
 
-/// <summary>Fits the most important results and causes on one screen of a terminal.</summary>
+/// <summary>Prints the main results, and why each design got them.</summary>
 internal static class FirstScreen
 {
-    /// <summary>The height of the screen. Warnings and failed expectations may exceed it.</summary>
-    private const int LinesMax = 30;
+    private const int ReasonsMax = 10;
+    private const int NamesMax = 4;
 
-    /// <summary>The height up to which the screen grows for further mechanisms. Many designs add to it.</summary>
-    private const int ExtendedLinesMax = 45;
+    /// <summary>The longest label that stands beside its reason. Longer ones stand above.</summary>
+    private const int LabelLengthMax = 20;
 
-    private const int LinesPerDesign = 3;
-    private const int SummaryRowsMax = 6;
-    private const int CausesMax = 10;
-
-    /// <summary>Returns the shortest layout, with each addition that fits in the order of their importance.</summary>
+    /// <summary>Returns the lines between the heading and the warnings.</summary>
     /// <param name="width">The terminal's width, or null for no limit.</param>
-    /// <param name="frame">The other lines on the screen.</param>
-    public static IReadOnlyList<Line> Fit(Report report, int? width, IReadOnlyList<Line> frame)
-    {
-        var results = ResultsView.Of(report);
-        CausesBlocks causes = new(report);
-        (Section? moves, Section? briefMoves) = (ReshardingBlocks.Of(report), ReshardingBlocks.Brief(report));
-        IReadOnlyList<Line> Render(Layout layout) =>
-            TerminalRenderer.RenderBelow(
-                [
-                    ResultsBlocks.Brief(report, results, layout.Metrics),
-                    ScriptBlocks.Expected(report, Formats.Brief),
-                    layout.HasMoves ? moves : briefMoves,
-                    causes.Brief(layout.Causes, layout.FullCauses),
-                ],
+    public static IReadOnlyList<Line> Of(Report report, int? width) =>
+        [
+            .. TerminalRenderer.RenderBelow(
+                [BriefTable.Of(report), ReshardingBlocks.Brief(report)],
                 width,
                 Formats.Brief
-            );
-        int Height(Layout layout) => frame.Concat(Render(layout)).Sum(line => HeightOf(line, width));
+            ),
+            .. Why(report),
+        ];
 
-        Layout best = new(Metrics: 4, Causes: 1, FullCauses: 1, HasMoves: false);
-
-        // A scenario that selects a few rows presents a summary, which stays on one screen.
-        int extended = results is { IsChosen: true, Shown.Count: <= SummaryRowsMax }
-            ? LinesMax
-            : Math.Max(
-                ExtendedLinesMax,
-                Height(best) + (LinesPerDesign * Math.Clamp(report.Designs.Count, 5, 8))
-            );
-        foreach ((Layout goal, int limit) in Goals(causes, extended))
+    private static IReadOnlyList<Line> Why(Report report)
+    {
+        DesignReason[] reasons = DesignReason.Of(report);
+        if (reasons.Length == 0)
         {
-            while (best.Towards(goal) is { } larger && Height(larger) <= limit)
+            return [];
+        }
+
+        Page page = new();
+        page.Gap();
+        page.Add(
+            new Span("Why", Tone.Heading),
+            new Span(report.Seeds.Count > 1 ? "   times and numbers are those of one seed" : "", Tone.Quiet)
+        );
+        string[] labels = [.. reasons.Take(ReasonsMax).Select(one => LabelOf(report, one.Designs))];
+        int longest = labels.Max(label => label.Length);
+        foreach ((string label, DesignReason reason) in labels.Zip(reasons))
+        {
+            if (report.Designs.Count == 1)
             {
-                best = larger;
+                page.Sentence(2, reason.Text);
+            }
+            else if (longest <= LabelLengthMax)
+            {
+                page.Labelled(new Span("  " + label, Tone.Strong), reason.Text, longest + 4);
+            }
+            else
+            {
+                page.Sentence(2, label, Tone.Strong);
+                page.Sentence(4, reason.Text);
             }
         }
 
-        return Render(best);
+        if (reasons.Skip(ReasonsMax).Sum(one => one.Designs.Count) is > 0 and int others)
+        {
+            page.Sentence(2, $"-v explains {Figures.Some(others, "more design")}.", Tone.Quiet);
+        }
+
+        return page.Lines;
     }
 
-    private static (Layout Goal, int Lines)[] Goals(CausesBlocks causes, int extended)
-    {
-        int UpTo(Novelty level, int limit = CausesMax) => Math.Min(limit, causes.CountUpTo(level));
-        return
-        [
-            (new(Causes: UpTo(Novelty.Design, 3)), extended),
-            (new(Metrics: 5), extended),
-            (new(Causes: UpTo(Novelty.Contrast)), extended),
-            (new(Causes: UpTo(Novelty.Mechanism, 5)), extended),
-            (new(Causes: UpTo(Novelty.Design, 4)), extended),
-            (new(Metrics: 6), LinesMax),
-            (new(FullCauses: 2), LinesMax),
-            (new(Causes: UpTo(Novelty.Design)), LinesMax),
-            (new(HasMoves: true), LinesMax),
-            (new(Metrics: 7), LinesMax),
-            (new(FullCauses: 3), LinesMax),
-            (new(Metrics: 8), LinesMax),
-            (new(Causes: UpTo(Novelty.None, 4)), LinesMax),
-            (new(FullCauses: UpTo(Novelty.None)), LinesMax),
-            (new(Metrics: 10), LinesMax),
-        ];
-    }
+    private static string LabelOf(Report report, IReadOnlyList<Design> designs) =>
+        designs.Count == report.Designs.Count ? "all designs" : Prose.List(designs.Select(NameOf), NamesMax);
 
-    private static int HeightOf(Line line, int? width) =>
-        width is { } columns ? ColouredTerminal.Wrapped(line, columns + 1).Count() : 1;
-
-    /// <summary>The numbers of metrics, of explanations, and of those explanations that have all their lines.</summary>
-    /// <param name="HasMoves">Whether even uneventful resharding has its table.</param>
-    private sealed record Layout(int Metrics = 0, int Causes = 0, int FullCauses = 0, bool HasMoves = false)
-    {
-        /// <summary>Returns this layout with one more part of a goal, or null if it has them all.</summary>
-        public Layout? Towards(Layout goal) =>
-            Metrics < goal.Metrics ? this with { Metrics = Metrics + 1 }
-            : Causes < goal.Causes ? this with { Causes = Causes + 1 }
-            : FullCauses < goal.FullCauses ? this with { FullCauses = FullCauses + 1 }
-            : goal.HasMoves && !HasMoves ? this with { HasMoves = true }
-            : null;
-    }
+    /// <summary>A number or a boolean means nothing without its key.</summary>
+    private static string NameOf(Design design) =>
+        design.RowLabel is [var first, ..] label and not ("true" or "false") && char.IsLetter(first)
+            ? label
+            : design.Title;
 }

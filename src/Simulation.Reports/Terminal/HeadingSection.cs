@@ -4,7 +4,7 @@ using Simulation.Reports.Designs;
 
 namespace Simulation.Reports.Terminal;
 
-/// <summary>Prints the scenario's title, the number of runs and the simulation speed.</summary>
+/// <summary>Prints the scenario's title, what it simulates, and the simulation speed.</summary>
 internal static class HeadingSection
 {
     private const int BarWidth = 32;
@@ -13,7 +13,7 @@ internal static class HeadingSection
     public static void Write(Page page, Report report, TerminalFacts facts, bool isBrief)
     {
         page.Sentence(0, report.Title, Tone.Heading);
-        page.Sentence(0, DescribeRuns(report), Tone.Quiet);
+        SetupSection.Write(page, report);
         if (!isBrief || report.Runs.Count < facts.Planned)
         {
             WriteProgress(page, report, facts);
@@ -48,23 +48,6 @@ internal static class HeadingSection
                 Tone.Quiet
             )
         );
-    }
-
-    private static string DescribeRuns(Report report)
-    {
-        SimDuration longest = report.Runs.Max(run => run.Duration);
-        string world = report.Runs.All(run => run.IsRepeatable) ? " simulated" : "";
-        string each = Figures.Rough(longest) + world + (report.Runs.Count > 1 ? " each" : "");
-        string seeds = string.Join(' ', report.Seeds);
-        if (report.Runs.Count == 1)
-        {
-            return $"1 run, seed {seeds}, {each}";
-        }
-
-        string noun = report.Designs[0].Cell.Count == 1 ? report.Designs[0].Keys + " value" : "design";
-        string designs = report.Designs.Count == 1 ? "" : Figures.Some(report.Designs.Count, noun) + " x ";
-        string under = $"{Figures.Some(report.Seeds.Count, "seed")} ({seeds})";
-        return $"{report.Runs.Count} runs = {designs}{under}, {each}";
     }
 
     private static string DescribeSpeed(Report report, TimeSpan? elapsed)

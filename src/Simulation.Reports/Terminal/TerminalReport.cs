@@ -45,13 +45,11 @@ public static class TerminalReport
         Page heading = new();
         Page closing = new();
         HeadingSection.Write(heading, report, facts, format == Formats.Brief);
-        ClosingSection.Write(closing, report, facts);
+        ClosingSection.Write(closing, report, facts, format == Formats.Brief);
         return
         [
             .. heading.Lines,
-            .. format == Formats.Brief
-                ? FirstScreen.Fit(report, facts.Width, [.. heading.Lines, .. closing.Lines])
-                : [],
+            .. format == Formats.Brief ? FirstScreen.Of(report, facts.Width) : [],
             .. TerminalRenderer.RenderBelow(RunDocument.Of(report, format).Blocks, facts.Width, format),
             .. closing.Lines,
         ];

@@ -16,4 +16,11 @@ internal sealed record AssumptionOutcome(
     string? Alternative,
     string Mark,
     IReadOnlyList<string> Workloads
-);
+)
+{
+    /// <summary>The component that the assumption is about, or null if it may concern any.</summary>
+    public string? Component { get; init; }
+
+    /// <summary>Whether the assumption deserves a warning only if a fault has hit its component.</summary>
+    public bool NeedsFault { get; init; }
+}

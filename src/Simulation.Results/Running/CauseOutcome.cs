@@ -40,6 +40,9 @@ internal sealed record CauseOutcome(
     /// <summary>The component in whose queue the requests waited, or whose queue was full. Otherwise null.</summary>
     public string? QueueOwner { get; init; }
 
+    /// <summary>The state of a full connection pool that no other component held up, or null.</summary>
+    public string? PoolState { get; init; }
+
     /// <summary>Whether the failures need <see cref="Fault"/>, or null if that was not tested.</summary>
     public BlameVerdict? Blame { get; init; }
 
@@ -76,6 +79,9 @@ internal sealed record OverloadOutcome(
     /// <summary>The number of jobs that the resource serves at once.</summary>
     public double Size { get; init; }
 
+    /// <summary>The same load in bytes, or null unless the resource is limited in bytes.</summary>
+    public ByteLoad? Bytes { get; init; }
+
     /// <summary>The longest sampled queue.</summary>
     public double Backlog { get; init; }
 
@@ -85,9 +91,20 @@ internal sealed record OverloadOutcome(
     /// <summary>The mean attempts of a request at the overloaded component, until its client gave up.</summary>
     public double Attempts { get; init; }
 
+    /// <summary>The offered load as a multiple of the capacity.</summary>
+    public double Demand => Bytes is null ? Offered / Capacity : Bytes.Offered / Bytes.Capacity;
+
     /// <summary>Whether the first attempts alone would fit, so that retries sustain the overload.</summary>
-    public bool IsRetryStorm => Attempts >= 1.2 && Offered > Capacity && Offered / Attempts < Capacity;
+    public bool IsRetryStorm => Attempts >= 1.2 && Demand > 1 && Demand < Attempts;
 }
+
+/// <summary>The load on a link or a disk, in bytes per second.</summary>
+internal sealed record ByteLoad(double Offered, double Capacity, bool IsNetwork);
+
+/// <summary>The most common cause among the requests that took longer than an expectation allows.</summary>
+/// <param name="Cause">The cause. Its <see cref="CauseOutcome.SlowAfter"/> is the limit, and it counts samples.</param>
+/// <param name="Fraction">The estimated fraction of those requests that had the cause.</param>
+internal sealed record DelayOutcome(CauseOutcome Cause, double Fraction);
 
 /// <summary>The numbers of failed and of slow requests from the clients in one region.</summary>
 internal sealed record RegionCount(string Region, int Failed, int Slow);
@@ -115,6 +132,9 @@ internal sealed record ConditionOutcome(string Text, SimTime Start, SimTime? End
     public string? Trigger { get; init; }
 
     public LeaderState Leader { get; init; }
+
+    /// <summary>Whether the called replica needed a majority, and could not reach one.</summary>
+    public bool LacksMajority { get; init; }
 }
 
 /// <summary>One wait on the critical path of a request.</summary>

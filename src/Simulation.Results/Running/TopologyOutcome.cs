@@ -44,6 +44,9 @@ internal sealed record TopologyMember(string Name, string Kind, MemberRole Role,
 {
     /// <summary>The name of the member's leading role, which is <c>leader</c> or <c>primary</c>.</summary>
     public string LeaderRole { get; init; } = "leader";
+
+    /// <summary>The product that a store models, such as <c>patroni</c>, or null.</summary>
+    public string? Product { get; init; }
 }
 
 /// <summary>The function of a workload or component.</summary>

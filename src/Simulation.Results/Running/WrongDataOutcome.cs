@@ -28,9 +28,6 @@ internal sealed record WrongDataOutcome(
     IReadOnlyList<Operation> Examples
 )
 {
-    /// <summary>The summary without its period, or null if it has none.</summary>
-    public string? ShortSummary { get; init; }
-
     /// <summary>The number of operations.</summary>
     public int Count { get; init; }
 

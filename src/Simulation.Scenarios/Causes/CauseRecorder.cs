@@ -22,6 +22,7 @@ internal sealed class CauseRecorder
     private readonly RunHistory _history;
     private readonly ResourceHistory _resources;
     private readonly MechanismLog _mechanisms;
+    private readonly LatencyLimit[] _limits;
     private readonly List<WorkloadCauses> _workloads = [];
 
     /// <summary>Starts to observe a run that has been built and has not started.</summary>
@@ -52,6 +53,7 @@ internal sealed class CauseRecorder
         );
         var footprints = new FaultFootprints(world, faults, _groups, cell.Workloads);
         _resources = new ResourceHistory(world, footprints, cell.End);
+        _limits = LatencyLimit.Of(cell);
         var diagnoser = new Diagnoser(_groups, _history, footprints);
         foreach ((WorkloadOptions options, Workload workload) in cell.Workloads.Zip(workloads))
         {
@@ -59,6 +61,7 @@ internal sealed class CauseRecorder
                 new WorkloadCauses(cell, options, workload, world.Loop, diagnoser, footprints)
                 {
                     Resources = _resources,
+                    Limits = _limits,
                     Attempts = new(_groups, cell.End),
                 }
             );
@@ -81,6 +84,16 @@ internal sealed class CauseRecorder
                 .OrderByDescending(cause => (cause.Failed, cause.Slow)),
         ];
     }
+
+    /// <summary>Returns a verdict with the cause of the slow requests, if it is a failed limit on latency.</summary>
+    public ExpectationOutcome Explain(ExpectationOutcome check) =>
+        check is { Judgement: Judgement.Failed, WindowStart: { } start, WindowEnd: { } end }
+        && Array.Find(_limits, one => one.Expectation.Text == check.That) is { } limit
+            ? check with
+            {
+                Delay = limit.Explain(new(start, end), _groups, new(_groups, _resources, _workloads)),
+            }
+            : check;
 
     /// <summary>Returns what the components began to do before a time that can explain a result.</summary>
     public IReadOnlyList<MechanismOutcome> MechanismsBefore(SimTime end) =>

@@ -1,4 +1,5 @@
 using Simulation.Components.Waits;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Running;
 
@@ -52,6 +53,9 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
     /// <summary>The queue in which the requests waited, or null.</summary>
     public QueueBacklog? Backlog => _shown.Backlog;
 
+    /// <summary>The process that waited for a reply, or that owns the queue. Null for other causes.</summary>
+    public ProcessRef? Caller => Backlog?.Owner ?? _shown.Caller;
+
     public int Failed { get; set; }
 
     public int Slow { get; set; }
@@ -77,19 +81,20 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
         || (Failed + Slow >= IntervalsMax && start - Last <= (Last - First) * IntervalsMax / (Failed + Slow));
 
     /// <summary>Counts a request after the warm-up.</summary>
+    /// <param name="start">The time at which it was invoked.</param>
     /// <param name="region">The index of its client's region.</param>
     /// <param name="end">The time at which it ended.</param>
     /// <param name="hasFailed">Whether it failed, as opposed to being slow.</param>
-    public void Add(RequestTimeline request, int region, SimTime end, bool hasFailed)
+    public void Add(SimTime start, int region, SimTime end, bool hasFailed, int retryCount)
     {
         (int failed, int slow) = hasFailed ? (1, 0) : (0, 1);
-        _hasBreak |= Failed + Slow > 0 && request.Start - Last > BreakMin;
+        _hasBreak |= Failed + Slow > 0 && start - Last > BreakMin;
         Failed += failed;
         Slow += slow;
         _countsByRegion[region].Failed += failed;
         _countsByRegion[region].Slow += slow;
-        _retryCount += request.RetryCount;
-        First = request.Start < First ? request.Start : First;
+        _retryCount += retryCount;
+        First = start < First ? start : First;
         Last = end > Last ? end : Last;
     }
 
@@ -155,11 +160,16 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
                     ? new(condition.Text, period.Start, _lastPeriod!.End, _lastPeriod.Start > period.End)
                     {
                         Leader = condition.Leader,
+                        LacksMajority = condition.LacksMajority,
                     }
                 : _shown.Backlog is { } queue
                     ? new(Describe(queue, groups), _backlogSince!.Value, Last, _hasBreak)
                 : null,
             QueueOwner = _shown.Backlog is { Owner: var owner } ? groups.Of(owner).Component : null,
+            PoolState =
+                Backlog is { BlockedOn: { } callee } pool && groups.Of(callee).Component == pool.PooledStore
+                    ? $"all {pool.Workers} {pool.WorkersName} in use"
+                    : null,
             Retries = (double)_retryCount / (Failed + Slow),
             Regions =
                 regions.Length > 1

@@ -1,3 +1,4 @@
+using Simulation.Kernel.Time;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Causes;
@@ -22,10 +23,24 @@ internal sealed record Condition(
     /// <summary>Whether the called replica was reachable but lacked a majority, so its own error says most.</summary>
     public bool IsMinority { get; init; }
 
+    /// <inheritdoc cref="ConditionOutcome.LacksMajority"/>
+    public bool LacksMajority { get; init; }
+
     public LeaderState Leader { get; init; }
 }
 
 /// <summary>What is known about why a call was not served.</summary>
 /// <param name="Condition">The state that best explains it, or null if none is known.</param>
 /// <param name="Suspect">A fault that applied to the processes or the network paths of the call, or null.</param>
-internal readonly record struct Finding(Condition? Condition, FaultFootprint? Suspect);
+internal readonly record struct Finding(Condition? Condition, FaultFootprint? Suspect)
+{
+    /// <summary>The number of times that one call is assumed to meet an added delay, at most.</summary>
+    private const int DelaysPerCallMax = 10;
+
+    /// <summary>The fault that adds the longest delay to the call, or null.</summary>
+    public FaultFootprint? LongestDelay { get; init; }
+
+    /// <summary>Returns the fault whose added delay can account for a wait, or else <see cref="Suspect"/>.</summary>
+    public FaultFootprint? SuspectOf(SimDuration wait) =>
+        LongestDelay?.Delay * DelaysPerCallMax >= wait ? LongestDelay : Suspect;
+}

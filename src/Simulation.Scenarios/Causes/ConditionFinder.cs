@@ -59,7 +59,10 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         return new(
             condition,
             condition is { PreventsReply: true, Fault: { } fault } ? fault : FindSuspect(call)
-        );
+        )
+        {
+            LongestDelay = faults.FindLongestDelay(call.From - Aftermath, call.To, one => Applies(one, call)),
+        };
     }
 
     private Condition? FindCondition(GroupCall call)
@@ -93,9 +96,9 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
     }
 
     private FaultFootprint? FindSuspect(GroupCall call) =>
-        faults.Find(call.From, call.To, fault => Applies(fault, call))
+        faults.FindLikeliest(call.From, call.To, fault => Applies(fault, call))
         ?? faults.Find(call.From, call.To, fault => fault.Affects(call.Caller))
-        ?? faults.Find(
+        ?? faults.FindLikeliest(
             call.From - Aftermath,
             call.To,
             fault => Applies(fault, call) || fault.Affects(call.Caller)
@@ -349,6 +352,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         )
         {
             IsMinority = true,
+            LacksMajority = call.Partition is null && !HasPrimary(call),
             Leader = UnavailableIf(IsLeader(server, leadership)),
         };
     }

@@ -1,4 +1,5 @@
 using Simulation.Components.Waits;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Running;
 
@@ -24,6 +25,9 @@ internal sealed record Diagnosis(string Component, Cause Cause, FaultFootprint? 
 
     /// <summary>The diagnosis that names only the application, if this one rests on its connections.</summary>
     public Diagnosis? Direct { get; init; }
+
+    /// <summary>The process that waited for a reply, or null if the cause is of another kind.</summary>
+    public ProcessRef? Caller { get; init; }
 
     /// <summary>The index of the wait that the cause names.</summary>
     public int Entry { get; init; }
@@ -139,8 +143,14 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
             }
         }
 
-        return _candidates[best].Diagnosis;
+        return _candidates[best].Diagnosis is { Fault: null, Condition: null, Backlog: null }
+            ? FindQueue(_candidates[best].Weight / 2) ?? _candidates[best].Diagnosis
+            : _candidates[best].Diagnosis;
     }
+
+    /// <summary>Finds a long wait in a queue, which explains more than the work that all requests do.</summary>
+    private Diagnosis? FindQueue(SimDuration waitMin) =>
+        _candidates.Find(one => one.Diagnosis.Backlog is not null && one.Weight >= waitMin).Diagnosis;
 
     /// <summary>Adds a time to the candidate with the same cause, and returns the candidate's index.</summary>
     private int AddCandidate(Diagnosis diagnosis, SimDuration weight)
@@ -167,7 +177,8 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
         }
 
         var call = GroupCall.Of(entry, GroupBehind(entry), segment.From, segment.To);
-        (Condition? condition, FaultFootprint? suspect) = _conditions.Find(call);
+        Finding finding = _conditions.Find(call);
+        Condition? condition = finding.Condition;
         Cause CauseOf(string? state) =>
             entry.Detail is string what
                 ? call.CauseOf(
@@ -180,8 +191,13 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
                 : call.CauseOf(CauseVerb.WaitingFor, state);
         if (condition is null || (entry.Kind == WaitKind.Named && !condition.PreventsReply))
         {
-            return new(call.Group.Component, CauseOf(state: null), suspect)
+            return new(
+                call.Group.Component,
+                CauseOf(state: null),
+                finding.SuspectOf(segment.To - segment.From)
+            )
             {
+                Caller = entry.At,
                 IsUnexplained = entry.Detail is null,
                 Entry = segment.Entry,
             };
@@ -288,14 +304,14 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
         // A fault can have caused the queue only if it was active when the queue formed, or started just after.
         SimTime since = diagnosis.Backlog!.Since;
         (SimTime first, SimTime last) = (since - ConditionFinder.Aftermath, since + StandingQueueMin);
-        if (blocked is { } slow && faults.Find(first, last, one => Delays(one, slow)) is { } delay)
+        if (blocked is { } slow && faults.FindLikeliest(first, last, one => Delays(one, slow)) is { } delay)
         {
             return diagnosis with { Component = slow.Group.Component, Fault = delay };
         }
 
         // A fault elsewhere can add load through retries, if the queue has formed just after its start.
         FaultFootprint? load =
-            faults.Find(first, last, one => AddsLoad(one, owner, diagnosis.Entry))
+            faults.FindLikeliest(first, last, one => AddsLoad(one, owner, diagnosis.Entry))
             ?? faults.FindOnly(first, since, one => one.Start >= first && one.AffectsUsersOf(owner.Component))
             ?? faults.Find(first, last, one => one.End <= last && IsOnPathTo(one, owner));
         return load is null ? diagnosis : diagnosis with { Fault = load };

@@ -85,6 +85,28 @@ internal sealed class FaultFootprints
             ? found
             : null;
 
+    /// <summary>Returns the matching activation that adds the longest delay, or null if none adds one.</summary>
+    public FaultFootprint? FindLongestDelay(SimTime from, SimTime to, Func<FaultFootprint, bool> matches)
+    {
+        FaultFootprint? longest = null;
+        foreach (FaultFootprint one in _footprints)
+        {
+            if (one.Delay >= (longest?.Delay ?? SimDuration.Zero) && one.Overlaps(from, to) && matches(one))
+            {
+                longest = one;
+            }
+        }
+
+        return longest;
+    }
+
+    /// <summary>Returns the latest match. An added delay yields to a longer one, or to another fault.</summary>
+    public FaultFootprint? FindLikeliest(SimTime from, SimTime to, Func<FaultFootprint, bool> matches) =>
+        Find(from, to, matches) is var latest && latest?.Delay is null
+            ? latest
+            : Find(from, to, one => one is { Delay: null, IsHarmless: false } && matches(one))
+                ?? FindLongestDelay(from, to, matches);
+
     /// <summary>A poll that is overdue, because no request has ended, does not extend an activation.</summary>
     private void EndFinished()
     {

@@ -1,5 +1,6 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Kernel.Topologies;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Causes;
@@ -42,7 +43,7 @@ internal sealed class OverloadFinder(
                 full is null
                     ? null
                     : new(
-                        $"{owner} was overloaded",
+                        $"{(full.Track.Resource.Link is null ? owner : full.Name)} was overloaded",
                         full.Intervals[0].Start,
                         cause.Last,
                         IsIntermittent: false
@@ -78,7 +79,10 @@ internal sealed class OverloadFinder(
     private static OverloadOutcome Measure(Saturation full, WorkloadCauses[] users)
     {
         // While a queue drains, the resource is still full but no longer overloaded.
-        int last = Array.FindLastIndex(full.Intervals, one => one.Offered > one.Started);
+        int last = Array.FindLastIndex(
+            full.Intervals,
+            one => one.Offered > one.Started || one.OfferedSeconds > one.Seconds
+        );
         double peak = full.Intervals.Max(one => one.After.Waiting);
         last = Array.FindLastIndex(
             full.Intervals,
@@ -92,8 +96,7 @@ internal sealed class OverloadFinder(
         (Resource resource, ResourceInterval usual) = (full.Track.Resource, full.Track.Usual);
         (SimTime start, SimTime end) = (rising[0].Start, rising[^1].End);
         OverloadOutcome own = new(
-            (resource.Kind == "capacity" ? "" : $"the {resource.Kind} of ")
-                + $"{full.Component} on {resource.Location ?? NodeOf(resource)!.Name}",
+            full.Name,
             rising.Sum(one => one.Offered) / rising.Sum(one => one.Seconds),
             resource.Size * Math.Max(0, rising.Sum(one => one.Started)) / rising.Sum(one => one.BusySeconds),
             start,
@@ -102,6 +105,9 @@ internal sealed class OverloadFinder(
         {
             Size = resource.Size,
             Backlog = peak,
+            Bytes = resource.Bandwidth is { BytesPerSecond: var rate }
+                ? new(rate * DemandIn(rising), rate, IsNetwork: resource.Link is not null)
+                : null,
             UsualCapacity =
                 usual is { Started: >= JobsMin, BusySeconds: > 0 } && usual.End <= start
                     ? resource.Size * usual.Started / usual.BusySeconds
@@ -114,13 +120,23 @@ internal sealed class OverloadFinder(
                 ),
         };
         return full.Front is null || Measure(full.Front, users) is not { Capacity: > 0 } front ? own
-            : own.Offered == 0 ? front with { Resource = own.Resource, Size = 1 }
+            : own is { Offered: 0, Bytes: null } ? front with { Resource = own.Resource, Size = 1 }
             : own with
             {
                 Offered = Math.Max(own.Offered, own.Capacity * front.Offered / front.Capacity),
+                Bytes = own.Bytes is { } bytes
+                    ? bytes with
+                    {
+                        Offered = Math.Max(bytes.Offered, bytes.Capacity * front.Offered / front.Capacity),
+                    }
+                    : null,
                 Attempts = Math.Max(own.Attempts, front.Attempts),
             };
     }
+
+    /// <summary>Returns the work that arrived, as a multiple of the capacity.</summary>
+    private static double DemandIn(ResourceInterval[] intervals) =>
+        intervals.Sum(one => one.OfferedSeconds) / intervals.Sum(one => one.Seconds);
 
     private static Node? NodeOf(Resource resource) => resource.Node ?? resource.Process?.Node;
 
@@ -136,8 +152,14 @@ internal sealed class OverloadFinder(
         [
             .. from component in behind.Prepend(owner)
             from track in history.EverFull
-            where BelongsTo(track.Resource, component)
-            where component != owner || replicas?.Exists(one => one.Node == NodeOf(track.Resource)) != false
+            where
+                track.Resource.Link is { } link
+                    ? IsOnPath(link, tally.Caller, component)
+                    : BelongsTo(track.Resource, component)
+                        && (
+                            component != owner
+                            || replicas?.Exists(one => one.Node == NodeOf(track.Resource)) != false
+                        )
             let intervals = track.Full.Where(one => one.End > start && one.Start < cause.Last).ToArray()
             where intervals.Length > 0
             select new Saturation(component, track, intervals),
@@ -178,6 +200,18 @@ internal sealed class OverloadFinder(
         return bottleneck with { Front = front };
     }
 
+    /// <summary>Returns whether a link connects a component to a caller, or two of the component's nodes.</summary>
+    private bool IsOnPath((Place Source, Place Target) link, ProcessRef? caller, string component)
+    {
+        HashSet<Place> places =
+        [
+            .. groups.GroupsOf(component).SelectMany(group => group.Members, (_, one) => one.Node.Place),
+        ];
+        bool Connects(Place near, Place far) =>
+            places.Contains(near) && (places.Contains(far) || far == caller?.Node.Place);
+        return Connects(link.Source, link.Target) || Connects(link.Target, link.Source);
+    }
+
     private bool BelongsTo(Resource resource, string component) =>
         resource.Process is { } process ? groups.Of(process).Component == component
         : resource.Component is { } name ? name == component
@@ -192,6 +226,13 @@ internal sealed class OverloadFinder(
     {
         /// <summary>The full pool or workers through which work reaches the resource, or null.</summary>
         public Saturation? Front { get; init; }
+
+        /// <inheritdoc cref="OverloadOutcome.Resource"/>
+        public string Name =>
+            Track.Resource is var resource && resource.Link is not null
+                ? $"the link from {resource.Location}"
+                : (resource.Kind == "capacity" ? "" : $"the {resource.Kind} of ")
+                    + $"{Component} on {resource.Location ?? NodeOf(resource)!.Name}";
 
         public double Seconds => Intervals.Sum(one => one.Seconds);
     }

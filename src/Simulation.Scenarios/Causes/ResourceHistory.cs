@@ -22,6 +22,8 @@ internal readonly record struct ResourceInterval(
 
     public double BlockedSeconds => (After.BlockedNanoseconds - Before.BlockedNanoseconds) / 1e9;
 
+    public double OfferedSeconds => (After.OfferedNanoseconds - Before.OfferedNanoseconds) / 1e9;
+
     public double Offered => After.Offered - Before.Offered;
 
     public double Started => After.Started - Before.Started;

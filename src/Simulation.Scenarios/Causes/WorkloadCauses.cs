@@ -77,6 +77,8 @@ internal sealed class WorkloadCauses
 
     public required ResourceHistory Resources { private get; init; }
 
+    public required LatencyLimit[] Limits { private get; init; }
+
     public required AttemptCounts Attempts { get; init; }
 
     /// <summary>Stops counting, and returns the causes of the requests that were invoked before a time.</summary>
@@ -113,6 +115,10 @@ internal sealed class WorkloadCauses
         if (error is null)
         {
             _firstSuccess ??= _loop.Now;
+            foreach (LatencyLimit limit in Limits)
+            {
+                limit.Observe(_options.Name, timeline, _loop.Now, _diagnoser);
+            }
         }
 
         if (_usualLatency is not null)
@@ -176,7 +182,7 @@ internal sealed class WorkloadCauses
             return;
         }
 
-        tally.Add(timeline, region, isAbandoned ? timeline.Start : now, hasFailed);
+        tally.Add(timeline.Start, region, isAbandoned ? timeline.Start : now, hasFailed, timeline.RetryCount);
         _latest.Enqueue((timeline.Start, now, tally, hasFailed));
         while (now - _latest.Peek().End > _stopDelayMax)
         {

@@ -25,7 +25,12 @@ internal static class CallSteps
     public static ScriptStep WithRequest(ScriptStep step, ScriptCall call) =>
         step with
         {
-            Text = ScriptCallText.Describe(call, reply: null),
+            Text =
+                (
+                    call.Transaction is null || step.Kind == StepKind.Transaction
+                        ? ""
+                        : $"{call.Component.Name}: "
+                ) + ScriptCallText.Describe(call, reply: null),
             Key = new StepKey(call.Component.Name, call.Key),
             Value = call.Method == ScriptMethod.Add ? null : Identify(call.Argument),
             Ttl = call.Options.Ttl ?? default,

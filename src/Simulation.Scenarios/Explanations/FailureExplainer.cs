@@ -38,9 +38,25 @@ internal sealed class FailureExplainer(StepLog log, WriteEvidence evidence, Scri
             );
         }
 
+        // Keys expire all the time, which matters only to the requests that found them gone.
+        HashSet<string> involved = [failure.Request, .. sources.Select(step => step.Request)];
+        bool CanExplain(StepAnomaly one) =>
+            one.Keys.Any(keys.Contains)
+            && (
+                one is not { Pattern: AnomalyPattern.Expired, IsOftenHarmless: true }
+                || involved.Contains(one.Turn.Request)
+            );
         StepAnomaly? main = FindAnomalies([.. own, .. StepsOfOthers(sources)])
-            .Where(one => one.Keys.Any(keys.Contains))
+            .Where(CanExplain)
             .MinBy(one => (RankOf(one), one.Pattern));
+        if (
+            main is not { IsOftenHarmless: false }
+            && own.LastOrDefault(step => step.Kind == StepKind.Read) is { } read
+        )
+        {
+            main = new StrandedWrites(log, evidence).Find(read) ?? main;
+        }
+
         ScriptStep[] others = StepsOfOthers(main?.Steps ?? sources);
         StepAnomaly[] anomalies = main is null ? [] : [main, .. FindRelated(main, [.. own, .. others])];
         return new ScriptExplanation(

@@ -106,6 +106,15 @@ internal sealed class OrderAnomalies(VersionHistory history)
             return null;
         }
 
+        if (step.Kind == StepKind.Add && step.Ttl == SimDuration.Zero)
+        {
+            string loss = $"{step.Key} had expired, so {step.Request}'s add created it again without a ttl.";
+            return new(AnomalyPattern.LostTtl, step, [write, step], () => new("Lost TTL", loss))
+            {
+                IsOftenHarmless = true,
+            };
+        }
+
         bool isStillRunning =
             write.Owner != step.Owner && history.ByExecution[write.Owner.Id].Last().End > step.End;
         string text =

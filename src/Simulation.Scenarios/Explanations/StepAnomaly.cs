@@ -31,6 +31,8 @@ internal enum AnomalyPattern
     EarlyMessage,
     Skew,
     Expired,
+    LostTtl,
     Interrupted,
     UnknownOutcome,
+    OtherStore,
 }

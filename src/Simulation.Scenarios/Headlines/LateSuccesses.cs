@@ -28,7 +28,7 @@ internal static class LateSuccesses
             expression is { Divisor: null, Call.Metric: Availability or "throughput" }
             && ValueOf(Availability) is >= NotableMin and var available
             && ValueOf(Served) < available / 2
-            ? $"Most of the {label} comes from requests that succeeded later. "
+            ? $"Most of the requests that '{label}' counts succeeded only after that period. "
                 + $"The metric '{Served}' excludes them."
             : null;
     }

@@ -39,23 +39,35 @@ internal static class Assumptions
     /// <summary>Returns the assumptions of a scenario and of its components in the form that reports show.</summary>
     public static IReadOnlyList<AssumptionOutcome> OutcomesOf(
         ScenarioCell cell,
-        params IEnumerable<(string Id, string Reason)> ofComponents
+        params IEnumerable<(string Id, string Reason, string? Component)> ofComponents
     ) =>
         [
-            .. cell
-                .Options.Assumptions.Concat(
-                    ofComponents.Select(one => new AssumptionOptions { Id = one.Id, Reason = one.Reason })
-                )
-                .Select(one => new AssumptionOutcome(
-                    one.Id,
-                    one.Reason,
-                    one.Path,
-                    one.Value,
-                    one.Alternative,
-                    JsonNamingPolicy.KebabCaseLower.ConvertName(one.Marks.ToString()),
-                    one.Workloads
-                )),
+            .. cell.Options.Assumptions.Select(one =>
+                ToOutcome(one) with
+                {
+                    NeedsFault = true,
+                    Component = ComponentOf(one, cell),
+                }
+            ),
+            .. ofComponents.Select(one =>
+                ToOutcome(new() { Id = one.Id, Reason = one.Reason }) with
+                {
+                    NeedsFault = one.Component is not null,
+                    Component = one.Component,
+                }
+            ),
         ];
+
+    private static AssumptionOutcome ToOutcome(AssumptionOptions one) =>
+        new(
+            one.Id,
+            one.Reason,
+            one.Path,
+            one.Value,
+            one.Alternative,
+            JsonNamingPolicy.KebabCaseLower.ConvertName(one.Marks.ToString()),
+            one.Workloads
+        );
 
     /// <summary>Returns the component or deployment that an assumption's path lies in, or null.</summary>
     public static string? ComponentOf(AssumptionOptions assumption, ScenarioCell cell) =>

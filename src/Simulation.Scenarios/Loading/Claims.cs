@@ -10,6 +10,12 @@ internal static class Claims
     public static Claim Of(Expectation.Compare compare) =>
         Of(compare.Metric, compare.Divisor) with
         {
+            LimitsOutages =
+                compare.Operator is Comparison.Greater or Comparison.GreaterOrEqual
+                || compare is { Operator: Comparison.Equal, Limit.Numerator: > 0 }
+                    ? Claim.ServiceMetrics.Contains(compare.Metric.Metric, StringComparer.Ordinal)
+                    : compare.IsUpperBound
+                        && Claim.OutageMetrics.Contains(compare.Metric.Metric, StringComparer.Ordinal),
             IsExact =
                 compare is { Operator: Comparison.Equal, Limit: { Unit: MetricUnit.Count } limit }
                 && (limit.Numerator == 0 || limit.Numerator == limit.Denominator),

@@ -1,4 +1,5 @@
 using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Nodes;
 using Simulation.Scenarios.Loading;
@@ -115,7 +116,7 @@ internal sealed class TopologyMembers
                 continue;
             }
 
-            ComponentKind kind = ComponentGraph.Find(cell.Components, name)!.Kind;
+            (_, ComponentKind kind, object options) = ComponentGraph.Find(cell.Components, name)!;
             MemberRole role = kind.HoldsData ? MemberRole.Stateful : MemberRole.Stateless;
             _members.Add(
                 new TopologyMember(
@@ -124,6 +125,9 @@ internal sealed class TopologyMembers
                     role,
                     _deployed.GetValueOrDefault(name)?.Description ?? ""
                 )
+                {
+                    Product = (options as IKeyStoreOptions)?.Product?.Name,
+                }
             );
             foreach (string target in next[name].Reverse())
             {

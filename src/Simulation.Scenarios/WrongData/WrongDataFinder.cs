@@ -173,7 +173,6 @@ internal sealed class WrongDataFinder(
             [example.Operation]
         )
         {
-            ShortSummary = part + subject,
             Count = count,
             IsEstimate = isEstimate,
             Losses = [.. same.Select(one => one.Loss).OfType<LeaderTerm>()],

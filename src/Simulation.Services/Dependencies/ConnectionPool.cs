@@ -15,6 +15,7 @@ internal sealed class ConnectionPool
 
     private readonly PoolOptions _options;
     private readonly ProcessRef _self;
+    private readonly string _store;
     private readonly string _connectionsName;
     private readonly BacklogTracker _backlog;
     private readonly World _world;
@@ -43,6 +44,7 @@ internal sealed class ConnectionPool
     )
     {
         _options = options;
+        _store = store;
         _world = replica.World;
         _meters = new PoolMeters(_world.Metrics, replica.ServiceName, store, replica.Self.Name);
         _timers = new TimerPool<PoolWait>(replica.Line, "pool");
@@ -81,7 +83,7 @@ internal sealed class ConnectionPool
         QueueBacklog backlog = _backlog.OnArrival(_waits.Count, isServed: false)!;
         wait.Record = waits.BeginQueue(
             _self,
-            Open.WithBlocker(backlog with { WorkersName = _connectionsName })
+            Open.WithBlocker(backlog with { WorkersName = _connectionsName, PooledStore = _store })
         );
         wait.Entry = _waits.AddLast(wait);
         wait.Timer = _timers.Start(wait, _options.Timeout);

@@ -139,7 +139,8 @@ internal sealed class Arbiter
                         "arbiter-nodes",
                         $"The arbiter of '{store.Name}' runs on {string.Join(" and ", own.Select(node => node.Name))} "
                             + $"and on {(added.Length == 1 ? "an added node" : "two added nodes")} in {home.Region}. "
-                            + "To place it, set 'primary-backup.arbiter.runs-on'."
+                            + "To place it, set 'primary-backup.arbiter.runs-on'.",
+                        store.Name
                     )
                 );
         }

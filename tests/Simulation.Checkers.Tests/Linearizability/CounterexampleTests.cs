@@ -114,6 +114,24 @@ public sealed class CounterexampleTests
     }
 
     [Fact]
+    public void A_read_is_not_paired_with_a_write_that_began_after_it()
+    {
+        History history = HistoryLanguage.Parse(
+            "c0 write x=7 ok 1..2\nc1 read x=7 ok 3..4\nc2 write x=7 ok 50..53\nc3 read x=nil ok 51..52"
+        );
+
+        Verdict.Violated violated = Assert.IsType<Verdict.Violated>(
+            Judge.Check(history, "linearizable", JudgeOptions.Default)
+        );
+
+        Assert.Contains(
+            "although client 0 wrote x = 7 (1ms to 2ms)",
+            violated.Because,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public void Search_that_exceeds_its_budget_reports_its_progress()
     {
         History history = HistoryLanguage.Parse(

@@ -68,8 +68,17 @@ public sealed class AnomalyTests
     [InlineData("scenarios/unique-name.yaml", "partition", "two winners, stale replica")]
     [InlineData("scenarios/dual-write.yaml", "publish-once", "partial failure")]
     [InlineData("scenarios/dual-write.yaml", "crash", "interrupted handler")]
+    [InlineData("tests/data/explanations/move-tenant.yaml", "flip", "write to another store")]
+    [InlineData("tests/data/explanations/move-tenant.yaml", "directory-stop", "write to another store")]
     public void A_failing_design_names_its_mechanism(string file, string design, string mechanism) =>
         Assert.Equal(mechanism, ExplanationOf(Run(Read(file), design)).Mechanism);
+
+    [SlowFact]
+    public void A_key_that_never_expires_is_traced_to_the_add_that_created_it() =>
+        Assert.Equal(
+            "lost ttl",
+            ExplanationOf(Run(Read("tests/data/explanations/key-never-expires.yaml"))).Mechanism
+        );
 
     [SlowFact]
     public void A_commit_on_only_one_shard_is_not_a_lost_update()

@@ -34,7 +34,7 @@ public sealed class CommandLineTests : IDisposable
         int exit = Run("run", Scenario(level), "--out", _folder, "-o", "plain");
 
         Assert.Equal((int)expected, exit);
-        Assert.Contains($"Exit {(int)expected}", _out.ToString(), StringComparison.Ordinal);
+        Assert.Contains($"(exit code {(int)expected})", _out.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]

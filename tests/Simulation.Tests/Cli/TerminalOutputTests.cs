@@ -70,7 +70,8 @@ public sealed class TerminalOutputTests : IDisposable
 
         Assert.InRange(output.Count(letter => letter == '\n'), 20, 30);
         Assert.Matches(
-            @"\n  destroyed writes +0 [\s\S]+\nCauses [\s\S]+partition eu \| us[\s\S]+\nReport ",
+            @"\nFaults .*us off from region eu[\s\S]+\n  destroyed writes +0 [\s\S]+\nWhy .*\n  raft [\s\S]+"
+                + @"\n  quorum [\s\S]+\n  primary-backup [\s\S]+\n  multi-leader [\s\S]+lost writes[\s\S]+\nReport ",
             output
         );
     }

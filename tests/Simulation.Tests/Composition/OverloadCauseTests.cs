@@ -84,6 +84,37 @@ public sealed class OverloadCauseTests
         Assert.DoesNotMatch(wrong, text);
     }
 
+    /// <summary>Both scenarios write 40 values of 50 KB a second to a resource that takes 1 MB/s.</summary>
+    [Theory]
+    [InlineData("thin-link", "the link from aws to gcp")]
+    [InlineData("slow-disk", "the disk of db on db-1")]
+    public void A_resource_that_is_limited_in_bytes_is_measured_in_bytes(string file, string resource)
+    {
+        OverloadOutcome load = Run(file).Causes[0].Overload!;
+
+        Assert.Equal((resource, 1e6), (load.Resource, load.Bytes!.Capacity));
+        Assert.Equal(2e6, load.Bytes.Offered, tolerance: 0.3e6);
+    }
+
+    [Fact]
+    public void A_failed_latency_limit_is_explained_by_the_requests_above_it()
+    {
+        CauseOutcome cause = Run("pool-wait").Expectations[0].Delay!.Cause;
+
+        Assert.Equal(
+            (0.1, "all 6 connections to db in use"),
+            (cause.SlowAfter.TotalSeconds, cause.PoolState)
+        );
+    }
+
+    [SlowFact]
+    public void A_long_queue_is_named_instead_of_the_work_that_every_request_does() =>
+        Assert.Equal(CauseVerb.QueuedAt, Assert.Single(Run("too-many-clients").Causes).Cause.Verb);
+
+    [Fact]
+    public void A_later_and_smaller_delay_takes_no_requests() =>
+        Assert.Equal(["slow-disk"], Run("later-harmless-fault").Causes.Select(one => one.Fault).Distinct());
+
     private static RunResult Run(string file, int cell = 0) =>
         TestScenario.RunWithNamedModels(
             TestScenario.Load(File.ReadAllText(Repository.PathOf("tests", "data", "causes", file + ".yaml")))[

@@ -150,10 +150,17 @@ public sealed class DesignContrastTests
                 .Select(TestScenario.Run),
         ];
 
-    internal static string Screen(params RunResult[] runs)
+    /// <summary>Returns the first screen, followed by the full report.</summary>
+    internal static string Screen(params RunResult[] runs) => Brief(runs) + Verbose(runs);
+
+    internal static string Brief(params RunResult[] runs) => Print(runs, Formats.Brief);
+
+    internal static string Verbose(params RunResult[] runs) => Print(runs, Formats.Verbose);
+
+    private static string Print(RunResult[] runs, Formats format)
     {
         Report report = new(runs);
         var facts = new TerminalFacts(null, "report.html", runs.Length, null, false, report.Exit);
-        return TerminalReport.Plain(TerminalReport.Compose(report, facts, Formats.Brief));
+        return TerminalReport.Plain(TerminalReport.Compose(report, facts, format));
     }
 }

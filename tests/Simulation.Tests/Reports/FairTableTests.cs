@@ -6,7 +6,7 @@ namespace Simulation.Tests.Reports;
 /// <summary>A number in a table means the same for any number of seeds and any client timeout.</summary>
 public sealed class FairTableTests
 {
-    private const string Note = "succeeded later";
+    private const string Note = "succeeded only after";
 
     /// <summary>Nothing is served in the pause, but its requests wait for up to 2 s and then succeed.</summary>
     private const string Paused = """

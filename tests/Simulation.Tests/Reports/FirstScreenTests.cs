@@ -69,7 +69,7 @@ public sealed class FirstScreenTests
                 """
         );
 
-        MetricGrid grid = ResultsView.Of(report)!.GridOfFirst(1);
+        MetricGrid grid = ResultsView.Of(report)!.Grid;
 
         Assert.Equal(
             [("browsing", "100.0%"), ("paying", "0.0%")],
@@ -132,17 +132,15 @@ public sealed class FirstScreenTests
     [Fact]
     public void The_terminal_and_the_page_name_the_fault_and_its_victims_first()
     {
-        string afterPlayer = HtmlReport.Write(Crashed.Value).Split("</section>")[2];
+        const string Reason = @"From 4.*, requests of buyers failed because pay had a replica down\.";
 
-        Assert.All(
-            [Brief(Crashed.Value), afterPlayer],
-            text => Assert.Matches(@"Causes[\s\S]+crash b[\s\S]+buyers", text)
-        );
+        Assert.Matches(@"Faults .*b crashes[\s\S]+\nWhy\n  " + Reason, Brief(Crashed.Value));
+        Assert.Matches(Reason, HtmlReport.Write(Crashed.Value));
         Assert.DoesNotContain("Client metrics", Brief(Crashed.Value), StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Many_designs_with_different_causes_still_fit()
+    public void Designs_with_the_same_reason_share_an_entry()
     {
         RunResult run = Crashed.Value.Runs[0];
         Report report = new([
@@ -159,14 +157,13 @@ public sealed class FirstScreenTests
 
         string text = Brief(report);
 
-        Assert.InRange(text.Count(letter => letter == '\n'), 15, 30);
-        Assert.Matches(@"\nCauses   the first \d of 9\n  \[size=9\] ", text);
+        Assert.Matches(@"\nWhy\n  all designs  From 4.*\n\n", text);
     }
 
     [Fact]
-    public void A_fault_that_harmed_no_request_is_listed_with_its_effect() =>
+    public void A_fault_that_harmed_no_request_is_described() =>
         Assert.Contains(
-            "\nFaults\n  crash c, 4s..7s: 1 node crashed\n",
+            "\nFaults   'down' from 4s to 7s: c crashes\n",
             Brief(Run(TwoWorkloads + "faults: [{id: down, inject: crash, nodes: [c], at: 4s, for: 3s}]")),
             StringComparison.Ordinal
         );
@@ -188,12 +185,67 @@ public sealed class FirstScreenTests
 
         Assert.Matches(
             @"Causes\n  \d+ writes destroyed in orders, sent from 5.*\n.*leader b1 .*\n.*during partition 'cut'",
-            Brief(report)
+            DesignContrastTests.Verbose([.. report.Runs])
         );
+        Assert.Matches(@"\nWhy\n.*b1.* accepted", Brief(report));
         Assert.Matches(
             @"""verdict doubtful"">Destroyed writes: \d+\. The scenario has no",
             HtmlReport.Write(report)
         );
+    }
+
+    [Fact]
+    public void The_system_and_a_pass_despite_failures_are_described()
+    {
+        string text = Brief(
+            Run(
+                TwoWorkloads
+                    + """
+                    faults: [{id: down, inject: crash, nodes: [b], at: 4s, for: 3s}]
+                    expect: [{that: availability(workload=buyers) < 90%}]
+                    """
+            )
+        );
+
+        Assert.Contains(
+            "System   cache (cache on a), db (kv-store on a), pay",
+            text,
+            StringComparison.Ordinal
+        );
+        Assert.Matches(@"\nPassed .* They allow the failed requests\.\n", text);
+        Assert.DoesNotContain("p50", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("availability(workload=buyers) > 99%", "requests of buyers failed")]
+    [InlineData("availability(workload=buyers) < 10%", "No cause was found")]
+    [InlineData("throughput(workload=visitors) > 99/s", "No cause was found")]
+    [InlineData("throughput(workload=buyers) > 99/s, during: 9s..11s", "No cause was found")]
+    public void An_outage_explains_only_an_expectation_that_it_can_violate(string that, string reason) =>
+        Assert.Matches(
+            $"\nWhy\n.*{reason}",
+            Brief(
+                Run(
+                    $"{TwoWorkloads}faults: [{{id: down, inject: crash, nodes: [b], at: 4s, for: 3s}}]\n"
+                        + $"expect: [{{that: {that}}}]"
+                )
+            )
+        );
+
+    [Theory]
+    [InlineData("pay", true)]
+    [InlineData("db", false)]
+    public void An_assumption_is_a_warning_only_if_a_fault_touched_it(string component, bool isShown)
+    {
+        AssumptionOutcome assumption = new("guess", "A guess.", null, null, null, "none", [])
+        {
+            Component = component,
+            NeedsFault = true,
+        };
+
+        string text = Brief(new Report([Crashed.Value.Runs[0] with { Assumptions = [assumption] }]));
+
+        Assert.Equal(isShown, text.Contains("A guess.", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -1,7 +1,5 @@
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
-using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
@@ -50,7 +48,7 @@ public sealed class MechanismTests
 
         Assert.Contains(run.Causes, cause => cause.Fault == "slow");
         Assert.Equal(["down"], Assert.Single(run.Expectations[0].Blame!.Needs));
-        Assert.Contains("a failed check needs crash w", CausesOf(run), StringComparison.Ordinal);
+        Assert.Contains(run.Expectations[0].Blame!.Text, CausesOf(run), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -237,28 +235,21 @@ public sealed class MechanismTests
     [InlineData("saga-or-two-phase", "slow requests were waiting for a lock at orders")]
     [InlineData("paused-lock-holder", @"granted the lock again 10\.\ds after")]
     [InlineData("grow-to-eight-shards", "a slot was still half moved")]
-    [InlineData(
-        "replace-members",
-        @"caught up as a learner .* held under the faults: history\(clerks\) is linear"
-    )]
+    [InlineData("replace-members", @"caught up as a learner .* linearizable check +holds")]
     [InlineData("resharding-under-load", "to change their owner.* db.misrouted == 0")]
     [InlineData("two-leaders", "fencing=true.* began with a conditional update")]
-    [InlineData("swarm-of-services", "saga-atomic.* safeguards in seed 1: ")]
+    [InlineData("swarm-of-services", "safeguards in seed 1: .*saga-atomic")]
     [InlineData("gitops-drift", "during by-hand .* without self-heal")]
     [InlineData("alert-lag", "alert 'failing' fired.* a scrape every 60s")]
-    public void The_first_screen_of_a_bundled_scenario_has_its_mechanism(string name, string pattern) =>
-        Assert.Matches(
-            pattern,
-            CausesOf([.. TestScenario.LoadFile($"{name}.yaml").Select(TestScenario.Run)])
-        );
-
-    private static string CausesOf(params RunResult[] runs)
+    public void The_report_of_a_bundled_scenario_has_its_mechanism(string name, string pattern)
     {
-        Report report = new(runs);
-        var facts = new TerminalFacts(null, "report.html", runs.Length, 200, false, report.Exit);
-        string screen = TerminalReport.Plain(TerminalReport.Compose(report, facts, Formats.Brief));
-        return string.Join(' ', screen.Split('\n', StringSplitOptions.TrimEntries));
+        string text = CausesOf([.. TestScenario.LoadFile($"{name}.yaml").Select(TestScenario.Run)]);
+
+        Assert.Matches(pattern, text);
     }
+
+    private static string CausesOf(params RunResult[] runs) =>
+        string.Join(' ', DesignContrastTests.Screen(runs).Split('\n', StringSplitOptions.TrimEntries));
 
     private static RunResult RunConsumer(string options, string faults) =>
         Run(ConsumerScenario(options, faults));

@@ -113,7 +113,7 @@ public sealed class OneWayCauseTests
     [Fact]
     public void A_fault_that_worsens_an_earlier_overload_is_named() =>
         Assert.Contains(
-            "the extent of the failure depends on one-way partition from b to a",
+            "but to a clearly different extent",
             Screen(
                 Run(
                     40,

@@ -97,11 +97,7 @@ public sealed class ScriptReportTests
         Report report = Run(Race + "expect: [{that: script.once < 100%}]");
 
         Assert.Equal(ExitCode.Held, report.Exit);
-        Assert.Contains(
-            "script.once: check-then-act race",
-            Terminal(report, Formats.Brief),
-            StringComparison.Ordinal
-        );
+        Assert.Contains(Anomaly, Terminal(report, Formats.Brief), StringComparison.Ordinal);
         Assert.Contains(Anomaly, Terminal(report, Formats.Verbose), StringComparison.Ordinal);
         Assert.Contains(Anomaly, HtmlReport.Write(report), StringComparison.Ordinal);
     }

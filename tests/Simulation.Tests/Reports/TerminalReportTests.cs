@@ -160,6 +160,6 @@ public sealed class TerminalReportTests
 
         Assert.Equal(ExitCode.NotDeterministic, report.Exit);
         Assert.Contains("not deterministic: a real timer was set by Foo", text, StringComparison.Ordinal);
-        Assert.DoesNotContain("Reproducible", text, StringComparison.Ordinal);
+        Assert.Contains("Failed   Not deterministic", text, StringComparison.Ordinal);
     }
 }

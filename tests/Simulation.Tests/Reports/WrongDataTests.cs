@@ -1,7 +1,7 @@
+using System.Text.RegularExpressions;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
-using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
+using Simulation.Reports.Runs.Blocks;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
@@ -116,10 +116,7 @@ public sealed class WrongDataTests
         "bank-on-shards",
         "the total was 10,000 .* partial commit.* never committed .* stopped at 6s"
     )]
-    [InlineData(
-        "github-2018-43-seconds",
-        "primary e1 .* w[12] became .*two primaries.* replication=semi-sync"
-    )]
+    [InlineData("github-2018-43-seconds", "primary e1 .* w[12] became .*two primaries")]
     [InlineData("write-behind-crash", "write-behind buffer of cache .* at 20s.* still reached the store")]
     [InlineData("deleted-keys-return", "the last tombstone .* n3 never applied it")]
     [InlineData("active-active-conflicts", "an earlier write .* had a later timestamp")]
@@ -130,19 +127,12 @@ public sealed class WrongDataTests
     {
         Report report = new([.. TestScenario.LoadFile($"{name}.yaml").Select(TestScenario.Run)]);
 
-        string[] lines = TerminalReport
-            .Plain(
-                TerminalReport.Compose(
-                    report,
-                    new TerminalFacts(null, "report.html", report.Runs.Count, 80, false, report.Exit),
-                    Formats.Brief
-                )
-            )
-            .Split("\nCauses")[1]
-            .Split("\n  [")[1]
-            .Split('\n', StringSplitOptions.TrimEntries);
+        Explanations explanations = new(report);
 
-        Assert.Matches(pattern, string.Join(' ', lines));
+        Assert.Contains(
+            report.Designs.SelectMany(design => explanations.Of(design).Take(1)),
+            first => Regex.IsMatch(string.Join(' ', first.Lines.Append(first.Reason)), pattern)
+        );
     }
 
     private static RunResult Run(

@@ -60,7 +60,16 @@ public sealed class AssumptionTests
     {
         string folder = Directory.CreateTempSubdirectory("simlab-assumptions-").FullName;
 
-        string terminal = Simlab(With(Required), "run", "-", "--out", folder, "--events", "none").Output;
+        string terminal = Simlab(
+            With(Required),
+            "run",
+            "-",
+            "--out",
+            folder,
+            "--events",
+            "none",
+            "-v"
+        ).Output;
         string[] files = ["report.html", "summary.md", "result.json"];
         string[] reports =
         [

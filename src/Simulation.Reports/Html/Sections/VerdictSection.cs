@@ -13,7 +13,6 @@ namespace Simulation.Reports.Html.Sections;
 internal static class VerdictSection
 {
     private const int FindingsMax = 3;
-    private const int CausesMax = 3;
 
     public static void Write(HtmlText html, Report report)
     {
@@ -54,19 +53,6 @@ internal static class VerdictSection
         }
 
         html.Raw("</div></div>\n");
-    }
-
-    /// <summary>Returns the section with the most important causes, and the others folded.</summary>
-    public static Section Causes(Report report)
-    {
-        var causes = new CausesBlocks(report);
-        Section first = causes.Brief(CausesMax);
-        return first with
-        {
-            Id = "causes",
-            Title = "Causes",
-            Blocks = [.. first.Blocks, new Details("More causes", causes.After(CausesMax).Blocks)],
-        };
     }
 
     /// <summary>Names the expectations that did not pass. The Expectations section explains them.</summary>

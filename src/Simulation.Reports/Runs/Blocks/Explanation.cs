@@ -1,58 +1,51 @@
+using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Runs.Blocks;
 
-/// <summary>One explanation of what broke, for whom and why.</summary>
-/// <param name="Designs">The designs to which it applies.</param>
-/// <param name="Heading">The first line.</param>
-/// <param name="Details">The lines below it.</param>
-/// <param name="Origin">Identifies the fault, or the kind of explanation if it has no fault.</param>
-/// <param name="Cause">Identifies the mechanism across designs.</param>
-internal sealed record Explanation(
-    IReadOnlyList<Design> Designs,
-    string Heading,
-    IReadOnlyList<string> Details,
-    string Origin,
-    string Cause
-)
+/// <summary>The explanation of one result of a design.</summary>
+/// <param name="Run">The run that it describes.</param>
+/// <param name="Reason">The short form, as sentences that make sense without the manual.</param>
+internal sealed record Explanation(Topic Topic, RunResult Run, string Reason)
 {
-    /// <summary>The start of the one-line form.</summary>
-    public string Summary { get; init; } = Heading;
+    /// <summary>Identifies the cause across designs, whatever its times and amounts.</summary>
+    public object Identity { get; init; } = Reason;
 
-    /// <summary>The clauses with which the one-line form can continue, the most important first.</summary>
-    public IReadOnlyList<string> Reasons { get; init; } = Details;
+    /// <summary>The long form, as a heading and its details. Empty if another section of the report has it.</summary>
+    public IReadOnlyList<string> Lines { get; init; } = [];
 
+    /// <summary>What the components did that led to the result, the most relevant first.</summary>
+    public IReadOnlyList<MechanismOutcome> Mechanisms { get; init; } = [];
+
+    /// <summary>Whether the result is so rare, or so usual for the design, that it does not characterize it.</summary>
+    public bool IsMinor { get; init; }
+
+    /// <summary>Returns whether the result is what an expectation measures.</summary>
+    public Func<ExpectationOutcome, bool> Concerns { get; init; } = _ => false;
+
+    /// <summary>The failed or slow requests, or null for another topic.</summary>
     public CauseChain? Chain { get; init; }
 
-    public IReadOnlyList<WrongDataView> Views { get; init; } = [];
+    /// <summary>The time of the example, or null.</summary>
+    public SimTime? At { get; init; }
 
-    /// <summary>The mechanisms that the lines describe, with their designs.</summary>
-    public IReadOnlyList<(Design Design, MechanismOutcome Mechanism)> Mechanisms { get; init; } = [];
-
-    public double Harm { get; init; }
-
-    /// <summary>Whether the full report shows it in another section than Causes.</summary>
-    public bool HasOwnSection { get; init; }
-
-    /// <summary>What it adds to the explanations that are ranked before it.</summary>
-    public Novelty Novelty { get; init; }
+    /// <summary>Returns whether another explanation has the same cause, and at least half as many failures.</summary>
+    public bool IsMatchedBy(Explanation other) =>
+        Identity.Equals(other.Identity) && 2L * (other.Chain?.Failed ?? 0) >= (Chain?.Failed ?? 0);
 }
 
-/// <summary>What an explanation adds to earlier ones, from the most to the least.</summary>
-internal enum Novelty
+/// <summary>What an explanation is about, from the most serious result to the least.</summary>
+internal enum Topic
 {
-    /// <summary>A new kind of wrong data, the first failures, or a design's first mechanism if that is new.</summary>
-    Contrast,
+    /// <summary>Lost or duplicated writes, stale reads and failed checks.</summary>
+    WrongData,
+    FailedRequests,
 
-    /// <summary>Another fault.</summary>
-    Fault,
+    /// <summary>A component's own metric, such as the lag of a consumer.</summary>
+    ComponentMetric,
+    SlowRequests,
 
-    /// <summary>Another mechanism.</summary>
-    Mechanism,
-
-    /// <summary>A known or minor mechanism, in a design that has no explanation yet.</summary>
-    Design,
-
-    None,
+    /// <summary>What the design did that another design did not.</summary>
+    Difference,
 }

@@ -62,23 +62,12 @@ internal static class FaultBlocks
         };
     }
 
-    /// <summary>Returns a fault and its effect in one line, which names the run if the effect is its own.</summary>
-    public static string Describe(Report report, RunResult run, FaultOutcome fault)
-    {
-        bool isCommon = report.Runs.All(other =>
-            other.Faults.Any(one =>
-                (one.Id, one.Target, one.Effect) == (fault.Id, fault.Target, fault.Effect)
-            )
-        );
-        return $"{FaultText.KindAndTarget(run, fault)}, {FaultText.FormatInterval(run, fault)}"
-            + (fault.Effect.Length == 0 ? "" : $": {fault.QualifiedEffect ?? fault.Effect}")
-            + (isCommon ? "" : $" ({Design.RunLabel(run)})");
-    }
-
     private static Cell EffectOf(FaultOutcome fault) =>
         fault switch
         {
-            { Status: FaultStatus.Applied, TouchedNothing: false } => new(fault.Effect),
+            { Status: FaultStatus.Applied, TouchedNothing: false } => new(
+                fault.QualifiedEffect ?? fault.Effect
+            ),
             { Status: FaultStatus.Applied } => new("applied, without effect", Tone.Doubtful),
             { Reason: "" } => new("no effect, so this fault tested nothing", Tone.Doubtful),
             _ => new($"{FaultText.StatusOf(fault)}: {fault.Reason}", Tone.Doubtful),

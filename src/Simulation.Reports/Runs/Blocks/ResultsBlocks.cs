@@ -37,17 +37,6 @@ internal static class ResultsBlocks
                 Subtitle = view.Caption,
             };
 
-    /// <summary>Returns the first rows of the first table, or null if there is none.</summary>
-    public static Section? Brief(Report report, ResultsView? view, int metricsMax) =>
-        view is null
-            ? null
-            : new Section("Results", [view.GridOfFirst(metricsMax).ToTable("metric")])
-            {
-                Subtitle =
-                    (report.Designs.Any(one => one.Runs.Count > 1) ? "counts are means per run; " : "")
-                    + "-v prints the full report",
-            };
-
     /// <summary>Returns the listed events of the first seed, such as scaling decisions.</summary>
     public static Section Events(Report report) =>
         new("Events", [BulletList.Of(EventLines.Of(report)) with { TerminalItemsMax = TerminalEventsMax }])

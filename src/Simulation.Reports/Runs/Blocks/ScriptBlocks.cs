@@ -8,15 +8,17 @@ namespace Simulation.Reports.Runs.Blocks;
 /// <summary>Describes a script's failed checks and uncaught errors.</summary>
 internal static class ScriptBlocks
 {
-    private const int BriefFailuresMax = 3;
-
     /// <summary>Returns the anomalies and steps of an explanation for the formats that cannot draw.</summary>
-    public static IEnumerable<Block> Explain(ScriptExplanation? explanation) =>
+    /// <param name="causeIn">The formats that name the anomalies above the steps.</param>
+    public static IEnumerable<Block> Explain(ScriptExplanation? explanation, Formats causeIn = Formats.All) =>
         explanation is null
             ? []
             :
             [
-                .. explanation.Anomalies.Select(one => new Paragraph($"{one}", Tone.Strong)),
+                .. explanation
+                    .Anomalies.Select(one => $"{one}")
+                    .DefaultIfEmpty("The cause was not found. These calls came before the check:")
+                    .Select(text => new Paragraph(text, Tone.Strong) { In = causeIn }),
                 new Listing(StepLines.Of(explanation, width: null))
                 {
                     In = Formats.Text,
@@ -34,30 +36,11 @@ internal static class ScriptBlocks
         };
 
     /// <summary>Returns the failures that the scenario expects. The others are findings.</summary>
-    public static Section Expected(Report report, Formats format)
-    {
-        Finding[] expected =
-        [
-            .. FailuresOf(report).Where(one => one.Expectation.Judgement == Judgement.Held),
-        ];
-        IEnumerable<string> summaries =
-            from finding in expected
-            let mechanism = finding.Expectation.Explanation!.Mechanism
-            group finding.Design by $"{finding.Expectation.FailedCheck!.Value.Metric}: {mechanism}".TrimEnd(
-                ':',
-                ' '
-            ) into same
-            select report.Designs.Count > 1 ? $"{same.Key} ({string.Join(", ", same)})" : same.Key;
-        return format == Formats.Brief
-            ? new(
-                "Expected failures",
-                [BulletList.Of(summaries) with { TerminalItemsMax = BriefFailuresMax }]
-            )
-            {
-                Subtitle = "-v prints their calls",
-            }
-            : new("Expected failures", [.. expected.Select(ToNotice)]);
-    }
+    public static Section Expected(Report report) =>
+        new(
+            "Expected failures",
+            [.. FailuresOf(report).Where(one => one.Expectation.Judgement == Judgement.Held).Select(ToNotice)]
+        );
 
     public static Section ErrorSection(Report report) =>
         new("Script errors", [BulletList.Of(Errors(report))]);

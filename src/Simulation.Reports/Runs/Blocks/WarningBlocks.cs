@@ -23,7 +23,7 @@ internal static class WarningBlocks
             .Concat(report.Runs.SelectMany(run => run.Notes))
             .Concat(ScriptBlocks.Errors(report).Take(1))
             .Concat(WritesBlocks.UnknownReasons(report))
-            .Concat(AssumptionView.InShort(AssumptionView.Of(report)))
+            .Concat(AssumptionView.InShort(report))
             .Distinct(StringComparer.Ordinal);
         return new Section(
             "Warnings",

@@ -36,7 +36,7 @@ internal static class WritesBlocks
 
         Block[] notes =
         [
-            .. Anomalies(report).SelectMany(note => BlocksOf(report, note)),
+            .. designs.SelectMany(Anomalies).SelectMany(note => BlocksOf(report, note)),
             .. UnknownReasons(report).Select(reason => new Paragraph(reason)),
         ];
         return new Section(
@@ -62,23 +62,18 @@ internal static class WritesBlocks
         };
     }
 
-    /// <summary>Explains each anomaly of each design with the first seed that has it.</summary>
-    public static IEnumerable<WritesNote> Anomalies(Report report) =>
-        from design in report.Designs
+    /// <summary>Explains each anomaly of a design with the first seed that has it.</summary>
+    public static IEnumerable<WritesNote> Anomalies(Design design) =>
         from run in design.Runs
         from row in run.Writes
         from explanation in row.Explanations
-        group (Design: design, Run: run, Row: row, Explanation: explanation) by (
-            design.Label,
-            row.Component,
-            explanation.Kind
-        ) into same
+        group (Run: run, Row: row, Explanation: explanation) by (row.Component, explanation.Kind) into same
         let first = same.First()
         select new WritesNote(
-            first.Design,
+            design,
             first.Run,
             first.Explanation,
-            $"{same.Key.Component} {same.Key.Kind}",
+            same.Key.Component,
             first.Run.Expectations.Any(outcome => outcome.IsDueTo(first.Explanation, first.Run))
         )
         {
@@ -183,13 +178,12 @@ internal static class WritesBlocks
 /// <summary>The explanation of lost, duplicated or missing writes.</summary>
 /// <param name="Run">The design's first run that has the anomaly.</param>
 /// <param name="Explanation">The explanation in that run.</param>
-/// <param name="Topic">Identifies the component and the kind of anomaly across designs.</param>
 /// <param name="IsRepeated">Whether a failed or unknown expectation gives the same explanation.</param>
 internal sealed record WritesNote(
     Design Design,
     RunResult Run,
     WriteExplanation Explanation,
-    string Topic,
+    string Component,
     bool IsRepeated
 )
 {

@@ -101,7 +101,7 @@ public sealed class RunJudgeTests
 
         Assert.Equal(["simulated", "real"], report.Designs.Select(design => design.Label));
         Assert.NotEqual(report.Runs[0].Id, report.Runs[1].Id);
-        Assert.Contains("The simulated runs are reproducible", page, StringComparison.Ordinal);
+        Assert.Contains("Runs on real systems are not exactly", page, StringComparison.Ordinal);
         Assert.DoesNotContain($"simlab replay {report.Runs[1].Id}", page, StringComparison.Ordinal);
         Assert.Contains("\"world\": \"real\"", stored, StringComparison.Ordinal);
         Assert.DoesNotContain(

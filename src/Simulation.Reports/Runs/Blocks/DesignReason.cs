@@ -1,0 +1,91 @@
+using Simulation.Reports.Designs;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Reports.Runs.Blocks;
+
+/// <summary>Why some designs got their results.</summary>
+internal sealed record DesignReason(IReadOnlyList<Design> Designs, string Text)
+{
+    /// <summary>
+    /// Returns one reason for each design, in the order of the table. It explains the design's first failed
+    /// expectation, or else its most serious <see cref="Topic"/>. Designs with the same reason share an entry.
+    /// </summary>
+    public static DesignReason[] Of(Report report)
+    {
+        Explanations explanations = new(report);
+        Finding[] failures = FirstFailures(report);
+        Explanation[][] all = [.. report.Designs.Select(explanations.Of)];
+        return
+        [
+            .. from pair in report.Designs.Zip(all)
+            let design = pair.First
+            let failure = Array.Find(failures, one => one.Design == design.Title)
+            let text = failure is null
+                ? OfResults(pair.Second, all) ?? OfUneventful(design)
+                : OfFailure(failure, explanations.Of(design with { Runs = [failure.Run] }))
+            where text is not null
+            group design by text into same
+            select new DesignReason([.. same], same.Key),
+        ];
+    }
+
+    /// <summary>Returns the expectation that each failing design's reason explains.</summary>
+    public static Finding[] FirstFailures(Report report) =>
+        [
+            .. Finding
+                .Of(report)
+                .Where(one => one.Expectation.Judgement == Judgement.Failed)
+                .OrderBy(one => one.Expectation.IsWarning)
+                .DistinctBy(one => one.Design, StringComparer.Ordinal),
+        ];
+
+    private static string OfFailure(Finding failure, Explanation[] explanations)
+    {
+        (RunResult run, ExpectationOutcome check) = (failure.Run, failure.Expectation);
+        return check.Delay is { } delay ? RequestSentences.Of(delay, run)
+            : CausesView.ChainBehind(run, check) is { } chain
+                ? RequestSentences.Of(chain, isSlow: chain.Failed == 0)
+            : Array.Find(explanations, one => one.Concerns(check))?.Reason
+                ?? $"'{failure.Sentence}' failed. No cause was found beyond the details under Expectations.";
+    }
+
+    /// <summary>Returns the first explanation, and one that sets the design apart if others share it.</summary>
+    private static string? OfResults(Explanation[] own, Explanation[][] all)
+    {
+        if (own is not [var main, .. var rest])
+        {
+            return null;
+        }
+
+        Explanation[][] alike = Array.FindAll(
+            all,
+            other => other is [var first, ..] && first.Identity.Equals(main.Identity)
+        );
+        bool IsShared(Explanation one) => alike.All(other => other.Any(one.IsMatchedBy));
+        return Array.Find(rest, one => !one.IsMinor && !IsShared(one)) is { } distinction
+            ? $"{main.Reason} {distinction.Reason}"
+            : main.Reason;
+    }
+
+    /// <summary>Says that nothing went wrong, or returns null if that is not known.</summary>
+    private static string? OfUneventful(Design design)
+    {
+        WindowOutcome[] requests =
+        [
+            .. design.Runs.SelectMany(run => run.Workloads, (_, one) => one.Windows[0]),
+        ];
+        bool isClean = design.Runs.All(run =>
+            run.Expectations.All(one => one.Judgement == Judgement.Held)
+            && run.Models.All(one => one.Judgement == Judgement.Held)
+            && !run.Headlines.Any(one =>
+                one is { IsAnomaly: true, Value: > 0 } || HeadlineRow.IsFailedCheck(one)
+            )
+        );
+        return
+            isClean
+            && requests.Any(one => one.Succeeded > 0)
+            && requests.All(one => one.Refused + one.Lost == 0)
+            ? "No request or check failed."
+            : null;
+    }
+}

@@ -1,0 +1,173 @@
+using Simulation.Kernel.Time;
+using Simulation.Reports.Designs;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Reports.Runs.Blocks;
+
+/// <summary>Says in one or two sentences why requests failed or were slow. The counts are left to the table.</summary>
+internal static class RequestSentences
+{
+    /// <summary>The fraction of the requests from which a cause, region or workload stands for all of them.</summary>
+    private const double DominantFraction = 0.8;
+
+    /// <summary>The fraction of the largest cause below which another one does not extend the period.</summary>
+    private const double StrayFraction = 0.1;
+
+    /// <summary>Describes the slow or the failed requests of a chain.</summary>
+    public static string Of(CauseChain chain, bool isSlow)
+    {
+        double CountOf(IEnumerable<CauseOutcome> same) => same.Sum(one => isSlow ? one.Slow : one.Failed);
+        CauseOutcome[] causes =
+        [
+            .. chain.Causes.Where(one => CountOf([one]) > 0).OrderByDescending(one => CountOf([one])),
+        ];
+        IGrouping<string, CauseOutcome>[] reasons =
+        [
+            .. causes.GroupBy(Because, StringComparer.Ordinal).OrderByDescending(CountOf),
+        ];
+        IGrouping<string, CauseOutcome> main = reasons[0];
+        reasons = reasons[..(2 * CountOf(main) > CountOf(causes) ? 1 : 2)];
+        string? workload = Dominant(causes.Select(one => (one.Workload, isSlow ? one.Slow : one.Failed)));
+        string? region = Dominant(
+            causes.SelectMany(one => one.Regions, (_, one) => (one.Region, isSlow ? one.Slow : one.Failed))
+        );
+        (SimTime start, SimTime end) = PeriodOf(
+            chain.Fault,
+            Array.FindAll(causes, one => CountOf([one]) >= StrayFraction * CountOf([causes[0]]))
+        );
+        string requests =
+            (
+                !(isSlow ? chain.HasManySlow : chain.HasManyFailed) ? "a few requests"
+                : 2 * CountOf(causes) < CountSent(chain.Run, workload, region, start, end) ? "some requests"
+                : "requests"
+            )
+            + (workload is null || chain.Run.Workloads.Count == 1 ? "" : $" of {workload}")
+            + (region is null ? "" : $" in region {region}");
+        string result = isSlow ? $"took over {Figures.Length(main.First().SlowAfter)}" : "failed";
+        string first = Prose.Sentence(
+            $"{CausesView.When(chain.Run, start, end)}{FaultOf(chain)}, {requests} {result}"
+                + Extent(reasons.Sum(CountOf) / CountOf(causes))
+                + " because "
+                + string.Join(" or ", reasons.Select(same => same.Key))
+        );
+        return string.Join(' ', Background(main.First(), chain.Mechanisms, chain.Inaction).Prepend(first));
+    }
+
+    /// <summary>Describes the requests that exceeded the limit of a failed expectation.</summary>
+    public static string Of(DelayOutcome delay, RunResult run)
+    {
+        CauseOutcome cause = delay.Cause;
+
+        // A sample has only a suspect, which the count of all requests must confirm.
+        bool isBlamed = cause.Fault is not null && run.Causes.Any(one => one.Fault == cause.Fault);
+        string first =
+            $"Requests took over {Figures.Length(cause.SlowAfter)}{Extent(delay.Fraction)} because {Because(cause)}"
+            + (isBlamed ? $", during fault '{cause.Fault}'." : ".");
+        MechanismOutcome[] mechanisms =
+        [
+            .. MechanismView.Of(run, cause, cause.First, cause.Last),
+            .. MechanismView.TypicalPaths(run, cause).Take(1),
+        ];
+        return string.Join(' ', Background(cause, mechanisms, inaction: null).Prepend(first));
+    }
+
+    private static string? Dominant(IEnumerable<(string Name, int Count)> counts)
+    {
+        ILookup<string, int> byName = counts.ToLookup(
+            one => one.Name,
+            one => one.Count,
+            StringComparer.Ordinal
+        );
+        double total = byName.Sum(same => same.Sum());
+        return byName.FirstOrDefault(same => same.Sum() > DominantFraction * total)?.Key;
+    }
+
+    private static string Extent(double fraction) =>
+        fraction >= DominantFraction ? ""
+        : fraction > 0.5 ? ", mostly"
+        : ", partly";
+
+    /// <summary>Counts the requests of a period. A null workload or region stands for all.</summary>
+    private static long CountSent(
+        RunResult run,
+        string? workload,
+        string? region,
+        SimTime start,
+        SimTime end
+    ) =>
+        run
+            .Workloads.Where(one => workload is null || one.Name == workload)
+            .SelectMany(one => one.Seconds)
+            .Where(one => one.Second + 1 > start.TotalSeconds && one.Second < end.TotalSeconds)
+            .SelectMany(one => one.Regions)
+            .Sum(one => region is null || one.Region == region ? one.Invoked : 0L);
+
+    /// <summary>A request that was in flight when the fault started was not harmed by it before.</summary>
+    private static (SimTime Start, SimTime End) PeriodOf(FaultOutcome? fault, CauseOutcome[] causes)
+    {
+        (SimTime first, SimTime last) = (causes.Min(one => one.First), causes.Max(one => one.Last));
+        return (fault?.Start > first && fault.Start <= last ? fault.Start : first, last);
+    }
+
+    /// <summary>Names a chain's fault in parentheses, unless it is the run's only one.</summary>
+    private static string FaultOf(CauseChain chain) =>
+        chain switch
+        {
+            { Run.Faults: [] } => "",
+            { Fault: null } => " (not traced to a fault)",
+            { Causes: [{ Blame: BlameVerdict.NotNeeded }, ..] } =>
+                $" (with or without fault '{chain.Fault.Id}')",
+            { Run.Faults: [_] } => "",
+            _ => $" (fault '{chain.Fault.Id}')",
+        };
+
+    /// <summary>Returns the state behind a cause as a clause, or else what the requests met.</summary>
+    private static string Because(CauseOutcome outcome)
+    {
+        Cause cause = outcome.Description;
+        string place = cause.Shard is null ? cause.Group : $"{cause.Group} {cause.Shard}";
+        string detail = (outcome.PoolState ?? cause.State ?? cause.Error?.Label) is { } known
+            ? $" ({known})"
+            : "";
+        return cause.Verb switch
+        {
+            CauseVerb.QueuedAt => $"they waited in a queue at {place}{detail}",
+            CauseVerb.RejectedBy => $"{place} rejected them{detail}",
+            _ when Load(outcome.Overload) is { } load => load,
+            _ when outcome.Condition is { LacksMajority: true } cut =>
+                $"{cut.Text}, which left it without a majority",
+            _ when outcome.Condition is { } condition => condition.Text.TrimEnd(','),
+            CauseVerb.FailedAt => $"{place} returned an error{detail}",
+            CauseVerb.FailedCalling => $"calls to {place} ended with an error{detail}",
+            CauseVerb.LostWithClient => "their clients crashed",
+            CauseVerb.Other => "of many different causes",
+            _ when cause.Resource is { } resource => $"they waited for {resource} at {place}",
+            _ => $"they waited for a reply from {place}",
+        };
+    }
+
+    /// <summary>Returns up to two sentences on what brought a cause about or prolonged it.</summary>
+    private static IEnumerable<string> Background(
+        CauseOutcome cause,
+        IEnumerable<MechanismOutcome> mechanisms,
+        InactionOutcome? inaction
+    )
+    {
+        string?[] sentences =
+        [
+            cause.QueueOwner is not null && Load(cause.Overload) is { } load ? Prose.Sentence(load) : null,
+            .. mechanisms.Select(one => MechanismView.Sentences([one])),
+            inaction is { IsBlocked: true } ? $"{inaction.Action}, because {inaction.Reason}."
+            : cause.HealthCheck is { } check ? $"{check}."
+            : null,
+        ];
+        return sentences.OfType<string>().Take(2);
+    }
+
+    private static string? Load(OverloadOutcome? load) =>
+        load is { Demand: > 1 }
+            ? $"the load on {load.Resource} was {CauseMechanisms.Offered(load)}, "
+                + $"above the capacity of {CauseMechanisms.Capacity(load)}"
+                + (load.IsRetryStorm ? " (a retry storm: the first attempts alone would fit)" : "")
+            : null;
+}

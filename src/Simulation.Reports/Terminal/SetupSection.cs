@@ -1,0 +1,195 @@
+using Simulation.Kernel.Time;
+using Simulation.Reports.Designs;
+using Simulation.Reports.Playbacks;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Reports.Terminal;
+
+/// <summary>Prints the system, its load and its faults.</summary>
+internal static class SetupSection
+{
+    private const int ComponentsMax = 5;
+    private const int NamesMax = 3;
+    private const int FaultsMax = 6;
+
+    public static void Write(Page page, Report report)
+    {
+        if (DescribeSystem(report) is { Length: > 0 } system)
+        {
+            page.Labelled(new Span("System"), system);
+        }
+
+        page.Labelled(new Span("Load"), DescribeLoad(report));
+        string[] faults = DescribeFaults(report);
+        foreach ((int index, string fault) in faults.DefaultIfEmpty("none").Index())
+        {
+            page.Labelled(new Span(index > 0 ? "" : "Faults"), fault);
+        }
+    }
+
+    /// <summary>Lists the components in the order of a request, with the facts that all designs share.</summary>
+    private static string DescribeSystem(Report report) =>
+        Prose.List(
+            from topology in report
+                .Designs.Select(design => design.Runs[0].Topology)
+                .OfType<TopologyOutcome>()
+            from member in topology.Members.Index()
+            where member.Item.Role != MemberRole.Clients
+            group (
+                Kind: member.Item.Product ?? member.Item.Kind,
+                Nodes: DescribeNodes(topology, member.Index)
+            ) by member.Item.Name into same
+            let kinds = string.Join(" or ", same.Select(one => one.Kind).Distinct(StringComparer.Ordinal))
+            let nodes = same.All(one => one.Nodes == same.First().Nodes) ? same.First().Nodes : ""
+            select $"{same.Key} ({kinds}{nodes})",
+            ComponentsMax
+        );
+
+    /// <summary>Returns a phrase such as <c> on 3 nodes in region eu</c>, or nothing if the nodes changed.</summary>
+    private static string DescribeNodes(TopologyOutcome topology, int member)
+    {
+        TopologyUnit[] units =
+        [
+            .. topology.Units.Where(unit => unit.Member == member && unit.States.Count > 0),
+        ];
+        TopologyNode[] nodes =
+        [
+            .. units.Select(unit => unit.Node).Distinct().Select(node => topology.Nodes[node]),
+        ];
+        if (units.Length == 0 || units.Any(unit => unit.States[0].Time != units[0].States[0].Time))
+        {
+            return "";
+        }
+
+        KeyValuePair<string, int>[] regions =
+        [
+            .. nodes.CountBy(node => node.Place?.Region ?? "", StringComparer.Ordinal),
+        ];
+        bool hasRegions = topology.Nodes.Any(node =>
+            node.Place is { } place && place.Region != regions[0].Key
+        );
+        return " on "
+            + (
+                hasRegions && regions.Length <= NamesMax && nodes.All(node => node.Place is not null)
+                    ? Prose.List(
+                        regions.Select(
+                            (one, index) =>
+                                index == 0
+                                    ? $"{Figures.Some(one.Value, "node")} in region {one.Key}"
+                                    : $"{one.Value} in {one.Key}"
+                        )
+                    )
+                : nodes.Length <= NamesMax ? Prose.List(nodes.Select(node => node.Name))
+                : Figures.Some(nodes.Length, "node")
+            );
+    }
+
+    private static string DescribeLoad(Report report)
+    {
+        IReadOnlyList<string> workloads = ClientView.Workloads(report);
+        string load = Prose.List(
+            workloads.Select(name =>
+                DescribeRate(report, name) + (workloads.Count > 1 ? $" from {name}" : "")
+            ),
+            NamesMax
+        );
+        return $"{(workloads.Count == 0 ? "none" : load)}; {Figures.Rough(report.Runs.Max(run => run.Duration))} "
+            + (report.Runs.All(run => run.IsRepeatable) ? "simulated" : "run")
+            + (report.Seeds.Count == 1 ? " with seed " : " with seeds ")
+            + Prose.List(report.Seeds.Select(seed => $"{seed}"), NamesMax);
+    }
+
+    /// <summary>Returns a workload's mean rate while it ran, as a range if the designs differ.</summary>
+    private static string DescribeRate(Report report, string workload)
+    {
+        const int FewMax = 10;
+        static int CountIn(SecondOutcome second) => second.Succeeded + second.Refused + second.Lost;
+        static double RateOf(WorkloadOutcome outcome) =>
+            outcome.Seconds.Where(one => CountIn(one) > 0).ToArray() is [_, ..] active
+                ? active.Sum(CountIn) / (active[^1].Second - active[0].Second + 1.0)
+                : 0;
+
+        // A script's arrival can make any number of calls.
+        string noun = report.Runs[0].Script is null ? "request" : "call";
+        List<WorkloadOutcome>[] designs =
+        [
+            .. report
+                .Designs.Select(design => ClientView.OutcomesOf(design, workload))
+                .Where(seeds => seeds.Count > 0),
+        ];
+        if (designs.Max(seeds => seeds[0].Seconds.Sum(CountIn)) is <= FewMax and int count)
+        {
+            return Figures.Some(count, noun);
+        }
+
+        double[] rates = [.. designs.Select(seeds => seeds.Average(RateOf))];
+        (string low, string high) = (
+            Figures.Approximate(rates.Min(), digits: 2),
+            Figures.Approximate(rates.Max(), digits: 2)
+        );
+        return low == high ? $"about {low} {noun}s/s" : $"{low} to {high} {noun}s/s";
+    }
+
+    private static string[] DescribeFaults(Report report)
+    {
+        (RunResult Run, FaultOutcome Fault)[][] faults =
+        [
+            .. from run in report.Runs
+            from fault in run.Faults
+            orderby fault.Start
+            group (run, fault) by (fault.Id, fault.Kind) into same
+            select same.ToArray(),
+        ];
+        if (faults.Length <= FaultsMax)
+        {
+            return [.. faults.Select(same => DescribeFault(report, same))];
+        }
+
+        IEnumerable<string> kinds = faults
+            .Select(same => same[0].Fault.Kind)
+            .Distinct(StringComparer.Ordinal);
+        return [$"{faults.Length} faults of these kinds: {Prose.List(kinds, FaultsMax)}"];
+    }
+
+    private static string DescribeFault(Report report, (RunResult Run, FaultOutcome Fault)[] runs)
+    {
+        string id = runs[0].Fault.Id;
+        (RunResult Run, FaultOutcome Fault)[] applied = Array.FindAll(
+            runs,
+            one => one.Fault.Status != FaultStatus.NotApplied
+        );
+        if (applied.Length == 0)
+        {
+            return $"'{id}' ({runs[0].Fault.Kind}) did not take place";
+        }
+
+        string[] texts =
+        [
+            .. applied.Select(one => DescribeFault(one.Run, one.Fault)).Distinct(StringComparer.Ordinal),
+        ];
+        Design[] designs =
+        [
+            .. report.Designs.Where(design => applied.Any(one => Design.Name(one.Run) == design.Label)),
+        ];
+        return $"'{id}' {texts[0]}"
+            + (texts.Length > 1 ? $" (for {Design.RunLabel(applied[0].Run)}; other runs differ)" : "")
+            + (
+                designs.Length < report.Designs.Count
+                    ? $"; only for {Prose.List(designs.Select(one => one.Title), NamesMax)}"
+                    : ""
+            );
+    }
+
+    private static string DescribeFault(RunResult run, FaultOutcome fault)
+    {
+        FaultPeriod first =
+            FaultPeriod.Of(run).FirstOrDefault(one => one.Fault.Id == fault.Id)
+            ?? new(fault, fault.Start, fault.End, new([], [], []));
+        string when =
+            fault.Activations.Count > 1
+                ? $"{fault.Activations.Count} times, first at {CausesView.Time(first.Start)}"
+                : CausesView.When(run, first.Start, first.End ?? SimTime.MaxValue);
+        TargetNames? names = run.Topology is null ? null : new(run.Topology);
+        return $"{when}: {FaultSentences.Of(fault.Kind, first.Hit, names, fault.Target).Start}";
+    }
+}
