@@ -173,16 +173,9 @@ internal sealed class CheckCommand : Command
             if (file.Problems.Count == 0)
             {
                 results.AddRange(
-                    file.Histories.Select(history =>
-                        Check(
-                            parsed,
-                            path,
-                            file.Format,
-                            UnmarkedHistories.WithMark(history, path),
-                            models,
-                            options
-                        )
-                    )
+                    from read in file.Histories
+                    let history = UnmarkedHistories.WithMark(read, path)
+                    select Check(parsed, path, file.Format, history, models, options)
                 );
             }
         }

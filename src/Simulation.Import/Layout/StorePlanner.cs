@@ -200,7 +200,7 @@ internal static class StorePlanner
         };
     }
 
-    /// <summary>Puts a store's limits, its proxy, its clients' traced times and its other addresses in front of it.</summary>
+    /// <summary>Puts a store's limits, proxy, traced times and other addresses in front of it.</summary>
     private static void AddFronts(ServiceModel service, StoreModel store, SystemModel model)
     {
         ServiceModel data = service;

@@ -255,16 +255,8 @@ internal static partial class SqlRules
             Sourced<int> count = store.Count("synchronous_node_count") ?? store.Implied(1);
             store.Model = store.Model with { SyncStandbys = count };
             store.Set("synchronous_mode", mode);
-            store.Set(
-                "synchronous_node_count",
-                count with
-                {
-                    Value = Math.Min(
-                        count.Value,
-                        Math.Max(1, (store.Replicas.Value / (store.Model.Shards?.Value ?? 1)) - 1)
-                    ),
-                }
-            );
+            int standbys = Math.Max(1, (store.Replicas.Value / (store.Model.Shards?.Value ?? 1)) - 1);
+            store.Set("synchronous_node_count", count with { Value = Math.Min(count.Value, standbys) });
             store.Set("synchronous_mode_strict", settings.Choice("synchronous_mode_strict"));
         }
         else

@@ -27,17 +27,10 @@ internal sealed class PeerNamer
 
     private readonly HashSet<string?> _sharedProducts;
 
-    /// <summary>The services that answer database calls with spans of their own.</summary>
-    private readonly HashSet<string> _tracedDatabases;
-
     private PeerNamer(List<Request> all)
     {
         List<Request> traced = all.FindAll(call => call.Visibility == Visibility.Traced);
         _answered = traced.FindAll(call => call.Client is not null);
-        _tracedDatabases =
-        [
-            .. _answered.Where(call => call.Database is not null).Select(call => call.Key.Service),
-        ];
         _traced = traced
             .Select(call => call.Span.Resource)
             .Distinct<Resource>(ReferenceEqualityComparer.Instance)
@@ -95,6 +88,10 @@ internal sealed class PeerNamer
             _servicesByRpc.TryAdd(peer.Operation.RpcService!, ServiceOf(peer)!);
         }
     }
+
+    /// <summary>The services that answer database calls with spans of their own.</summary>
+    private HashSet<string> TracedDatabases =>
+        field ??= [.. _answered.Where(call => call.Database is not null).Select(call => call.Key.Service)];
 
     /// <summary>Names the untraced callees among some requests.</summary>
     /// <param name="rename">Applies the user's aliases to a service name.</param>
@@ -192,7 +189,7 @@ internal sealed class PeerNamer
             && peer.Operation.Database is { } system
             && (
                 name == peer.Caller
-                || (name != system && _traced.Contains(name) && !_tracedDatabases.Contains(name))
+                || (name != system && _traced.Contains(name) && !TracedDatabases.Contains(name))
             )
             ? $"{name}-{system}"
             : name;

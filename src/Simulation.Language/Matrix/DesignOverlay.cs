@@ -90,7 +90,8 @@ internal sealed class DesignOverlay(KindCatalog kinds, ProblemList problems)
                 ProblemCode.Ambiguous,
                 kind.Span,
                 $"'kind' replaces all of '{name}', so this design drops 'product: {product.Text}' and its settings",
-                $"repeat 'product: {product.Text}' and its settings here, or write 'product: off' for a generic {kind.Text}"
+                $"repeat 'product: {product.Text}' and its settings here, "
+                    + $"or write 'product: off' for a generic {kind.Text}"
             );
         }
 

@@ -63,7 +63,7 @@ internal sealed class HistoryEvidence(History history)
     private static bool IsQuery(Operation operation) =>
         operation.Function is Functions.Query or Functions.Scan;
 
-    /// <summary>Jepsen's write-skew workload has no reads. It tries two inserts, of which only one may commit.</summary>
+    /// <summary>Jepsen's write-skew workload has no reads. Only one of two inserts may commit.</summary>
     private bool HasCompetingInserts() =>
         history
             .Operations.GroupBy(one => (one.Key, one.Argument.Items is [var key, ..] ? key : Value.Nil))

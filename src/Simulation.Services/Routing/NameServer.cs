@@ -336,6 +336,6 @@ internal sealed class NameServer(int number, string name, NameService service, C
         }
     }
 
-    /// <summary>A check in flight. The metrics omit the checks of spare capacity, where no replica should run.</summary>
+    /// <summary>A check in flight. The metrics omit the checks of spare capacity.</summary>
     private readonly record struct PendingCheck(Endpoint Endpoint, int Replica, bool WasProvisioned);
 }

@@ -91,7 +91,8 @@ public sealed class MajorityOrderLawTests
     private static string Store(RandomStream random)
     {
         string quorum =
-            $"kind: kv-store, protocol: quorum, quorum: {{versions: {Pick(random, "vector-clocks", "last-writer-wins")}, "
+            "kind: kv-store, protocol: quorum, "
+            + $"quorum: {{versions: {Pick(random, "vector-clocks", "last-writer-wins")}, "
             + Pick(
                 random,
                 "hinted-handoff: false",
