@@ -12,6 +12,7 @@ using Simulation.Components.Routing;
 using Simulation.Components.Routing.Gateways;
 using Simulation.Components.Routing.KeyRouting;
 using Simulation.Components.Sagas;
+using Simulation.Components.Scripts;
 using Simulation.Components.Services;
 using Simulation.Components.Services.Mesh;
 using Simulation.Components.Stores;
@@ -46,5 +47,6 @@ public static partial class ComponentCatalog
         Registry.Kind,
         Operator.Kind,
         GitOps.Kind,
+        ScriptActors.Kind,
     ];
 }

@@ -2,6 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
 using Simulation.Components.Scrapes;
+using Simulation.Components.Scripts;
 using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
@@ -38,7 +39,10 @@ public sealed partial record ComponentKind(
     public const int CopiesUsual = 3;
 
     /// <summary>The name with its indefinite article, for use in messages.</summary>
-    public string Called => ("aeiou".Contains(Name[0]) ? "an " : "a ") + Name;
+    public string Called =>
+        ("aeiou".Contains(Name[0]) ? "an " : "a ")
+        + Name
+        + (OptionsType == typeof(ActorOptions) ? " component" : "");
 
     /// <summary>Returns the kind of request that the component accepts, given its options.</summary>
     public Func<object, ClientLanguage> LanguageOf { get; init; } = _ => ClientLanguage.Keys;
@@ -454,6 +458,9 @@ public sealed record Component(
 
     /// <summary>Whether services reach it through a database driver, which avoids dead and distant replicas.</summary>
     internal bool IsDataStore { get; init; }
+
+    /// <summary>The replicas if they run a script's class, which reports no ground truth. Otherwise null.</summary>
+    internal ActorGroup? Actors { get; init; }
 
     /// <summary>The component to which this one only directs its clients, as a traffic router does.</summary>
     internal Component? Fronted { get; init; }

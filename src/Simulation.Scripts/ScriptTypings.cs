@@ -84,12 +84,13 @@ internal static class ScriptTypings
                 .Select(one => $"  readonly {Member(one.Name)}: {TypeOf(one.Value)};"),
             "};",
             .. plan.Components.SelectMany(Declare),
+            .. ActorTypings.Of(plan),
             "",
         ];
         return string.Join('\n', lines);
     }
 
-    private static string Member(string name) =>
+    public static string Member(string name) =>
         ScriptParser.IsVariableName(name) || name == "delete" ? name : $"\"{JsonEncodedText.Encode(name)}\"";
 
     private static string TypeOf(JsonElement value) =>
@@ -114,6 +115,7 @@ internal static class ScriptTypings
             $"/** The component '{component.Name}'. */",
             $"declare const {name}: {{",
             .. Declare(component, ApiMethod.Of(component)),
+            .. component.Class is null ? [] : new[] { "  readonly replicas: Replica[];" },
             "};",
         ];
         return component.FindRefusal(ScriptMethod.Transaction, ScriptCallOptions.None) is null

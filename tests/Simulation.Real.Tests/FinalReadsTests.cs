@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Real.Loads;
 using Simulation.Scenarios.Facts;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Real.Tests;
 

@@ -18,13 +18,13 @@ internal sealed class NewCommand : Command
         string[] names =
         [
             .. BundledScenarios.Names,
-            ScenarioTemplate.Script,
+            .. ScenarioTemplate.Starters,
             .. ApplicationSamples.Templates,
         ];
         Argument<string> template = CommonOptions.WordArgument(
             "TEMPLATE",
             "The bundled scenario to copy (see 'simlab list scenarios'), 'script' to start your own logic, "
-                + "or a sample application: "
+                + "'actors' to start your own protocol, or a sample application: "
                 + $"{string.Join(" or ", ApplicationSamples.Templates)}. A sample is copied into a new folder."
         );
         template.HelpName = "TEMPLATE";
@@ -83,7 +83,7 @@ internal sealed class NewCommand : Command
     {
         string[] similar = Likeness.Nearest(
             word,
-            [.. BundledScenarios.Names, ScenarioTemplate.Script, .. ApplicationSamples.Templates]
+            [.. BundledScenarios.Names, .. ScenarioTemplate.Starters, .. ApplicationSamples.Templates]
         )
             is { } nearest
             ? [nearest]

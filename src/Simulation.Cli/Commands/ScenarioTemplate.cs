@@ -9,12 +9,12 @@ namespace Simulation.Cli.Commands;
 /// <summary>Copies a bundled scenario for <c>new</c> and <c>init</c>, with a schema link for editors.</summary>
 internal static class ScenarioTemplate
 {
-    /// <summary>The template for the user's own script, which is not among the bundled scenarios.</summary>
-    public const string Script = "script";
-
     private const string TypingsFile = "simlab.d.ts";
     private const string SchemaFile = "scenario.v1.schema.json";
     private const string SchemaLink = "# yaml-language-server: $schema=";
+
+    /// <summary>The templates for the user's own code, which are not among the bundled scenarios.</summary>
+    public static IReadOnlyList<string> Starters { get; } = ["script", "actors"];
 
     /// <summary>
     /// Returns a bundled scenario without its schema link, which resolves only in a clone. A copy has no recorded
@@ -61,7 +61,7 @@ internal static class ScenarioTemplate
             others.Add((Beside(copy), BundledScenarios.FindScript(FolderOf(name) + script)!));
         }
 
-        if (name == Script && !File.Exists(Beside(TypingsFile)))
+        if (Starters.Contains(name, StringComparer.Ordinal) && !File.Exists(Beside(TypingsFile)))
         {
             others.Add(
                 (
@@ -87,5 +87,6 @@ internal static class ScenarioTemplate
         others.ForEach(file => shell.Say($"wrote {file.Path}"));
     }
 
-    private static string FolderOf(string name) => name == Script ? "templates/" : "";
+    private static string FolderOf(string name) =>
+        Starters.Contains(name, StringComparer.Ordinal) ? "templates/" : "";
 }

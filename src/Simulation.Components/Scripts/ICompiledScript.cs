@@ -35,6 +35,12 @@ internal sealed record ScriptDeclaration(string Name, ScriptSite Site, IReadOnly
 {
     public bool IsExported { get; init; }
 
+    /// <summary>The class that it declares, or null.</summary>
+    public ScriptClass? Class { get; init; }
+
+    /// <summary>The roles that its own code can take.</summary>
+    public IReadOnlyList<string> Roles { get; init; } = [];
+
     /// <summary>Whether the script may assign the variable or change its contents.</summary>
     public bool IsMutable { get; init; }
 

@@ -10,6 +10,9 @@ internal interface IScriptHeap
     /// <param name="key">The second argument, or null for none.</param>
     /// <exception cref="ScriptException">The script has a mistake. Each later callback can also throw this.</exception>
     void Start(IScriptHost host, string function, Value argument, string? key = null);
+
+    /// <summary>Returns each field of a replica's instance as <c>name=value</c>.</summary>
+    IReadOnlyList<string> DescribeFields(IScriptHost host) => [];
 }
 
 /// <summary>
@@ -52,4 +55,8 @@ internal interface IScriptHost
 /// <summary>An uncaught CallError.</summary>
 /// <param name="Component">The component that failed, or null for <c>fail</c>.</param>
 /// <param name="Site">The call that failed.</param>
-internal sealed record ScriptFailure(string Reason, string? Component, ScriptSite Site);
+internal sealed record ScriptFailure(string Reason, string? Component, ScriptSite Site)
+{
+    /// <summary>The index of the replica that a redirect names, -1 if it names none, or null for an error.</summary>
+    public int? RedirectTo { get; init; }
+}

@@ -27,6 +27,8 @@ internal sealed class OutgoingCall
         Route = new WriteRoute("", Target.Name, "", WriteKind.Untraced);
     }
 
+    public ScriptTask Task => _task;
+
     public ScriptCall Call { get; }
 
     public Component Target { get; }
@@ -44,7 +46,7 @@ internal sealed class OutgoingCall
     public WriteIdentities? Identities { get; set; }
 
     /// <summary>Whether the call may be sent again. The body of a transaction runs only once.</summary>
-    public bool CanRetry => _transaction is null;
+    public bool CanRetry => _transaction is null && Call.Replica is null;
 
     /// <summary>Whether the call can have an effect. A transaction can once its writes are committing.</summary>
     public bool MayWrite => Call.IsWrite || Call.Method == ScriptMethod.Endpoint || _writes is not null;
@@ -64,7 +66,7 @@ internal sealed class OutgoingCall
             observer.OnAttempt(_task, Call, _lastId);
         }
 
-        if (MayWrite && !IsToCache)
+        if (MayWrite && !IsToCache && Call.Replica is null)
         {
             RecordSent(Route);
         }

@@ -1,6 +1,7 @@
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Histories;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Scripts;
@@ -62,6 +63,12 @@ internal sealed class ScriptCall(ScriptComponent component, ScriptMethod method,
 
     /// <summary>The call that began the transaction of this statement, commit or rollback. Otherwise null.</summary>
     public ScriptCall? Transaction { get; init; }
+
+    /// <summary>The replica whose method <see cref="Key"/> names, or null. The argument is then a list.</summary>
+    public ProcessRef? Replica { get; init; }
+
+    /// <summary>Whether the call to a replica gets no reply.</summary>
+    public bool IsOneWay { get; init; }
 
     /// <summary>Whether the call updates a key or publishes a message.</summary>
     public bool IsWrite => method is >= ScriptMethod.Put and <= ScriptMethod.Publish;

@@ -15,6 +15,7 @@ namespace Simulation.Components.Scripts;
 internal sealed class ScriptClient(Workload workload, int number) : KvClient(workload, number)
 {
     private readonly Dictionary<string, Callee> _callees = new(StringComparer.Ordinal);
+    private readonly Dictionary<ProcessRef, Callee> _replicas = [];
     private readonly Dictionary<int, OpenScriptCall> _callsByAttempt = [];
     private readonly int _number = number;
     private ScriptRun _run = null!;
@@ -127,7 +128,16 @@ internal sealed class ScriptClient(Workload workload, int number) : KvClient(wor
             CreateAttempt(call);
         }
 
-        if (call.Callee.Library is { } library)
+        if (call.Callee.Library is ReplicaClient direct)
+        {
+            direct.Send(
+                call.Outgoing.Task,
+                call.Outgoing.Call,
+                timeout,
+                reply => OnReply(call, replica, reply)
+            );
+        }
+        else if (call.Callee.Library is { } library)
         {
             library.Begin(call.KeyRequest!, timeout, call);
         }
@@ -157,7 +167,10 @@ internal sealed class ScriptClient(Workload workload, int number) : KvClient(wor
     private void Begin(OutgoingCall outgoing)
     {
         var open = (OpenScriptCall)TakeFromPool();
-        (open.Outgoing, open.Callee) = (outgoing, CalleeOf(outgoing.Target));
+        (open.Outgoing, open.Callee) = (
+            outgoing,
+            outgoing.Call.Replica is { } replica ? CalleeOf(replica) : CalleeOf(outgoing.Target)
+        );
         open.Target = open.Callee.Target;
         int? roam = Plan.Roam.Happens(Random) ? Random.NextBelow(int.MaxValue) : null;
         Begin(
@@ -197,6 +210,15 @@ internal sealed class ScriptClient(Workload workload, int number) : KvClient(wor
 
         return callee;
     }
+
+    private Callee CalleeOf(ProcessRef replica) =>
+        _replicas.GetValueOrDefault(replica)
+        ?? (
+            _replicas[replica] = new(
+                AddTarget([replica], _ => Route.ToAny, sendsDeadlines: false, isHttp: false),
+                _run.ReplicaClientOf(Address)
+            )
+        );
 
     private ClientTarget TargetFor(Component component) =>
         ReferenceEquals(component, Workload.Target)
@@ -266,6 +288,19 @@ internal sealed class ScriptClient(Workload workload, int number) : KvClient(wor
             (_random ??= Run.World.Random.Split($"script/{client.Plan.Stream}/{Name}")).NextUnit();
 
         protected override void Transmit(OutgoingCall outgoing) => client.Begin(outgoing);
+
+        /// <summary>Makes the call an operation, unless it has no outcome.</summary>
+        protected override void TransmitToReplica(ScriptCall call)
+        {
+            if (call.IsOneWay)
+            {
+                base.TransmitToReplica(call);
+            }
+            else
+            {
+                Transmit(new OutgoingCall(this, call));
+            }
+        }
 
         protected override void After(SimDuration delay, Action action) =>
             client._sleeps.Start(action, delay);

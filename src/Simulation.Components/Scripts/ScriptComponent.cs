@@ -10,6 +10,9 @@ internal sealed record ScriptComponent(string Name, IReadOnlyList<string> Endpoi
     /// </summary>
     public Func<ScriptMethod, ScriptCallOptions, string?> FindRefusal { get; init; } = (_, _) => null;
 
+    /// <summary>The class that its replicas run, or null if it is not of kind <c>actors</c>.</summary>
+    public ScriptClass? Class { get; init; }
+
     /// <summary>Whether <c>add</c> returns the new value.</summary>
     public bool AddReturnsValue { get; init; } = true;
 

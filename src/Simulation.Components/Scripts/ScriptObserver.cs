@@ -46,6 +46,8 @@ internal abstract class ScriptObserver
 
     public virtual void OnSleep(ScriptExecution execution, SimDuration duration, ScriptSite site) { }
 
+    public virtual void OnStep(ActorTask task, ActorStep step) { }
+
     public virtual void OnWake(ScriptExecution execution) { }
 
     public virtual void OnCheck(

@@ -1,4 +1,3 @@
-using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
@@ -139,14 +138,16 @@ internal sealed class ScriptPhase
         private sealed class PhaseTask(ScriptPhase phase, PhaseClient client)
             : ScriptTask(phase._run, phase._function.Name, phase._function.Name, client.Address)
         {
-            private readonly Dictionary<string, (IComponentClient Client, DriverSession Session)> _callees =
-                new(StringComparer.Ordinal);
             private readonly RandomStream _random = client.World.Random.Split(
                 $"script/{phase._function.Name}"
             );
 
             private int _openWaits;
             private bool _mayHaveWritten;
+
+            private ComponentCalls Calls => field ??= new(Process, CallTimeout, OnReply);
+
+            protected override SimDuration ReplicaTimeout => CallTimeout;
 
             public override double NextRandom() => _random.NextUnit();
 
@@ -159,20 +160,13 @@ internal sealed class ScriptPhase
             protected override void Transmit(OutgoingCall outgoing)
             {
                 _openWaits++;
-                Component target = outgoing.Target;
-                if (
-                    !_callees.TryGetValue(
-                        target.Name,
-                        out (IComponentClient Client, DriverSession Session) callee
-                    )
-                )
-                {
-                    callee = (target.CreateClient(new ClientContext(Process, OnResult)), new DriverSession());
-                    _callees.Add(target.Name, callee);
-                }
+                Calls.Begin(outgoing);
+            }
 
-                KvRequest request = callee.Session.Attach(outgoing.CreateAttempt());
-                callee.Client.Begin(request, outgoing.Call.Options.Timeout ?? CallTimeout, outgoing);
+            protected override void TransmitToReplica(ScriptCall call)
+            {
+                _mayHaveWritten = true;
+                base.TransmitToReplica(call);
             }
 
             protected override void After(SimDuration delay, Action action)
@@ -206,10 +200,8 @@ internal sealed class ScriptPhase
                 }
             }
 
-            private void OnResult(CallResult result)
+            private void OnReply(OutgoingCall outgoing, KvReply reply)
             {
-                var outgoing = (OutgoingCall)result.State!;
-                KvReply reply = _callees[outgoing.Target.Name].Session.Capture(result.Reply);
                 bool mayHaveWritten = outgoing.MayWrite && reply.Status is KvStatus.Done or KvStatus.Unknown;
                 bool hasFailed = reply.Status is not (KvStatus.Done or KvStatus.Mismatch);
                 _openWaits--;

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Simulation.Kernel;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
 
@@ -12,6 +13,7 @@ internal sealed class ScriptRun(World world, ScriptPlan plan, IReadOnlyList<Comp
     private const string PartName = "script";
 
     private readonly Dictionary<(string Name, string? Id), long> _counts = [];
+    private readonly Dictionary<ProcessRef, (int Incarnation, ReplicaClient Client)> _replicaClients = [];
     private Dictionary<string, Component>? _componentsByName;
 
     public World World => world;
@@ -35,6 +37,9 @@ internal sealed class ScriptRun(World world, ScriptPlan plan, IReadOnlyList<Comp
     /// <summary>The time by which the sleeps that handlers have begun are over.</summary>
     public SimTime LastWakeAt { get; private set; }
 
+    /// <summary>Whether the measured run is over, and the settling phase has begun.</summary>
+    public bool IsSettling { get; set; }
+
     /// <summary>Returns the script of a world, or null if it has none.</summary>
     public static ScriptRun? In(World world) => world.Installed<ScriptRun>(PartName);
 
@@ -48,6 +53,20 @@ internal sealed class ScriptRun(World world, ScriptPlan plan, IReadOnlyList<Comp
         (_componentsByName ??= components.ToDictionary(one => one.Name, StringComparer.Ordinal))[
             call.Component.Name
         ];
+
+    /// <summary>Returns the replicas of a component of kind <c>actors</c>.</summary>
+    public ActorGroup ActorsOf(string component) => components.First(one => one.Name == component).Actors!;
+
+    /// <summary>Returns the client through which a running process calls single replicas.</summary>
+    public ReplicaClient ReplicaClientOf(ProcessRef caller)
+    {
+        if (!_replicaClients.TryGetValue(caller, out var known) || known.Incarnation != caller.Incarnation)
+        {
+            _replicaClients[caller] = known = (caller.Incarnation, new ReplicaClient(caller));
+        }
+
+        return known.Client;
+    }
 
     /// <inheritdoc cref="IScriptHost.Count"/>
     public long Count(string name, string? id)

@@ -26,6 +26,12 @@ internal abstract class ScriptTask(ScriptRun run, string name, string function, 
     /// <summary>The user's request, or null unless a workload runs the function.</summary>
     public RecordedRequest? UserRequest { get; init; }
 
+    /// <summary>The cause of the execution, which calls to replicas pass on.</summary>
+    public virtual ActorOrigin Origin => field ??= new(Name);
+
+    /// <summary>The timeout of a call to one replica.</summary>
+    protected virtual SimDuration ReplicaTimeout => 1.Seconds;
+
     /// <summary>Whether the function has returned. Promises that it did not await may still run.</summary>
     protected bool HasEnded { get; private set; }
 
@@ -52,8 +58,13 @@ internal abstract class ScriptTask(ScriptRun run, string name, string function, 
             return;
         }
 
+        Admit(call.Site);
         bool endsTransaction = call.Method is ScriptMethod.Commit or ScriptMethod.Rollback;
-        if (!endsTransaction && call.Component.FindRefusal(call.Method, call.Options) is { } refusal)
+        if (
+            !endsTransaction
+            && call.Replica is null
+            && call.Component.FindRefusal(call.Method, call.Options) is { } refusal
+        )
         {
             throw run.MistakeAt(call.Site, refusal);
         }
@@ -64,6 +75,13 @@ internal abstract class ScriptTask(ScriptRun run, string name, string function, 
         }
 
         UserRequest?.OnCallStarted(call);
+
+        if (call.Replica is not null)
+        {
+            TransmitToReplica(call);
+            return;
+        }
+
         if (call.Transaction is { } begin)
         {
             OutgoingCall transaction =
@@ -115,6 +133,7 @@ internal abstract class ScriptTask(ScriptRun run, string name, string function, 
             return;
         }
 
+        Admit(site);
         run.Observers.ForEach(observer => observer.OnSleep(this, duration, site));
         After(
             duration,
@@ -189,8 +208,15 @@ internal abstract class ScriptTask(ScriptRun run, string name, string function, 
         }
     }
 
+    /// <summary>Throws if the process may not begin another call or sleep.</summary>
+    protected virtual void Admit(ScriptSite site) { }
+
     /// <summary>Sends a call, and later calls its <see cref="OutgoingCall.End"/>.</summary>
     protected abstract void Transmit(OutgoingCall outgoing);
+
+    /// <summary>Sends a call to one replica, and later completes it.</summary>
+    protected virtual void TransmitToReplica(ScriptCall call) =>
+        run.ReplicaClientOf(Process).Send(this, call, ReplicaTimeout, reply => Complete(call, reply));
 
     /// <summary>Runs an action after a delay, unless the process stops first.</summary>
     protected abstract void After(SimDuration delay, Action action);
@@ -202,7 +228,7 @@ internal abstract class ScriptTask(ScriptRun run, string name, string function, 
         value.IsNumber ? unchecked((ulong)value.AsNumber) : Trace.Hash(value.AsText ?? "");
 
     /// <summary>Adds an event to the fingerprint.</summary>
-    private void Record(string subject, long number, Value argument = default, Value result = default) =>
+    protected void Record(string subject, long number, Value argument = default, Value result = default) =>
         run.World.Trace.Record(
             run.World.Loop.Now,
             TraceKind.Operation,

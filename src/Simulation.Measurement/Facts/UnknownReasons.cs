@@ -20,4 +20,7 @@ internal static class UnknownReasons
 
     public const string MetricsNotRecorded =
         "Component, network and cost metrics are recorded only in simulated runs.";
+
+    public static string InsideClass(string name) =>
+        $"The data inside the class {name} is hidden from simlab.";
 }

@@ -40,9 +40,12 @@ internal sealed class WriteAudit
     public AuditedStore? Find(string component) => Stores.FirstOrDefault(store => store.Name == component);
 
     /// <summary>Returns why the findings for a workload may be incomplete, or null if they are complete.</summary>
-    public string? WhyIncomplete(string workload) =>
+    public string? WhyIncomplete(string workload, IReadOnlyList<string>? except = null) =>
         Stores
-            .Where(store => store.Workloads.Contains(workload))
+            .Where(store =>
+                store.Workloads.Contains(workload)
+                && except?.Contains(store.Name, StringComparer.Ordinal) != true
+            )
             .Select(store => store.UnknownBecause)
             .FirstOrDefault(reason => reason is not null);
 

@@ -64,7 +64,9 @@ internal static class CounterMeasurement
         {
             GroundTruth?[] truths = [.. run.RecordsOf(question).Select(record => record.Truth)];
             return truths.Contains(null)
-                ? new Measurement.Untold(UnknownReasons.ReplicasNotRecorded)
+                ? new Measurement.Untold(
+                    run.RecordsOf(question).First(record => record.Truth is null).WhyNoTruth
+                )
                 : CountRollbacks(truths.OfType<GroundTruth>(), question.Window);
         }
 

@@ -80,8 +80,8 @@ internal static class DurabilityMeasurement
         return ConvergedAfter(run, question with { Window = question.Window with { Start = heal } }) switch
         {
             Convergence.After after => new Measurement.Length(after.Delay),
-            Convergence.Unmeasured { Because: UnknownReasons.ReplicasNotRecorded } => new Measurement.Untold(
-                UnknownReasons.ReplicasNotRecorded
+            Convergence.Unmeasured when WhyNoTruth(run, question) is { } reason => new Measurement.Untold(
+                reason
             ),
             _ => null,
         };
@@ -97,9 +97,9 @@ internal static class DurabilityMeasurement
                 .SelectMany(record => record.Shards)
                 .Where(shard => shard.Truth.Changes.Count > 0),
         ];
-        if (run.RecordsOf(question).Any(record => record.Truth is null))
+        if (WhyNoTruth(run, question) is { } reason)
         {
-            return new Convergence.Unmeasured { Because = UnknownReasons.ReplicasNotRecorded };
+            return new Convergence.Unmeasured { Because = reason };
         }
 
         if (written.Length == 0)
@@ -139,6 +139,9 @@ internal static class DurabilityMeasurement
                     .Where(write => kind is null || workload.KindOf(write) == kind)
                     .Select(write => (workload.Name, write))
             );
+
+    private static string? WhyNoTruth(RunEvidence run, MetricQuery question) =>
+        run.RecordsOf(question).FirstOrDefault(record => record.Truth is null)?.WhyNoTruth;
 
     private static bool IsInvokedIn(Operation write, Window window) =>
         write.Invoked >= window.Start && write.Invoked < window.End;

@@ -51,7 +51,10 @@ internal sealed record RunEvidence(
     /// <summary>Returns why the lost writes of the selected workloads are not all known, or null if they are.</summary>
     public string? WhyLossesAreUnknown(MetricQuery question) =>
         WorkloadsOf(question).All(workload => workload.AreAllLossesKnown) ? null
-        : RecordsOf(question).Select(one => one.Stored?.UnknownBecause).OfType<string>().FirstOrDefault()
+        : RecordsOf(question)
+            .Select(one => one.WhyClassLossesAreUnknown ?? one.Stored?.UnknownBecause)
+            .OfType<string>()
+            .FirstOrDefault()
             is { } reason
             ? reason
         : RecordsOf(question).Any(record => record.Truth is null) ? UnknownReasons.LossesNotRecorded

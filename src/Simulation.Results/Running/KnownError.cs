@@ -128,6 +128,7 @@ internal sealed record KnownError(ErrorClass Class, string Text, string? Label =
         new(ErrorClass.Other, "given up", "retries exhausted"),
         new(ErrorClass.Other, "mismatch", "compare-and-set outcome unknown after a retry"),
         new(ErrorClass.Other, "in-doubt"),
+        new(ErrorClass.Other, "no quorum"),
         new(ErrorClass.Other, "connection lost"),
         new(ErrorClass.Other, "connection reset"),
         new(ErrorClass.Other, "the alias cannot be read"),

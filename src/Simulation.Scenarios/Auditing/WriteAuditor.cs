@@ -1,4 +1,5 @@
 using Simulation.Components;
+using Simulation.Components.Scripts;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Scenarios.Facts;
@@ -279,7 +280,9 @@ internal sealed class WriteAuditor
     }
 
     private static bool IsUnobserved(FlowNode store, WriteLineage lineage) =>
-        lineage.IsAmbiguous(store) || store.Truth is { Log.Count: 0, HomesOf: null, Buffers.Count: 0 };
+        lineage.IsAmbiguous(store)
+        || store.Deployed.Actors is not null
+        || store.Truth is { Log.Count: 0, HomesOf: null, Buffers.Count: 0 };
 
     private static string? WhyUnobserved(
         FlowNode store,
@@ -293,16 +296,36 @@ internal sealed class WriteAuditor
             ? $"Workloads with separate histories write to {store.Name}, so its writes cannot be traced. "
                 + "Send them to the same target."
         : unobserved.Contains(store) && check.AcknowledgedByStore.GetValueOrDefault(store)?.Count > 0
-            ? $"Component {store.Name} does not report its contents, so its writes cannot be audited."
+            ? store.Deployed.Actors is { } actors ? WhyHidden(actors)
+                : $"Component {store.Name} does not report its contents, so its writes cannot be audited."
         : null;
 
     private string? WhyUntraced(FlowNode store, StoreScan? scan) =>
         scan is { HasUntracedScriptLosses: true }
-            ? $"Writes that setup() made to {store.Name} were lost. They are not counted."
-        : scan is { HasUntracedLosses: true }
-        && _graph.Nodes.SelectMany(node => node.Aggregates).Any(target => target.Behind().Contains(store))
+            ? $"Writes that {UntracedWriterOf(store)} made to {store.Name} were lost. They are not counted."
+        : store.Deployed.Actors is { } actors && HasAggregates(store) ? WhyHidden(actors)
+        : scan is { HasUntracedLosses: true } && HasAggregates(store)
             ? $"Results that a pipeline wrote to {store.Name} were lost. They cannot be traced to client writes."
         : null;
+
+    private static string WhyHidden(ActorGroup actors) =>
+        $"The write audit cannot follow writes into the class {actors.Options.Run}.";
+
+    private bool HasAggregates(FlowNode store) =>
+        _graph.Nodes.SelectMany(node => node.Aggregates).Any(target => target.Behind().Contains(store));
+
+    private string UntracedWriterOf(FlowNode store) =>
+        string.Join(
+            " or ",
+            _ledger
+                .Routes.Where(route =>
+                    route is { Kind: WriteKind.Untraced }
+                    && (route.Caller.Length == 0 || route.Target == store.Name)
+                )
+                .Select(route => route.Caller.Length == 0 ? "setup()" : route.Caller)
+                .Distinct(StringComparer.Ordinal)
+                .DefaultIfEmpty("a class")
+        );
 
     private static WriteSource? SourceOf(WriteSource[] sources, string workload) =>
         Array.Find(sources, source => source.Has(workload));

@@ -36,7 +36,7 @@ internal static class ComponentGraph
         HashSet<string> seen = [target];
         for (int index = 0; index < reached.Count; index++)
         {
-            IReadOnlyList<string> next = Find(components, reached[index])?.Uses ?? [];
+            IReadOnlyList<string> next = Find(components, reached[index])?.Callees ?? [];
             reached.AddRange(next.Where(seen.Add));
         }
 
@@ -55,9 +55,9 @@ internal static class ComponentGraph
             before = connected.Count;
             foreach (PlannedComponent component in components)
             {
-                if (connected.Contains(component.Name) || component.Uses.Any(connected.Contains))
+                if (connected.Contains(component.Name) || component.Callees.Any(connected.Contains))
                 {
-                    connected.UnionWith([component.Name, .. component.Uses]);
+                    connected.UnionWith([component.Name, .. component.Callees]);
                 }
             }
         }

@@ -18,6 +18,9 @@ public sealed partial record ScenarioCell
     /// <summary>The script, or null if the scenario has none.</summary>
     internal ScriptPlan? Script { get; init; }
 
+    /// <summary>The options of the components that run a class of the script.</summary>
+    internal IEnumerable<ActorOptions> Actors => Components.Select(one => one.Options).OfType<ActorOptions>();
+
     /// <summary>Whether a script's setup runs before the workloads.</summary>
     internal bool HasSetup => Script?.FindExport(ScriptPlan.Setup) is not null;
 
@@ -163,6 +166,12 @@ public sealed record PlannedComponent(string Name, ComponentKind Kind, object Op
 
     /// <summary>The names of the components that this one calls.</summary>
     public IReadOnlyList<string> Uses => Kind.UsesOf(Options);
+
+    /// <summary><see cref="Uses"/>, or the components that a class calls, which get no client's operation.</summary>
+    internal IReadOnlyList<string> Callees =>
+        Options is ActorOptions actors
+            ? [.. actors.ScriptCalls.Select(call => call.Component).Except([Name], StringComparer.Ordinal)]
+            : Uses;
 
     /// <summary>The component that contains this one, such as the cluster of a deployment, or null.</summary>
     internal string? Parent { get; init; }

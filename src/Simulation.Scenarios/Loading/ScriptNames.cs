@@ -30,7 +30,7 @@ internal sealed class ScriptNames(
 
     /// <summary>Returns whether a component has any endpoint or method.</summary>
     public static bool IsCallable(ScriptComponent component) =>
-        component.Endpoints.Count > 0 || MethodsOf(component).Any();
+        component.Endpoints.Count > 0 || component.Class is not null || MethodsOf(component).Any();
 
     /// <summary>Returns the calls that some functions can make, one for each component and endpoint.</summary>
     public IReadOnlyList<EndpointCall> CallsOf(params IEnumerable<string> functions) =>
@@ -42,7 +42,9 @@ internal sealed class ScriptNames(
             select new EndpointCall(uses.Key.name, uses.Key.endpoint, [])
             {
                 IsScripted = true,
-                IsOwnWrite = uses.Key.endpoint is null && uses.Any(one => one.Member != "get"),
+                IsOwnWrite =
+                    uses.Key.endpoint is null
+                    && uses.Any(one => one.Member is not ("get" or ScriptClass.Replicas)),
             },
         ];
 
@@ -67,6 +69,7 @@ internal sealed class ScriptNames(
             CheckDistinct("endpoints", component.Endpoints.Select(name => (name, span)));
             if (
                 identifier == ScriptReader.Key
+                || (identifier == ScriptClass.Self && Components.Any(one => one.Class is not null))
                 || ScriptCompiler.GlobalNames.Contains(identifier)
                 || (IsCallable(component) && !ScriptParser.IsVariableName(identifier))
             )
@@ -134,6 +137,11 @@ internal sealed class ScriptNames(
         ScriptComponent component
     )
     {
+        if (component.Class is not null && member == ScriptClass.Replicas)
+        {
+            return null;
+        }
+
         if (component.Endpoints.Count > 0)
         {
             string[] endpoints = [.. component.Endpoints.Select(ScriptComponent.IdentifierOf)];
@@ -145,10 +153,11 @@ internal sealed class ScriptNames(
         if (ApiMethod.OfComponents.FirstOrDefault(one => one.Name == member)?.Method is not { } method)
         {
             string message = $"'{use.Name}' has no method '{member}'";
-            return
-                EquivalentOf(member) is { } equivalent
+            return component.Class is not null
+                    ? (message, $"call it on one replica, as in {use.Name}.replicas[0].{member}()")
+                : EquivalentOf(member) is { } equivalent
                 && component.FindRefusal(ScriptMethod.Get, ScriptCallOptions.None) is null
-                ? (message, equivalent)
+                    ? (message, equivalent)
                 : Unknown(
                     message,
                     member,

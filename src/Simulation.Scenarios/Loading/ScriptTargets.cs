@@ -61,6 +61,7 @@ internal static class ScriptTargets
             ];
             return new ScriptComponent(component.Name, endpoints)
             {
+                Class = (component.Options as ActorOptions)?.Class,
                 AddReturnsValue = !checks.Any(one => one.MergesCounters),
                 FindRefusal = (method, options) =>
                     refusals[(int)method]
@@ -106,6 +107,18 @@ internal static class ScriptTargets
             return null;
         }
 
+        if (target.Options is ActorOptions actors)
+        {
+            return
+                method < ScriptMethod.Publish
+                && ScriptClass.MethodFor(
+                    method == ScriptMethod.Delete ? KvFunction.Delete : ScriptRequests.FunctionOf(method)
+                )
+                    is var (name, parameters)
+                ? $"{actors.Run} has no method '{name}': add '{name}({parameters})' to the class"
+                : $"{Label(target)} has no '{NameOf(method)}': call a method on one of its 'replicas'";
+        }
+
         string[] others =
         [
             .. Enum.GetValues<ScriptMethod>().Where(other => Runs(target, other, support)).Select(NameOf),
@@ -120,7 +133,7 @@ internal static class ScriptTargets
     {
         bool holdsKeys =
             target
-            is { Options: IKeyStoreOptions or IDerivedStoreOptions }
+            is { Options: IKeyStoreOptions or IDerivedStoreOptions or ActorOptions }
                 or {
                     Kind: { IsBuiltIn: false, HoldsData: true, Programs: null },
                     Language: ClientLanguage.Keys

@@ -80,6 +80,7 @@ internal static class ScriptedHistories
             .Components.SelectMany(one => one.Endpoints)
             .SelectMany(one => one.Calls)
             .Concat(cell.Workloads.SelectMany(one => one.ScriptCalls))
+            .Concat(cell.Actors.SelectMany(one => one.ScriptCalls))
             .Concat(cell.SetupAndVerifyCalls)
             .Where(call => call.IsScripted && (call.IsOwnWrite || call.Endpoint is not null))
             .SelectMany(call =>

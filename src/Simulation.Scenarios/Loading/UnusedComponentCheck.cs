@@ -22,7 +22,7 @@ internal sealed class UnusedComponentCheck
             cell.Workloads.SelectMany(one => one.Callees.Append(one.Guards))
                 .OfType<string>()
                 .Concat(cell.SetupAndVerifyCalls.Select(call => call.Component))
-                .Concat(cell.Components.SelectMany(one => one.Uses)),
+                .Concat(cell.Components.SelectMany(one => one.Callees)),
             StringComparer.Ordinal
         );
         foreach (YamlScalar name in ((YamlMap)root["components"]!).Entries.Select(entry => entry.Key))

@@ -26,6 +26,7 @@ internal sealed class UnusedScriptCheck
         [
             .. cell.Components.SelectMany(one => one.Endpoints).Select(one => one.Function),
             .. cell.Workloads.Select(one => one.Run),
+            .. cell.Actors.Select(one => one.Run),
             cell.Script!.FindExport(ScriptPlan.Setup)?.Name,
             cell.Script.FindExport(ScriptPlan.Verify)?.Name,
         ];

@@ -212,7 +212,7 @@ internal sealed class WorkloadBinder(
                 $"target an application, or load the model in 'simlab explain {target.Kind.Name}'"
             );
         }
-        else if (kind != LockWorkload.Kind)
+        else if (!ActorCheck.Refuses(components, options, kind, map, _problems) && kind != LockWorkload.Kind)
         {
             CheckTargetSupportsKind(where, options, kind);
         }

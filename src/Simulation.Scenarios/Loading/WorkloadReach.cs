@@ -1,5 +1,6 @@
 using Simulation.Components;
 using Simulation.Components.Calls;
+using Simulation.Components.Scripts;
 using Simulation.Components.Workloads;
 
 namespace Simulation.Scenarios.Loading;
@@ -98,6 +99,12 @@ internal static class WorkloadReach
             .Any(one =>
                 one.Component == component
                 || ComponentGraph.RootOf(cell.Components, one.Component) == component
+                || (
+                    ComponentGraph.Find(cell.Components, one.Component)!.Options is ActorOptions
+                    && ComponentGraph
+                        .ReachableFrom(cell.Components, one.Component)
+                        .Contains(component, StringComparer.Ordinal)
+                )
             );
 
     /// <summary>Returns whether a component that a workload calls is a store or depends on one.</summary>

@@ -31,6 +31,7 @@ internal sealed class LiveRun : IDisposable
     private Queue<SimTime> _inspectionTimes = [];
     private IReadOnlyList<PlaceTraffic> _trafficBefore = [];
     private SagaAuditor[]? _sagaAuditors;
+    private FinalReader? _finalReader;
     private bool _isWarmupOver;
     private (SimTime Next, SimDuration Length, Action Ended)? _steps;
 
@@ -81,6 +82,9 @@ internal sealed class LiveRun : IDisposable
 
     /// <summary>The stop condition that ended the run early, or null.</summary>
     public EarlyStop? EarlyStop { get; private set; }
+
+    /// <summary>What the final reads add to the notes of the run.</summary>
+    public IReadOnlyList<string> FinalNotes => _finalReader?.Notes ?? [];
 
     /// <summary>The time at which the load ends.</summary>
     public SimTime End => EarlyStop?.End ?? _cell.End;
@@ -240,6 +244,7 @@ internal sealed class LiveRun : IDisposable
     public IReadOnlyList<WorkloadRecord> Records()
     {
         _sagaAuditors ??= SagaAuditor.CaptureAll(World, _dataPaths.Flows);
+        _finalReader ??= new FinalReader(World, _cell, _load, _dataPaths.Flows);
         return _load.Records(End);
     }
 
@@ -254,6 +259,12 @@ internal sealed class LiveRun : IDisposable
         Action? verify = _script?.Plan.FindExport(ScriptPlan.Verify) is { } function
             ? () => ScriptPhase.Verify(_script, function, FindScriptPlace(), sink)
             : null;
+        if (_finalReader is { IsNeeded: true } reader)
+        {
+            verify = (() => reader.Read(records, FindScriptPlace())) + verify;
+        }
+
+        _script?.IsSettling = true;
         WriteAudit? audit = isCut
             ? settlement.AuditUnsettled()
             : settlement.Settle(

@@ -191,6 +191,7 @@ internal static class ModelChecker
         }
 
         return verdicts
+            .Select(found => WithFinalReads(found, record.Final))
             .Select(found =>
                 ToOutcome(
                     record.History.Name,
@@ -209,15 +210,29 @@ internal static class ModelChecker
                     }
                 )
             )
-            .Select(outcome => DeliveryVerdicts.Combine(WithEvidence(outcome, record.Evidence), record));
+            .Select(outcome => DeliveryVerdicts.Combine(WithEvidence(outcome, record), record));
     }
 
+    /// <summary>Lets a class's final reads decide on convergence, unless the history has a violation.</summary>
+    private static ModelVerdict WithFinalReads(ModelVerdict found, FinalState? final) =>
+        final?.Convergence is { } verdict
+        && found.Verdict is not Verdict.Violated
+        && (verdict is Verdict.Holds ? found.Model.Name == "eventual" : IsEventual(found.Model.Name))
+            ? found with
+            {
+                Verdict = verdict,
+            }
+            : found;
+
     /// <summary>Returns a verdict with the reads that it rests on. A pass without evidence becomes unknown.</summary>
-    private static ModelOutcome WithEvidence(ModelOutcome outcome, HistoryEvidence evidence)
+    private static ModelOutcome WithEvidence(ModelOutcome outcome, WorkloadRecord record)
     {
+        // Final reads test convergence, but they overlap no write and no fault.
+        HistoryEvidence evidence =
+            record.Final is { } final && !IsEventual(outcome.Model) ? final.ClientEvidence : record.Evidence;
         ConsistencyModel model = ConsistencyModels.Find(outcome.Model)!;
         return outcome.Judgement != Judgement.Held ? outcome
-            : evidence.WhyUntested(model) is { } reason
+            : (evidence.WhyUntested(model) ?? WhyUnwritten(record)) is { } reason
                 ? outcome with
                 {
                     Judgement = Judgement.Unknown,
@@ -227,6 +242,13 @@ internal static class ModelChecker
                 }
             : outcome with { Reads = evidence.ReadsFor(model) };
     }
+
+    /// <summary>A class whose writes never return satisfies every model without storing anything.</summary>
+    private static string? WhyUnwritten(WorkloadRecord record) =>
+        record.Class is null
+        || record.Whole.Lend().Any(one => one is { OnlyReads: false, Outcome: Outcome.Succeeded })
+            ? null
+            : $"{record.Class} acknowledged no write; fix the cause of the failures, or run longer";
 
     /// <summary>Returns the checker options for an entry of <c>check:</c>, or the defaults for null.</summary>
     private static JudgeOptions OptionsOf(CheckOptions? check) =>

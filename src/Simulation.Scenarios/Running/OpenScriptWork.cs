@@ -81,7 +81,14 @@ internal sealed class OpenScriptWork : ScriptObserver
                 + "Await it, or check its writes in verify()."
             : null;
 
-    public override void OnStarted(ScriptExecution execution, Value argument) => _open[execution] = (1, true);
+    public override void OnStarted(ScriptExecution execution, Value argument)
+    {
+        // A replica's loops never end, and a quorum leaves calls behind.
+        if (execution is not ActorTask)
+        {
+            _open[execution] = (1, true);
+        }
+    }
 
     public override void OnEnded(ScriptExecution execution, Value result, ScriptFailure? failure) =>
         AddWaits(execution, -1, hasReturned: true);
@@ -93,7 +100,7 @@ internal sealed class OpenScriptWork : ScriptObserver
         // A failed read also ends the code that would have written.
         if (
             reply.Status is not (KvStatus.Done or KvStatus.Mismatch)
-            && execution.IsHandler
+            && execution is { IsHandler: true } and not ActorTask
             && !_open[execution].IsRunning
         )
         {
@@ -111,6 +118,11 @@ internal sealed class OpenScriptWork : ScriptObserver
     /// <summary>Changes the number of waits, of which the function's own return is one.</summary>
     private void AddWaits(ScriptExecution execution, int change, bool hasReturned = false)
     {
+        if (execution is ActorTask)
+        {
+            return;
+        }
+
         _open.Remove(execution, out (int Waits, bool IsRunning) state);
         if (state.Waits + change > 0)
         {

@@ -184,15 +184,19 @@ internal sealed class ScriptMeter : ScriptObserver
     }
 
     public override void OnCount(ScriptExecution execution, string name, string? id, ScriptSite site) =>
-        _series[name].Samples.Record(_world.Loop.Now.Nanoseconds);
+        SamplesOf(execution, name)?.Record(_world.Loop.Now.Nanoseconds);
 
     public override void OnTiming(ScriptExecution execution, string name, SimDuration duration) =>
-        _series[name].Samples.Record(duration);
+        SamplesOf(execution, name)?.Record(duration);
 
     private static bool RunsOnce(string function) => function is ScriptPlan.Setup or ScriptPlan.Verify;
 
     private static bool IsArrival(ScriptExecution execution) =>
         !execution.IsHandler && !RunsOnce(execution.Function);
+
+    /// <summary>Returns null for a replica after the run, whose loops would count the settling phase too.</summary>
+    private SampleSeries? SamplesOf(ScriptExecution execution, string name) =>
+        execution is ActorTask { Run.IsSettling: true } ? null : _series[name].Samples;
 
     private IEnumerable<ProcessRef> StartedClientsOf(WorkloadOptions workload) =>
         Workload.Find(_world, workload.Name)!.Clients.Where(_hasEndedByClient.ContainsKey);

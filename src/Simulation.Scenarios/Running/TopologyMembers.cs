@@ -26,7 +26,7 @@ internal sealed class TopologyMembers
         HashSet<string> called =
         [
             .. cell.Workloads.SelectMany(workload => workload.Callees),
-            .. cell.Components.SelectMany(component => component.Uses),
+            .. cell.Components.SelectMany(component => component.Callees),
         ];
         bool Consumes(PlannedComponent component, string used) =>
             !called.Contains(component.Name)
@@ -34,7 +34,7 @@ internal sealed class TopologyMembers
         (string From, string To, bool IsDelivery)[] arrows =
         [
             .. from component in cell.Components
-            from used in component.Uses.Distinct()
+            from used in component.Callees.Distinct()
             select Consumes(component, used) ? (used, component.Name, true) : (component.Name, used, false),
         ];
         ILookup<string, string> next = arrows.ToLookup(arrow => arrow.From, arrow => arrow.To);

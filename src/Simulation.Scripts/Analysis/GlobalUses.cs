@@ -38,6 +38,12 @@ internal sealed class GlobalUses(ValueFlow flow, LineMap lines, ScriptProblems p
         {
             "check" or "count" or "timing" => OfMetric(name, name.Invocation()?.Argument(0) ?? name),
             "params" => Members(name),
+
+            // A scenario without actors may have a component of this name.
+            ScriptClass.Self
+                when ApiMethod.OfComponents.All(one => one.Name != name.Access()?.PropertyName()) => Members(
+                name
+            ),
             _ => ScriptGlobals.IsComponent(name.Name) ? OfComponent(name) : [],
         };
     }

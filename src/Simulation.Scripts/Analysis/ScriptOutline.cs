@@ -20,6 +20,7 @@ internal sealed class ScriptOutline
         awaits.Report(globals.Calls, problems);
         FindExports(scopes);
 
+        var classes = new ClassOutlines(flow, lines);
         var mutations = new Mutations(scopes, flow);
         ILookup<Node, ParameterRead> reads = new ParameterReads(scopes, lines).Find();
         foreach (Variable variable in scopes.Variables.Where(one => one.IsTopLevel))
@@ -41,6 +42,8 @@ internal sealed class ScriptOutline
                 )
                 {
                     IsExported = Exports.ContainsKey(name),
+                    Class = classes.Of(variable.Id),
+                    Roles = ClassOutlines.RolesIn(nodes),
                     IsMutable = mutations.IsMutable(variable),
                     HandlesErrors = nodes.Exists(IsErrorHandler),
                     ParameterReads = [.. nodes.SelectMany(node => reads[node])],
@@ -143,7 +146,11 @@ internal sealed class ScriptOutline
             if (_references.TryAdd(name, [local.Name]))
             {
                 Declarations.Add(
-                    new ScriptDeclaration(name, lines.SiteOf(local.Start), []) { IsExported = true }
+                    new ScriptDeclaration(name, lines.SiteOf(local.Start), [])
+                    {
+                        IsExported = true,
+                        Class = Declarations.Find(one => one.Name == local.Name)?.Class,
+                    }
                 );
             }
             else if (name != local.Name)

@@ -5,6 +5,7 @@ using Jint.Runtime;
 using Simulation.Components.Scripts;
 using Simulation.Components.Stores;
 using Simulation.Histories;
+using Simulation.Kernel.Nodes;
 using Simulation.Scripts.Analysis;
 using Simulation.Scripts.Api;
 
@@ -21,7 +22,26 @@ internal sealed class ComponentBinding(Interpreter interpreter, ScriptComponent 
     private string NoSum =>
         $"'add' does not return the new value in '{component.Name}': ignore its result, and read the key with 'get'";
 
-    public JsValue CreateObject() => CreateObject(ApiMethod.Of(component), null);
+    public JsValue CreateObject()
+    {
+        JsObject target = CreateObject(ApiMethod.Of(component), null);
+        if (component.Class is not null)
+        {
+            target.FastSetDataProperty(
+                ScriptClass.Replicas,
+                new JsArray(interpreter.Engine, CreateReplicas())
+            );
+        }
+
+        return target;
+    }
+
+    public JsValue[] CreateReplicas() =>
+        ReplicaObjects.Of(
+            interpreter,
+            ((ScriptTask)interpreter.Host).Run.ActorsOf(component.Name),
+            CallReplica
+        );
 
     private JsObject CreateObject(IEnumerable<ApiMethod> methods, Transaction? transaction)
     {
@@ -42,7 +62,7 @@ internal sealed class ComponentBinding(Interpreter interpreter, ScriptComponent 
         ScriptSite site = interpreter.CallSite;
         IScriptHost host = transaction?.Host ?? interpreter.HostForEffect;
         interpreter.Limits.Charge(ScriptLimits.CallCost);
-        CheckUse(method, site);
+        CheckUse(method.Name, site);
         CheckArguments(method, arguments, site);
         ManualPromise result = interpreter.Engine.Advanced.RegisterPromise();
         JsValue first = arguments.At(0);
@@ -79,13 +99,34 @@ internal sealed class ComponentBinding(Interpreter interpreter, ScriptComponent 
         return result.Promise;
     }
 
-    private void CheckUse(ApiMethod method, ScriptSite site)
+    private JsValue CallReplica(ProcessRef replica, string method, JsValue[] arguments, bool isOneWay)
     {
-        if (!_misuses.TryGetValue(method.Name, out CallFacts[]? misuses))
+        (ScriptSite site, IScriptHost host) = (interpreter.CallSite, interpreter.HostForEffect);
+        interpreter.Limits.Charge(ScriptLimits.CallCost);
+        CheckUse(method, site);
+        ManualPromise? result = isOneWay ? null : interpreter.Engine.Advanced.RegisterPromise();
+        ScriptCall? call = null;
+        call = new ScriptCall(component, ScriptMethod.Endpoint, site)
         {
-            _misuses[method.Name] = misuses = [
+            Key = method,
+            Replica = replica,
+            IsOneWay = isOneWay,
+            Argument = Value.Of(Array.ConvertAll(arguments, one => interpreter.Values.Encode(one, site))),
+            Resume = result is { } promise
+                ? reply => interpreter.Run(host, () => Complete(call!, reply, promise, JsValue.Undefined))
+                : _ => { },
+        };
+        host.Send(call);
+        return result?.Promise ?? JsValue.Undefined;
+    }
+
+    private void CheckUse(string method, ScriptSite site)
+    {
+        if (!_misuses.TryGetValue(method, out CallFacts[]? misuses))
+        {
+            _misuses[method] = misuses = [
                 .. interpreter
-                    .Script.Outline.CallsOf(method.Name)
+                    .Script.Outline.CallsOf(method)
                     .Where(call => call.LacksAwait || (call.UsesSum && !component.AddReturnsValue)),
             ];
         }
@@ -191,7 +232,12 @@ internal sealed class ComponentBinding(Interpreter interpreter, ScriptComponent 
                 call.Method switch
                 {
                     ScriptMethod.Cas or ScriptMethod.PutIfAbsent => reply.Status == KvStatus.Done,
-                    ScriptMethod.Add when !component.AddReturnsValue => new UnusableValue(interpreter, NoSum),
+                    ScriptMethod.Add
+                        when !component.AddReturnsValue
+                            || (component.Class is not null && reply.Result.IsNil) => new UnusableValue(
+                        interpreter,
+                        NoSum
+                    ),
                     ScriptMethod.Get or ScriptMethod.Add or ScriptMethod.Endpoint =>
                         interpreter.Values.Decode(reply.Result),
                     ScriptMethod.Commit => body,

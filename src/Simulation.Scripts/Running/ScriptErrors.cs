@@ -86,13 +86,14 @@ internal sealed class ScriptErrors
         JsValue function,
         JsValue[] arguments,
         Action<JsValue> onResult,
-        Action<JsValue> onError
+        Action<JsValue> onError,
+        JsValue? receiver = null
     )
     {
         JsValue result;
         try
         {
-            result = function.Call(JsValue.Undefined, arguments);
+            result = function.Call(receiver ?? JsValue.Undefined, arguments);
         }
         catch (JavaScriptException thrown)
         {
@@ -107,6 +108,23 @@ internal sealed class ScriptErrors
         else
         {
             onResult(result);
+        }
+    }
+
+    /// <summary>Passes on the result or error of each promise. Any other value is a result.</summary>
+    public void AwaitEach(JsArray promises, Action<JsValue> onResult, Action<JsValue> onError)
+    {
+        JsValue[] handlers = [Callback(onResult), Callback(error => onError(Inspect(error)))];
+        foreach (JsValue one in promises)
+        {
+            if (one.IsPromise())
+            {
+                _then.Call(one, handlers);
+            }
+            else
+            {
+                onResult(one);
+            }
         }
     }
 

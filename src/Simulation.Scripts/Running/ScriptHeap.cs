@@ -15,6 +15,7 @@ internal sealed class ScriptHeap(ExecutableScript script, ScriptPlan plan, Func<
 {
     private readonly Interpreter _interpreter = new(script, plan.Script.Source, now);
     private Dictionary<string, Export>? _exports;
+    private ActorInstance? _actor;
 
     private ScriptValues Values => _interpreter.Values;
 
@@ -27,6 +28,12 @@ internal sealed class ScriptHeap(ExecutableScript script, ScriptPlan plan, Func<
                 (JsValue body, ScriptSite site) =
                     _exports.GetValueOrDefault(function)
                     ?? throw new InvariantViolation("a function that runs is exported");
+                if (host is ActorTask task)
+                {
+                    (_actor ??= new(_interpreter, body)).Call(task, argument.Items);
+                    return;
+                }
+
                 if (!body.IsCallable())
                 {
                     throw Values.Refuse(
@@ -57,6 +64,13 @@ internal sealed class ScriptHeap(ExecutableScript script, ScriptPlan plan, Func<
                 );
             }
         );
+
+    public IReadOnlyList<string> DescribeFields(IScriptHost host)
+    {
+        List<string> fields = [];
+        _interpreter.Run(host, () => fields.AddRange(_actor?.DescribeFields() ?? []));
+        return fields;
+    }
 
     private void End(IScriptHost host, Value result, ScriptFailure? failure) =>
         _interpreter.Run(host, () => host.End(result, failure));
@@ -92,6 +106,15 @@ internal sealed class ScriptHeap(ExecutableScript script, ScriptPlan plan, Func<
             }
         }
 
+        if (plan.Components.All(one => ScriptComponent.IdentifierOf(one.Name) != ScriptClass.Self))
+        {
+            engine.Advanced.AddLazyGlobal(
+                ScriptClass.Self,
+                _ => new SelfBinding(_interpreter).CreateObject(plan)
+            );
+        }
+
+        Quorum.Install(_interpreter);
         var console = new JsObject(engine);
         foreach (string method in ScriptGlobals.ConsoleMethods)
         {

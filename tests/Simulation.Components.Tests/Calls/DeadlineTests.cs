@@ -113,8 +113,8 @@ public sealed class DeadlineTests
             "traffic-router",
         ];
 
-        // HTTP passes no deadline to a gateway, and a saga continues after its client has timed out.
-        string[] ignoreDeadlines = ["gateway", "saga"];
+        // HTTP passes no deadline to a gateway, a class gets none, and a saga continues after its client has timed out.
+        string[] ignoreDeadlines = ["actors", "gateway", "saga"];
 
         Assert.Equal(
             LabCatalog.Kinds.Components.Select(kind => kind.Name).Order(StringComparer.Ordinal),

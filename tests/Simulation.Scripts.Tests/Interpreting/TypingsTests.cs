@@ -62,6 +62,30 @@ public sealed class TypingsTests
         );
     }
 
+    [SlowFact]
+    public async Task TypeScript_accepts_the_template_of_a_class_and_rejects_a_misspelt_method()
+    {
+        string code = await File.ReadAllTextAsync(
+            Repository.PathOf("src/samples/actors/actors.js"),
+            TestContext.Current.CancellationToken
+        );
+        ICompiledScript script = ScriptCompiler.Compile(new ScriptText("a.js", code));
+        ScriptComponent store = new("store", []) { Class = script.Declarations[^1].Class };
+        string typings = ScriptTypings.Of(new ScriptPlan(script, [store], "{}", []));
+        string[] command = typings.Split('\n')[1].Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
+        (_, string output) = await ExternalProgram.RunAsync(
+            new ProcessStartInfo(ExternalProgram.Find("typescript", "tsc"), command[2..]),
+            [("simlab.d.ts", typings), ("SCRIPT.js", "store.replicas[0].send.qeury();\n" + code)]
+        );
+
+        Assert.StartsWith(
+            "SCRIPT.js(1,",
+            Assert.Single(output.TrimEnd().Split('\n')),
+            StringComparison.Ordinal
+        );
+    }
+
     private static ScriptComponent Service(string name, params string[] endpoints) =>
         new(name, endpoints) { FindRefusal = (method, _) => method == ScriptMethod.Endpoint ? null : "no" };
 }

@@ -31,6 +31,7 @@ internal sealed record ArchitecturePart(string Name, Func<ArchitectureBuilder, s
         "quorum",
         "sharded-kv",
         "lsm-kv",
+        "class",
         "stateless-service",
         "service",
         "polly",
@@ -161,6 +162,9 @@ internal sealed record ArchitecturePart(string Name, Func<ArchitectureBuilder, s
             .Select(name => Sink(name, $"product: {name}") with { IsLossy = true }),
     ];
 
+    /// <summary>A script's class. It is not among the sinks, because it needs a script.</summary>
+    public static ArchitecturePart Class { get; } = Sink("class", "kind: actors, run: Single, replicas: 1");
+
     /// <summary>A key router, which only another component can call.</summary>
     public static ArchitecturePart KeyRouter { get; } = new("key-router", builder => builder.AddKeyRouter());
 
@@ -182,7 +186,7 @@ internal sealed record ArchitecturePart(string Name, Func<ArchitectureBuilder, s
     ];
 
     private static bool IsReadableStore(ArchitecturePart part) =>
-        part.Name is "cache" or "write-behind" or "outbox"
+        part.Name is "cache" or "write-behind" or "outbox" or "class"
         || (Sinks.Contains(part) && part is { Accepts: PartOperations.All, Name: not "stateless-service" });
 
     private static string AddServiceWithPool(ArchitectureBuilder builder)

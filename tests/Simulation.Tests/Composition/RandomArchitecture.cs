@@ -15,6 +15,19 @@ internal sealed record RandomArchitecture(int Seed, ArchitectureBuilder Graph, s
     private const int AttemptsMax = 200;
     private const string OnlyWrites = "{read: 0%, write: 100%}";
     private const string SomeReads = "{read: 30%, write: 70%}";
+    private const string ClassScript = """
+        script: |
+          const { disk } = self;
+          export class Single {
+            async get(key) { const value = disk.get(key); await disk.sync(); return value; }
+            async put(key, value) { disk.put(key, value); await disk.sync(); }
+            async cas(key, expected, value) {
+              const matches = JSON.stringify(disk.get(key)) === JSON.stringify(expected);
+              await (matches ? this.put(key, value) : disk.sync());
+              return matches;
+            }
+          }
+        """;
 
     /// <summary>Every caller with every part that it can write to.</summary>
     public static IReadOnlyList<(ArchitecturePart Caller, ArchitecturePart Target)> Pairs { get; } =
@@ -109,6 +122,18 @@ internal sealed record RandomArchitecture(int Seed, ArchitectureBuilder Graph, s
             .Select(WithScript)
             .First(architecture => architecture.FindProblem() is null);
 
+    /// <summary>Returns an architecture in which a caller writes to a class that keeps its keys on one disk.</summary>
+    public static RandomArchitecture GenerateWithClass(int seed)
+    {
+        ArchitecturePart[] callers =
+        [
+            .. ArchitecturePart
+                .Callers.Concat(ArchitecturePart.TenantCallers)
+                .Where(one => one.CanUse(ArchitecturePart.Class)),
+        ];
+        return Generate(seed, (callers[seed % callers.Length], ArchitecturePart.Class), mayPreload: false);
+    }
+
     private static RandomArchitecture WithScript(RandomArchitecture architecture)
     {
         ArchitectureBuilder graph = architecture.Graph;
@@ -160,6 +185,7 @@ internal sealed record RandomArchitecture(int Seed, ArchitectureBuilder Graph, s
             var architecture = new RandomArchitecture(seed, graph, $"target: {entry}, {load}")
             {
                 IsPreloaded = mayPreload && graph.Chance(70),
+                Script = target == ArchitecturePart.Class ? ClassScript : null,
             };
             if (graph.Components.Count is >= 2 and <= 8 && (problem = architecture.FindProblem()) is null)
             {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Simulation.Histories;
 using Simulation.Scenarios.Running;
+using Simulation.Testing;
 using static Simulation.Tests.Composition.ArchitectureRunner;
 
 namespace Simulation.Tests.Composition;
@@ -53,6 +54,15 @@ public sealed class RandomArchitectureTests
         );
 
     [ScaledFact]
+    public void A_correct_class_serves_every_caller_and_one_that_stores_nothing_never_passes() =>
+        CheckAll(
+            architecture => architecture.Faulty,
+            FindProblemWithClass,
+            ScriptedCount,
+            RandomArchitecture.GenerateWithClass
+        );
+
+    [ScaledFact]
     public void Two_copies_of_an_architecture_each_report_what_they_report_alone() =>
         CheckAll(
             architecture => TwoCopies.Of(architecture).Together,
@@ -68,6 +78,32 @@ public sealed class RandomArchitectureTests
             LockedCount,
             RandomArchitecture.GenerateWithLock
         );
+
+    private static string? FindProblemWithClass(RandomArchitecture architecture)
+    {
+        RunResult healthy = Run(architecture.Healthy);
+        RunResult faulty = Run(architecture.Faulty);
+        RunResult forgetful = Run(architecture.Healthy.MustReplace("disk.put(key, value);", ""));
+        bool mayLose =
+            architecture.Graph.IsLossy
+            || architecture.Graph.Has("classic")
+            || faulty.Faults.Any(fault => DataLossFaults.Contains(fault.Kind));
+        bool isWritten = forgetful.Fingerprint != healthy.Fingerprint;
+        return FindUnmet(
+                healthy.Expectations.Where(one =>
+                    one.That != "availability == 100%"
+                    || !FailsOnlyByWriteConflicts(healthy.Workloads[0].History)
+                ),
+                mayBeUnknown: true
+            )
+            ?? (mayLose ? null : FindUnmet(faulty.Expectations.Where(IsAboutLosses), mayBeUnknown: true))
+            ?? (
+                isWritten
+                && forgetful.Expectations.Where(IsAboutLosses).All(one => one.Judgement == Judgement.Held)
+                    ? "a class that stores nothing loses no write"
+                    : null
+            );
+    }
 
     private static string? FindStaleWrite(RandomArchitecture architecture)
     {

@@ -10,6 +10,7 @@ public sealed class ManualScenarioTests
     private static readonly string[] TestedSeparately =
     [
         "src/docs/scripts.md",
+        "src/docs/protocols.md",
         "src/docs/dotnet-applications.md",
     ];
 

@@ -16,6 +16,7 @@ public sealed class PageTests : IDisposable
     private static readonly string[] UserSuppliedFiles =
     [
         "orders.yaml",
+        "register.yaml",
         "history.edn",
         "history.jsonl",
         "shop.yaml",

@@ -49,6 +49,15 @@ public sealed class FaultMatrixTests
         AssertNoErrors();
     }
 
+    [SlowFact]
+    [Landing(LandingStage.Contracts)]
+    public void Every_fault_reports_what_happened_to_a_class()
+    {
+        Check(FaultHost.OfKind("actors")[0], Faults);
+
+        AssertNoErrors();
+    }
+
     [SlowTheory]
     [MemberData(nameof(Programs))]
     public void Every_fault_reports_what_happened_to_a_program(string name)

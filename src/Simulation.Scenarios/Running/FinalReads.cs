@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Scenarios.Facts;
 
-namespace Simulation.Real.Loads;
+namespace Simulation.Scenarios.Running;
 
 /// <summary>Finds lost acknowledged writes by comparing a history with the final value of each key.</summary>
 internal static class FinalReads
@@ -24,18 +24,21 @@ internal static class FinalReads
                 .GroupBy(operation => operation.Key!, StringComparer.Ordinal)
         )
         {
-            Value value = last.GetValueOrDefault(key.Key);
-            (List<Operation> Lost, bool AreAll) found =
-                key.Any(operation => operation.Function == Functions.Enqueue)
-                    ? FindQueueLosses([.. key], value)
-                : key.Any(operation => operation.Function == Functions.Add) ? FindSetLosses([.. key], value)
-                : (FindRegisterLosses([.. key], value), false);
+            (List<Operation> Lost, bool AreAll) found = FindLosses([.. key], last.GetValueOrDefault(key.Key));
             lost.AddRange(found.Lost);
             isComplete &= found.AreAll;
         }
 
         return new FoundLosses([.. lost.OrderBy(operation => operation.Index)], isComplete);
     }
+
+    /// <summary>Returns the lost writes among the operations on one key, and whether those are all.</summary>
+    public static (List<Operation> Lost, bool AreAll) FindLosses(List<Operation> operations, Value value) =>
+        operations.Exists(operation => operation.Function == Functions.Enqueue)
+            ? FindQueueLosses(operations, value)
+        : operations.Exists(operation => operation.Function == Functions.Add)
+            ? FindSetLosses(operations, value)
+        : (FindRegisterLosses(operations, value), false);
 
     /// <summary>Finds lost appends. The result is incomplete if transactions also write registers.</summary>
     private static FoundLosses FindTransactionLosses(History history, IReadOnlyDictionary<string, Value> last)
@@ -69,10 +72,12 @@ internal static class FinalReads
     /// </summary>
     private static List<Operation> FindRegisterLosses(List<Operation> operations, Value value)
     {
-        Operation? finalWrite = operations.Find(write =>
-            ValueWrittenBy(write) is { } written && written == value
+        // Every delete writes nil, so several operations can have written the value.
+        List<Operation> sources = operations.FindAll(write =>
+            write.Outcome != Outcome.Refused && ValueWrittenBy(write) == value
         );
-        if (!value.IsNil && finalWrite is not { Outcome: Outcome.Succeeded })
+        Operation? finalWrite = sources.MaxBy(write => write.CompletedOrder);
+        if (sources.Exists(write => write.Outcome == Outcome.Lost) || (!value.IsNil && finalWrite is null))
         {
             // An indeterminate write may have taken effect after all the others.
             return [];
@@ -139,13 +144,14 @@ internal static class FinalReads
     }
 
     /// <summary>
-    /// Returns the value that a write or compare-and-set stores, or null for other operations.
+    /// Returns the value that a write, delete or compare-and-set stores, or null for other operations.
     /// </summary>
-    private static Value? ValueWrittenBy(Operation operation) =>
+    public static Value? ValueWrittenBy(Operation operation) =>
         operation.Function switch
         {
             Functions.Write => operation.Argument,
+            Functions.Delete => Value.Nil,
             Functions.Cas => operation.Argument.Items[1],
-            _ => null,
+            _ => (Value?)null,
         };
 }

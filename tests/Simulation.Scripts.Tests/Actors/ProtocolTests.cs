@@ -1,0 +1,141 @@
+using System.Globalization;
+using Simulation.Scenarios.Running;
+using Simulation.Testing;
+using static Simulation.Scripts.Tests.Actors.ActorScenario;
+
+namespace Simulation.Scripts.Tests.Actors;
+
+/// <summary>Runs protocols from the literature, whose papers give the verdicts.</summary>
+public sealed class ProtocolTests
+{
+    [SlowTheory]
+    [InlineData("abd")]
+    [InlineData("lease")]
+    [InlineData("caspaxos")]
+    [InlineData("raft")]
+    [InlineData("counter")]
+    public void A_correct_protocol_passes_a_swarm(string name) => AssertSwarmHolds(Read(name));
+
+    [SlowTheory]
+    [InlineData("abd", "overwrite-newer")]
+    [InlineData("abd", "local-timestamp")]
+    [InlineData("abd", "no-write-back")]
+    [InlineData("abd", "reply-before-sync")]
+    [InlineData("abd", "tie-by-replica")]
+    [InlineData("lease", "no-expiry")]
+    [InlineData("lease", "async-backups")]
+    [InlineData("caspaxos", "breaks-promise")]
+    [InlineData("caspaxos", "first-reply")]
+    [InlineData("raft", "local-reads")]
+    [InlineData("counter", "one-slot")]
+    public void A_swarm_finds_a_planted_bug_within_100_trials(string name, string bug) =>
+        Assert.NotNull(Swarm(Read(name), 100, $"bug={bug}").FirstOrDefault(Fails));
+
+    [Theory]
+    [InlineData("gset", "down=4s", "Held Failed Unknown")]
+    [InlineData("gset", "down=7s", "Held Held Unknown")]
+    [InlineData("txn", "cas=true", "Held")]
+    [InlineData("txn", "cas=false", "Failed")]
+    [InlineData("counter", "bug=adds-twice", "Failed")]
+    [InlineData("counter", "bug=one-slot", "Failed")]
+    [InlineData("counter", "bug=no-gossip", "Failed")]
+    public void One_run_gives_the_predicted_verdicts(string name, string set, string verdicts) =>
+        Assert.Equal(verdicts, Verdicts(Run(Read(name), set)));
+
+    [Fact]
+    public void Deletes_in_a_correct_register_are_neither_stale_nor_lost() =>
+        TestScenario.AssertHeld(
+            Run(
+                Read("abd")
+                    .MustReplace("kind: register", "lasts: 3s, mix: {read: 40%, write: 20%, delete: 40%}")
+                    .MustReplace(
+                        "expect:",
+                        "expect:\n  - that: lost_writes == 0\n  - that: stale_reads == 0\n  - that: history(load) is eventual"
+                    )
+            )
+        );
+
+    [SlowFact]
+    public void The_counterexample_of_a_reply_before_a_sync_names_the_lost_write()
+    {
+        string text = Read("abd");
+
+        ScriptExplanation found = TestScenario
+            .Run(Swarm(text, 100, "bug=reply-before-sync").First(Fails))
+            .Expectations[0]
+            .Explanation!;
+
+        Assert.Equal("lost in a crash", found.Mechanism);
+        Assert.Contains(
+            found.Steps,
+            step =>
+                step.Role == StepRole.Evidence
+                && step.Source.EndsWith("disk.put(key, row);", StringComparison.Ordinal)
+        );
+        Assert.Equal("return row.value;", found.Failure.Source);
+    }
+
+    [SlowTheory]
+    [InlineData("none", "log", "Held")]
+    [InlineData("local-reads", "local", "Failed")]
+    public void Raft_as_a_script_has_the_verdict_of_the_built_in_one(string bug, string reads, string verdict)
+    {
+        string script =
+            Read("raft") + "faults: [{id: cut, at: 4s, for: 5s, inject: partition, roles: [leader]}]";
+
+        Assert.Equal(verdict, Verdicts(Run(script, $"bug={bug}")));
+        Assert.Equal(verdict, Verdicts(Run(BuiltIn(script, reads), "bug=none")));
+    }
+
+    [SlowTheory]
+    [InlineData("p50(latency) < 1s")]
+    [InlineData("p90(latency) < 1s")]
+    [InlineData("messages_sent > 0")]
+    public void Raft_as_a_script_costs_within_a_tenth_of_the_built_in_one(string metric)
+    {
+        string script = Read("raft").MustReplace("history(load) is linearizable", metric);
+        static double ValueOf(string text) =>
+            double.Parse(
+                Run(text, "bug=none").Expectations[0].Was.TrimEnd('m', 's'),
+                CultureInfo.InvariantCulture
+            );
+
+        Assert.InRange(ValueOf(script) / ValueOf(BuiltIn(script, "log")), 0.9, 1.1);
+    }
+
+    [SlowFact]
+    public void Each_step_of_the_guide_has_its_stated_verdict()
+    {
+        string[] blocks = File.ReadAllText(Repository.PathOf("src", "docs", "protocols.md"))
+            .ReplaceLineEndings("\n")
+            .Split("```");
+        string[] BlocksOf(string language) =>
+            [
+                .. blocks
+                    .Where(one => one.StartsWith(language + "\n", StringComparison.Ordinal))
+                    .Select(one => one[(language.Length + 1)..]),
+            ];
+        (string[] yaml, string[] code) = (BlocksOf("yaml"), BlocksOf("js"));
+
+        // A later method of a class replaces an earlier one.
+        static string Step(string scenario, string type, string methods = "") =>
+            scenario.MustReplace(
+                "register.js",
+                $"|\n{type.TrimEnd()[..^1]}{methods}}}".Replace("\n", "\n  ", StringComparison.Ordinal)
+            );
+        string outage = yaml[0] + yaml[1];
+
+        Assert.Equal("Failed", Verdicts(Run(Step(yaml[0], code[0]))));
+        Assert.Equal("Held", Verdicts(Run(Step(yaml[0], code[1]))));
+        Assert.Equal("Failed", Verdicts(Run(Step(outage, code[1]))));
+        Assert.Equal("Held", Verdicts(Run(Step(outage, code[1], code[2]))));
+        Assert.NotNull(Swarm(Step(outage, code[1], code[2]), 200).FirstOrDefault(Fails));
+        AssertSwarmHolds(Step(outage, code[1], code[2] + code[3]));
+    }
+
+    private static string BuiltIn(string script, string reads) =>
+        script.MustReplace(
+            "kind: actors, run: Raft, call-timeout: 250ms",
+            $"kind: kv-store, protocol: raft, raft: {{reads: {reads}, heartbeat-interval: 150ms, election-timeout: 500ms}}"
+        );
+}
