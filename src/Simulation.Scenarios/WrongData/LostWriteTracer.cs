@@ -168,11 +168,7 @@ internal sealed class LostWriteTracer
                 takeover,
                 $"the former leader {leader} never committed it{Overlap(first, next)}",
             ],
-            faults
-        )
-        {
-            Loss = first with { Start = time, End = time },
-        };
+            faults);
     }
 
     private bool CommitsAfter(LeaderTerm term, string key, SimTime time)
@@ -234,10 +230,7 @@ internal sealed class LostWriteTracer
             : outage is null ? "discarded"
             : outage.DestroysData ? "copies-destroyed"
             : "not-durable";
-        return new OperationTrace(write, mechanism, [.. lines], [.. faults, damage, outage?.Fault])
-        {
-            Loss = term is null ? null : term with { Start = first.Time, End = first.Time },
-        };
+        return new OperationTrace(write, mechanism, [.. lines], [.. faults, damage, outage?.Fault]);
     }
 
     /// <summary>Returns the first later leader that lacked a write, up to the one that followed its removal.</summary>

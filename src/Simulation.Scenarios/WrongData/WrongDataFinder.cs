@@ -175,7 +175,6 @@ internal sealed class WrongDataFinder(
         {
             Count = count,
             IsEstimate = isEstimate,
-            Losses = [.. same.Select(one => one.Loss).OfType<LeaderTerm>()],
             Faults = [.. example.Faults.OfType<string>().Distinct(StringComparer.Ordinal)],
         };
 
