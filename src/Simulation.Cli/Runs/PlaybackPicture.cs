@@ -15,13 +15,16 @@ internal static class PlaybackPicture
 {
     private const int DesignsMax = 4;
 
-    /// <summary>Returns the picture of the first designs.</summary>
+    /// <summary>Returns the picture of the first and the last design, and of some evenly spaced between them.</summary>
     public static Chart Draw(Report report)
     {
         RunResult[] runs = PlayedRuns.Of(report);
-        IEnumerable<string> playbacks = runs.Where(run => run.Seed == runs[0].Seed)
-            .Take(DesignsMax)
-            .Select(PlaybackJson.Write);
+        RunResult[] designs = Array.FindAll(runs, run => run.Seed == runs[0].Seed);
+        IEnumerable<string> playbacks = Enumerable
+            .Range(0, DesignsMax)
+            .Select(index => index * (designs.Length - 1) / (DesignsMax - 1))
+            .Distinct()
+            .Select(index => PlaybackJson.Write(designs[index]));
         using Engine engine = new();
         string svg = engine
             .SetValue("playbacks", $"[{string.Join(',', playbacks)}]")

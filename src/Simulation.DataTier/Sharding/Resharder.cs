@@ -154,6 +154,12 @@ internal sealed class Resharder(
                 change.Describe(),
                 () => [.. Enumerable.Range(0, ShardCount).Select(shards.RequestsOf)]
             )
+            {
+                Shard = change.Kind is ShardChange.Add or ShardChange.Split or ShardChange.Remove
+                    ? change.NewShard
+                    : null,
+                IsRemoval = change.Kind == ShardChange.Remove,
+            }
         );
         NotifyController();
     }

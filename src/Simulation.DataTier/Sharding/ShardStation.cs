@@ -111,6 +111,7 @@ internal sealed class ShardStation<TRequest>(
                         $"{process.Node.Name}, shard {shard}"
                     ),
                     Size = size,
+                    OwningShard = shard,
                 }
             );
         if (plan.Capacity is { } capacity)

@@ -49,6 +49,9 @@ internal sealed record Resource(string Kind, string Setting, Func<ResourceReadin
     /// <summary>Returns the only shard that uses the resource, or null if there is none or several.</summary>
     public Func<string?>? Shard { get; init; }
 
+    /// <summary>The shard that owns the resource if its process serves several, and otherwise null.</summary>
+    public int? OwningShard { get; init; }
+
     /// <summary>Whether other resources, such as workers, stay busy while they wait for this one.</summary>
     public bool DelaysWorkers { get; init; }
 }

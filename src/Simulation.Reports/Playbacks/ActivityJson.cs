@@ -64,19 +64,20 @@ internal sealed class ActivityJson(StageJson stage, PlaybackClock clock)
     private object?[] ToJson(FlowEnd end) =>
         [end.Member, stage.NumberOf(end.Node), end.IsWholeRegion ? 1 : 0];
 
-    /// <summary>Returns the approximate messages per second in each step. The value holds until it is far off.</summary>
+    /// <summary>Returns the approximate messages per second in each step. Small changes are ignored.</summary>
     private long[] RatesOf(int[] counts)
     {
         int window = Math.Max(2, clock.StepsPerSecond);
         long[] rates = new long[clock.StepCount];
-        (long sum, long shown, int silentSteps) = (0, 0, 0);
+        (long sum, long sumAtLastMessage, long shown, int silentSteps) = (0, 0, 0, 0);
         for (int step = 0; step < rates.Length; step++)
         {
             sum += counts[step] - (step < window ? 0 : counts[step - window]);
             silentSteps = counts[step] == 0 ? silentSteps + 1 : 0;
+            sumAtLastMessage = counts[step] == 0 ? sumAtLastMessage : sum;
 
             // A sparse flow has gaps by chance, so it takes a longer silence to end it.
-            bool hasStopped = silentSteps >= (shown > 8 ? window : 5 * window);
+            bool hasStopped = silentSteps >= (sumAtLastMessage > 8 ? window : 4 * window);
             bool hasChanged = Math.Max(sum, shown) > MarkedChange * (Math.Min(sum, shown) + 3);
             shown =
                 hasStopped ? 0

@@ -66,6 +66,8 @@ internal static class EventSentences
         ["ranges-joined"] = (StoryTone.Change, "Two key ranges{1} are merged"),
         ["cache-stampede"] = (StoryTone.Bad, "Many requests miss the same key{1} at once"),
         ["dirty-writes-lost"] = (StoryTone.Loss, "{0} loses unflushed writes{1}: {2}"),
+        ["lock-acquired"] = (StoryTone.Plain, "{0} acquires lock {2}"),
+        ["lock-lost"] = (StoryTone.Bad, "{0} finds that it has lost lock {2}"),
         ["member-suspected"] = (StoryTone.Plain, "{0} suspects {2}"),
         ["member-declared-dead"] = (StoryTone.Bad, "{0} declares {2} dead"),
         ["suspicion-refuted"] = (StoryTone.Plain, "{0} refutes a suspicion"),

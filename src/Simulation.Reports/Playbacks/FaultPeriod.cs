@@ -8,8 +8,11 @@ namespace Simulation.Reports.Playbacks;
 /// <param name="Hit">What it hit. It is empty if the run recorded no topology.</param>
 internal sealed record FaultPeriod(FaultOutcome Fault, SimTime Start, SimTime? End, FaultActivation Hit)
 {
-    /// <summary>Whether the fault only stops replicas, so that their states show all that it does.</summary>
-    public bool IsShownByState => FaultSentences.StopsReplicas(Fault.Kind);
+    /// <summary>The faults that name a component, but leave its running replicas healthy.</summary>
+private static readonly string[] IndirectKinds = ["image-missing", "rollout", "manual-edit", "operator-fault"];
+
+/// <summary>Whether the fault had an effect that the states of the replicas do not show.</summary>
+    public bool NeedsMark => Fault.Touched > 0 && !FaultSentences.StopsReplicas(Fault.Kind) && !IndirectKinds.Contains(Fault.Kind, StringComparer.Ordinal);
 
     /// <summary>Returns the activations of a run's faults in the order of their start.</summary>
     public static FaultPeriod[] Of(RunResult run) =>

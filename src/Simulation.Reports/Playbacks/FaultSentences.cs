@@ -21,7 +21,7 @@ internal static partial class FaultSentences
         ["wipe"] = ("{0} [loses|lose] all data on disk", null),
         ["churn"] = ("{0} [starts|start] to crash repeatedly", "The repeated crashes end"),
         ["zone-outage"] = ("A zone outage takes down {0}", "The zone outage ends"),
-        ["region-outage"] = ("An outage takes down {0}", "The outage of {0} ends"),
+        ["region-outage"] = ("A region outage takes down {0}", "The region outage ends"),
         ["cloud-outage"] = ("A cloud outage takes down {0}", "The cloud outage ends"),
         ["capacity-loss"] = ("A loss of capacity takes down {0}", "The capacity is back"),
         ["leader-kill"] = ("The leader, {0}, is killed", "The crash of {0} ends"),
@@ -32,10 +32,10 @@ internal static partial class FaultSentences
         StringComparer.Ordinal
     )
     {
-        ["partition"] = ("A partition cuts {0}", "The network is healed"),
-        ["blackhole"] = ("All messages on {0} are dropped", "The network is healed"),
-        ["reject"] = ("All messages on {0} are refused", "The network is healed"),
-        ["region-isolated"] = ("{0} [is|are] cut off", "The network is healed"),
+        ["partition"] = ("A partition cuts {0}", "The cut is healed"),
+        ["blackhole"] = ("All messages on {0} are dropped", "The cut is healed"),
+        ["reject"] = ("All messages on {0} are refused", "The cut is healed"),
+        ["region-isolated"] = ("{0} [is|are] cut off", "The cut is healed"),
         ["packet-loss"] = ("Packets are lost on {0}", "The packet loss ends"),
         ["latency"] = ("Messages are delayed on {0}", "The added latency ends"),
         ["bandwidth"] = ("The bandwidth of {0} is limited", "The bandwidth limit ends"),
@@ -83,7 +83,7 @@ internal static partial class FaultSentences
         ["compaction-stall"] = ("Compaction stops on {0}", "Compaction resumes"),
         ["forced-split-brain"] = (
             "The leader is cut off, and another replica is promoted by force",
-            "The network is healed"
+            "The cut is healed"
         ),
         ["membership-change"] = ("The replacement of a Raft member is requested", null),
         ["repair"] = ("A repair of {0} starts", null),
@@ -120,7 +120,7 @@ internal static partial class FaultSentences
         ["wrong-rule"] = ("A wrong mesh rule is added", "The wrong mesh rule is removed"),
         ["manual-edit"] = ("A deployment is edited by hand", null),
         ["rollout"] = ("A rolling update starts", null),
-        ["image-missing"] = ("Image pulls start to fail", "Image pulls work again"),
+        ["image-missing"] = ("The image of one version becomes unavailable", "The image is available again"),
         ["node-drain"] = ("A drain of {0} starts", "{0} [is|are] uncordoned"),
         ["spot-loss"] = ("{0} [gets|get] a spot termination notice", "The spot capacity is back"),
         ["api-lag"] = ("API servers start to return stale data", "API servers are current again"),
@@ -153,8 +153,14 @@ internal static partial class FaultSentences
         string described
     )
     {
+        if (names is not null && names.Of(hit) is null && StopsReplicas(kind))
+        {
+            return ($"The fault {kind} finds no target", null);
+        }
+
         (string start, string? end) = All.GetValueOrDefault(kind, ($"{kind} hits {{0}}", $"{kind} ends"));
-        NounPhrase target = names?.Of(hit) ?? new(described.Length > 0 ? described : "the system");
+        NounPhrase target =
+            names?.Of(hit) ?? (described.Length > 0 ? new(described) { IsName = true } : new("the system"));
         return (
             hit.Links is [{ IsCut: true } cut] && names is not null
                 ? Describe(cut, names)
@@ -172,10 +178,16 @@ internal static partial class FaultSentences
             ) + far.Text;
     }
 
-    private static string Fill(string template, NounPhrase target) =>
-        AgreementRegex()
+    private static string Fill(string template, NounPhrase target)
+    {
+        string text =
+            template[0] == '{' && !target.IsName
+                ? char.ToUpperInvariant(target.Text[0]) + target.Text[1..]
+                : target.Text;
+        return AgreementRegex()
             .Replace(template, target.IsPlural ? "${plural}" : "${singular}")
-            .Replace("{0}", target.Text, StringComparison.Ordinal);
+            .Replace("{0}", text, StringComparison.Ordinal);
+    }
 
     [GeneratedRegex(@"\[(?<singular>\w+)\|(?<plural>\w+)\]")]
     private static partial Regex AgreementRegex();

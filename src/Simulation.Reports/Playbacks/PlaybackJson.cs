@@ -84,7 +84,7 @@ internal static class PlaybackJson
         return playback;
     }
 
-    /// <summary>Returns the design's name, without its matrix key if the value is clear alone, as <c>raft</c> is.</summary>
+    /// <summary>Returns the design's name, without its matrix key if the value is clear alone.</summary>
     private static string NameOf(RunResult run) =>
         run.Cell is [{ Key: "design" or "protocol" or "product" } only] ? only.Value : Design.TitleOf(run);
 

@@ -6,7 +6,7 @@ namespace Simulation.Reports.Playbacks;
 /// <summary>Selects the runs whose playbacks a report embeds.</summary>
 internal static class PlayedRuns
 {
-    /// <summary>The file of a summary that animates the first of these runs.</summary>
+    /// <summary>The file of a summary that animates some of these runs.</summary>
     public const string PictureFile = "playback.svg";
 
     private const int RunsMax = 24;

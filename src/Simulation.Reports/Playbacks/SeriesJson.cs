@@ -25,7 +25,7 @@ internal static class SeriesJson
         LossSplit.OverwrittenMetric,
     ];
 
-    /// <summary>The kinds whose work shows only in their metrics, such as a hit ratio, and not in failed requests.</summary>
+    /// <summary>The kinds whose work shows only in their metrics, such as a hit ratio.</summary>
     private static readonly string[] GaugedKinds = ["cache", "consumers"];
 
     public static IEnumerable<JsonMap> Of(RunResult run)

@@ -69,34 +69,33 @@ internal sealed class StageJson
             .With("role", NameOf(member.Role))
             .With("leader", member.LeaderRole);
 
+    /// <summary>Returns a state without the zeros at its end.</summary>
+    private static object?[] ToJson(UnitState state)
+    {
+        int[] rest = [state.Down, state.Paused, state.IsStarting ? 1 : 0];
+        return
+        [
+            Milliseconds(state.Time),
+            state.Total,
+            .. rest[..(Array.FindLastIndex(rest, value => value > 0) + 1)],
+        ];
+    }
+
     private JsonMap ToJson(TopologyNode node) =>
         new JsonMap()
             .With("name", node.IsClient ? "" : node.Name)
-            .With("cloud", node.Place?.Cloud ?? "")
+            .WithOnly(node.Place?.Cloud.Length > 0, "cloud", node.Place?.Cloud)
             .With("region", node.Place?.Region ?? "")
-            .With("zone", node.Place?.Zone ?? "")
-            .With(
+            .WithOnly(node.Place?.Zone.Length > 0, "zone", node.Place?.Zone)
+            .WithOnly(
+                node.Outages.Count > 0,
                 "outages",
                 Thin(node.Outages, one => one.Start)
                     .Select(one => Tuple(Milliseconds(one.Start), _clock.EndOf(one.End)))
             );
 
     private object?[] ToJson(TopologyUnit unit) =>
-        [
-            unit.Member,
-            unit.Shard,
-            NumberOf(unit.Node),
-            Thin(unit.States, state => state.Time)
-                .Select(state =>
-                    Tuple(
-                        Milliseconds(state.Time),
-                        state.Total,
-                        state.Down,
-                        state.Paused,
-                        state.IsStarting ? 1 : 0
-                    )
-                ),
-        ];
+        [unit.Member, unit.Shard, NumberOf(unit.Node), Thin(unit.States, state => state.Time).Select(ToJson)];
 
     private JsonMap ToJson(LeaderTerm[] terms) =>
         new JsonMap()
@@ -119,8 +118,8 @@ internal sealed class StageJson
             .With("kind", fault.Fault.Kind)
             .With("start", Milliseconds(fault.Start))
             .With("end", _clock.EndOf(fault.End))
-            .With("nodes", Covered(fault.IsShownByState ? [] : fault.Hit.Nodes))
-            .With("members", (fault.IsShownByState ? [] : fault.Hit.Members).Cast<object?>())
+            .With("nodes", Covered(fault.NeedsMark ? fault.Hit.Nodes : []))
+            .With("members", (fault.NeedsMark ? fault.Hit.Members : []).Cast<object?>())
             .With(
                 "links",
                 fault.Hit.Links.Select(link =>
@@ -135,7 +134,7 @@ internal sealed class StageJson
         orderby same.Key
         select (object?)same.Key;
 
-    /// <summary>Returns the changes within the run, or only the last of each step if they outnumber the steps.</summary>
+    /// <summary>Returns the changes within the run, or only the last of each step if there are many.</summary>
     private IEnumerable<T> Thin<T>(IReadOnlyList<T> changes, Func<T, SimTime> timeOf) =>
         from change in changes
         let time = timeOf(change)

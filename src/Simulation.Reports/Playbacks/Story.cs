@@ -25,7 +25,7 @@ internal sealed record StoryLine(SimTime Time, StoryTone Tone, string Text)
     public int SimilarCount { get; init; }
 }
 
-/// <summary>Tells a run as sentences about its faults, its components' reactions and what its clients noticed.</summary>
+/// <summary>Tells a run as sentences about its faults, its components' reactions and its clients' errors.</summary>
 internal static class Story
 {
     private const int LinesPerKindMax = 8;
@@ -51,13 +51,15 @@ internal static class Story
             .. from full in run.Topology?.Activity?.FullResources ?? []
             where full.End > SimTime.Zero + run.Warmup
             orderby full.Start
-            group new StoryLine(
-                full.Start,
-                StoryTone.Bad,
-                $"{full.Owner} is at the limit of its {full.Kind}"
-            ) by (full.Owner, full.Kind) into same
+            group new StoryLine(full.Start, StoryTone.Bad, $"{full.Owner} is at its limit ({full.Kind})") by (
+                full.Owner,
+                full.Kind
+            ) into same
             select Merge(same, run.Duration / 4),
             .. clients.Select(one => Merge(ErrorsOf(one, clock, faults), SimDuration.Zero)),
+            from check in run.Expectations
+            where check is { Judgement: Judgement.Failed, At: not null, IsAtFirstOfMany: false }
+            select new StoryLine(check.At!.Value, StoryTone.Bad, $"An expectation fails: {check.That}"),
         ];
 
         // If there are too many lines, each kind keeps its first ones.
@@ -140,7 +142,7 @@ internal static class Story
             ? new StoryLine(
                 move.End,
                 StoryTone.Good,
-                $"{resharding.Component} completes the move to {move.Change}"
+                $"{resharding.Component} finishes a move: {move.Change}"
             )
             : new StoryLine(move.End, StoryTone.Bad, $"The move to {move.Change} stops: {move.Shortfall}");
 
@@ -188,7 +190,7 @@ internal static class Story
     private static List<StoryLine> Merge(IEnumerable<StoryLine> lines, SimDuration burst) =>
         Merge(lines, burst, line => line.Time, line => line);
 
-    /// <summary>Describes the first item of each burst, and counts the others. The last line counts all the rest.</summary>
+    /// <summary>Describes the first item of each burst, and counts the others. The last line takes the rest.</summary>
     private static List<StoryLine> Merge<T>(
         IEnumerable<T> items,
         SimDuration burst,
@@ -199,9 +201,13 @@ internal static class Story
         List<StoryLine> lines = [];
         foreach (T item in items)
         {
+            // Each loss has its own amount, so the first cannot stand for the others.
             if (
                 lines is [.., var last]
-                && (timeOf(item) - last.Time <= burst || lines.Count > LinesPerKindMax)
+                && (
+                    (timeOf(item) - last.Time <= burst && last.Tone != StoryTone.Loss)
+                    || lines.Count > LinesPerKindMax
+                )
             )
             {
                 lines[^1] = last with { SimilarCount = last.SimilarCount + 1 };

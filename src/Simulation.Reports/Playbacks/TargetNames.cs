@@ -5,7 +5,11 @@ using Simulation.Scenarios.Running;
 namespace Simulation.Reports.Playbacks;
 
 /// <summary>The subject or object of a sentence.</summary>
-internal sealed record NounPhrase(string Text, bool IsPlural = false);
+internal sealed record NounPhrase(string Text, bool IsPlural = false)
+{
+    /// <summary>Whether it starts with a user's name for something, which keeps its case in a sentence.</summary>
+    public bool IsName { get; init; }
+}
 
 /// <summary>Names what a fault hit in a few words, such as <c>region eu</c> or <c>api on n1 and n2</c>.</summary>
 internal sealed class TargetNames(TopologyOutcome topology)
@@ -16,7 +20,7 @@ internal sealed class TargetNames(TopologyOutcome topology)
     [
         ("region", place => place.Region),
         ("cloud", place => place.Cloud),
-        ("zone", place => $"{place.Region}/{place.Zone}"),
+        ("zone", place => place.Zone.Length == 0 ? "" : $"{place.Region}/{place.Zone}"),
     ];
 
     private readonly int[] _servers =
@@ -34,6 +38,11 @@ internal sealed class TargetNames(TopologyOutcome topology)
                 $"the link from {Of(link.From).Text} to {Of(link.To).Text}"
             ),
             { Links: [var link] } => new($"the link between {Of(link.From).Text} and {Of(link.To).Text}"),
+            { Links: [{ IsOneWay: false } first, ..] }
+                when hit.Links.All(link => link.From.SetEquals(first.From)) => new(
+                $"the links of {Of(first.From).Text} with {Of(hit.Links.SelectMany(link => link.To)).Text}",
+                IsPlural: true
+            ),
             { Links.Count: > 1 } => new("several links", IsPlural: true),
             { Members.Count: > 0 } when hit.Nodes.Any(node => !topology.Nodes[node].IsClient) => members with
             {
@@ -51,7 +60,9 @@ internal sealed class TargetNames(TopologyOutcome topology)
         int[] servers = [.. _servers.Intersect(nodes)];
         if (servers.Length == 0)
         {
-            return new("clients", IsPlural: true);
+            return nodes.ToArray() is [var client]
+                ? new($"client {topology.Nodes[client].Name}")
+                : new("clients", IsPlural: true);
         }
 
         if (servers.Length > 1 && servers.Length == _servers.Length)
@@ -92,5 +103,8 @@ internal sealed class TargetNames(TopologyOutcome topology)
                 ? $"{string.Join(", ", names[..^1])} and {names[^1]}"
                 : TopologyView.List(names, NamesMax),
             names.Length > 1
-        );
+        )
+        {
+            IsName = true,
+        };
 }

@@ -1,4 +1,4 @@
-using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.RegularExpressions;
 
@@ -10,11 +10,11 @@ namespace Simulation.Reports.Rendering;
 /// </summary>
 internal static partial class ScriptBundle
 {
-    private static readonly ConcurrentDictionary<string, string> Cache = new(StringComparer.Ordinal);
+    private static readonly ConditionalWeakTable<string, string> Cache = [];
 
     /// <summary>Returns an expression that runs a module after its imports, and whose value is its exports.</summary>
     /// <param name="entry">The module's path among the assets, such as <c>player/index.js</c>.</param>
-    public static string Of(string entry) => Cache.GetOrAdd(entry, Join);
+    public static string Of(string entry) => Cache.GetValue(string.Intern(entry), Join);
 
     private static string Join(string entry)
     {

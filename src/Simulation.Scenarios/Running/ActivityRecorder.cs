@@ -119,7 +119,7 @@ internal sealed class ActivityRecorder
             periods.Add(
                 new FullResource(resource.Kind, owner, member, node?.Index, interval.Start, interval.End)
                 {
-                    Shard = resource.Process?.Shard,
+                    Shard = resource.OwningShard ?? resource.Process?.Shard,
                 }
             );
         }

@@ -40,8 +40,10 @@ internal sealed class FlowCounter(World world, TopologyMembers members, int step
             .Where(call => call.Role != CallRole.Control)
             .ToLookup(call => call.From, call => call.To);
 
-        // A router only directs its clients, which then call its target themselves.
-        bool IsRouter(int member) => members.ComponentAt(member)?.Fronted is not null;
+        // A router only directs its callers, which then call its target themselves. A key router has no process.
+        HashSet<int?> deployed = [.. world.Processes.Select(members.Of)];
+        bool IsRouter(int member) =>
+            members.ComponentAt(member)?.Fronted is not null || !deployed.Contains(member);
         bool Calls(int from, int to) =>
             callees[from].Any(next => next == to || (IsRouter(next) && Calls(next, to)));
         return

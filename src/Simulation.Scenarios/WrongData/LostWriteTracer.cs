@@ -168,7 +168,8 @@ internal sealed class LostWriteTracer
                 takeover,
                 $"the former leader {leader} never committed it{Overlap(first, next)}",
             ],
-            faults);
+            faults
+        );
     }
 
     private bool CommitsAfter(LeaderTerm term, string key, SimTime time)

@@ -1,3 +1,4 @@
+using System.Security;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Html.Parts;
 using Simulation.Reports.Playbacks;
@@ -28,7 +29,6 @@ internal static class PlayerSection
         }
     }
 
-    /// <summary>Returns the attribute that holds a playback. Single quotes save an entity for each double one.</summary>
-    public static string AttributeOf(string playback) =>
-        $"data-playback='{System.Security.SecurityElement.Escape(playback.TrimEnd()).Replace("&quot;", "\"", StringComparison.Ordinal)}'";
+    /// <summary>Returns the attribute that holds a playback. Its single quotes let JSON keep its own.</summary>
+public static string AttributeOf(string playback) => "data-playback='" + SecurityElement.Escape(playback.TrimEnd()).Replace("&quot;", "\"", StringComparison.Ordinal) + "'";
 }

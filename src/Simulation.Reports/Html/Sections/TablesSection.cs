@@ -10,11 +10,12 @@ namespace Simulation.Reports.Html.Sections;
 /// <summary>Shows the tables that components report, for the first seed of each design.</summary>
 internal static class TablesSection
 {
-    /// <summary>Returns one section per distinct table title. It is open if it compares the scenario's subject.</summary>
+    /// <summary>Returns one section per table title. It is open if it compares the scenario's subject.</summary>
     public static IEnumerable<Section> Of(Report report) =>
         report
             .Designs.SelectMany(design => design.Runs[0].Tables)
-            .Select(table => table.Title)
+            .OrderByDescending(table => report.Runs[0].Workloads.Any(one => one.Target == table.Component))
+.Select(table => table.Title)
             .Distinct()
             .Select(title => new Section(title, [new Figure(html => Write(html, report, title))])
             {

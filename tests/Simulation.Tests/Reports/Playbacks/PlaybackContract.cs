@@ -5,7 +5,7 @@ using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Reports.Playbacks;
 
-/// <summary>What the playback of every bundled scenario must satisfy. Tests that simulate them anyway call this.</summary>
+/// <summary>What the playback of every bundled scenario must satisfy.</summary>
 internal static class PlaybackContract
 {
     private const string BadNumber = "NaN|Infinity|undefined|(width|height)=\"-";

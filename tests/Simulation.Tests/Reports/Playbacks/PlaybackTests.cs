@@ -100,7 +100,7 @@ public sealed class PlaybackTests
     [Theory]
     [InlineData("pause, nodes: [n1]", "n1 freezes")]
     [InlineData("crash, nodes: [n1, n3]", "n1 and n3 crash")]
-    [InlineData("region-outage, region: us", "An outage takes down region us")]
+    [InlineData("region-outage, region: us", "A region outage takes down region us")]
     [InlineData(
         "partition, groups: [[eu], [us]], direction: to",
         "A one-way cut stops messages from region us to region eu"
@@ -153,6 +153,7 @@ public sealed class PlaybackTests
             3,
             player.TooltipsAt(7).Count(text => text.EndsWith("primary", StringComparison.Ordinal))
         );
+        Assert.Single(player.TextsAt(7), "receiving data");
     }
 
     [Theory]

@@ -55,6 +55,10 @@ export class Animation {
       return `.f${id}{animation-name:f${id}}@keyframes f${id}{${changes.join("")}to${rule(schedule.at(-1))}}\n`;
     });
     const delay = (-seconds * (this.restingFrame + 0.1)) / this.frameCount;
-    return `.frame{animation:${seconds}s step-end ${delay.toFixed(2)}s infinite}\n${keyframes.join("")}@media (prefers-reduced-motion){.frame{animation:none}}\n`;
+    return [
+      `.frame{animation:${seconds}s step-end ${delay.toFixed(2)}s infinite}\n`,
+      ...keyframes,
+      "@media (prefers-reduced-motion){.frame{animation:none}}\n",
+    ].join("");
   }
 }

@@ -1,8 +1,9 @@
 // Draws a chip for each replica, and a pill for each workload's clients.
 
 import { formatPercent, formatQuantity } from "./format.js";
-import { DOT, LARGE, SMALL } from "./rows.js";
+import { LARGE, SMALL } from "./rows.js";
 import { serviceAt } from "./service.js";
+import { isDown } from "./state.js";
 import { fit, path, pickable, rect, text, tooltip, widthOf } from "./svg.js";
 
 /** @import { Spot } from "./layout.js" */
@@ -11,22 +12,8 @@ import { fit, path, pickable, rect, text, tooltip, widthOf } from "./svg.js";
 /** @import { Shape } from "./svg.js" */
 /** @import { Remark, Target } from "./types.js" */
 
-/**
- * Returns the text inside a chip: the number of instances, or as much of the end of the node's name as fits.
- * @param {Spot} spot
- * @param {UnitState} now
- * @returns {string}
- */
-function inscriptionOf({ unit, size }, { total, stopped }) {
-  if (unit.changes.some(([, count]) => count > 1))
-    return stopped ? `${total - stopped}/${total}` : `×${total}`;
-  if (unit.member.kind === "traffic-router") return "⇄";
-  const { name } = unit.node;
-  const endings = [name, /[^-_. ]+$/.exec(name)?.[0], /\d+$/.exec(name)?.[0]];
-  return (
-    endings.find(ending => ending && widthOf(ending, size === LARGE ? 11 : 9) <= 2 * size.radius - 3) ?? ""
-  );
-}
+/** @type {(now: UnitState) => string} */
+const countOf = ({ total, stopped }) => (stopped ? `${total - stopped}/${total}` : `×${total}`);
 
 /**
  * @param {Unit} unit
@@ -69,7 +56,7 @@ function drawRemarks({ x, y, half, room }, remarks) {
  * @returns {Shape}
  */
 export function drawChip(spot, state) {
-  const { unit, size, x, y, half } = spot;
+  const { unit, size, x, y, half, halfWidth } = spot;
   const { member, node } = unit;
   const now = state.of(unit);
   const remarks = remarksOn(unit, now);
@@ -80,7 +67,7 @@ export function drawChip(spot, state) {
       [`${member.name}${shard === null ? "" : ` shard ${shard}`} on ${node.name}`, ...status].join(", "),
     ),
     rect(
-      { x: x - half, y: y - half, width: 2 * half, height: 2 * half },
+      { x: x - halfWidth, y: y - half, width: 2 * halfWidth, height: 2 * half },
       member.role === "stateful" ? half : half / 3,
       "body",
     ),
@@ -90,8 +77,10 @@ export function drawChip(spot, state) {
     parts.push(
       path(["M", x - arm, y - arm, x + arm, y + arm, "M", x - arm, y + arm, x + arm, y - arm], "cross"),
     );
-  } else if (now.health !== "absent" && size !== DOT) {
-    parts.push(text(x, y + (size === LARGE ? 4 : 3.2), inscriptionOf(spot, now), "inscription middle"));
+  } else if (now.health !== "absent") {
+    parts.push(
+      text(x, y + (size === LARGE ? 4 : 3.2), spot.inscription ?? countOf(now), "inscription middle"),
+    );
   }
   if (size === LARGE) parts.push(...drawRemarks(spot, remarks));
   const styles = [
@@ -123,14 +112,11 @@ export function drawChip(spot, state) {
  */
 export function drawPill({ unit, x, y, half, room }, state, isOutside) {
   const { member, clients, node } = unit;
-  const { health, trouble } = state.of(unit);
-  const silent = { tone: "quiet", text: health === "up" ? "clients" : health, served: null, latency: null };
-  const {
-    tone,
-    text: words,
-    served,
-    latency,
-  } = clients && health === "up" ? serviceAt(state.run, clients, state.time) : silent;
+  const { trouble } = state.of(unit);
+  const unused = { tone: "quiet", text: "clients", served: null, latency: null };
+  const service = clients ? serviceAt(state.run, clients, state.time) : unused;
+  const { tone, served, latency } = service;
+  const words = tone === "quiet" && isDown(node, state.time) ? "down" : service.text;
   const width = room - 8;
   const name = (isOutside && clients?.label) || member.name;
   const mean = latency === null ? "" : formatQuantity(latency, "duration");

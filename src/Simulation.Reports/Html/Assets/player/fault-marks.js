@@ -1,7 +1,7 @@
 // Draws the faults of some runs along a time axis.
 
 import { formatTime } from "./format.js";
-import { groupBy, largest, sortBy } from "./lists.js";
+import { distinct, groupBy, largest, sortBy } from "./lists.js";
 import { rect, tag, text, tooltip, widthOf } from "./svg.js";
 
 /** @import { Playback } from "./types.js" */
@@ -20,11 +20,14 @@ export function drawFaultMarks(runs, width) {
   const faults = groupBy(
     runs.flatMap(run => run.faults),
     fault => `${fault.kind} ${fault.start} ${fault.end}`,
-  ).map(([first]) => first);
+  ).map(same => {
+    const count = distinct(same.map(fault => fault.id)).length;
+    return count > 1 ? { ...same[0], id: `${count} × ${same[0].kind}` } : same[0];
+  });
   const ends = [0];
   const marks = sortBy(faults, fault => fault.start).map(({ id, kind, start, end }) => {
     const [left, right] = [start, end ?? duration].map(time => (width * time) / duration);
-    const name = id === kind ? id : `${id}: ${kind}`;
+    const name = id.includes(kind) ? id : `${id}: ${kind}`;
     const free = [...ends, 0].slice(0, TRACKS_MAX).findIndex(taken => taken <= left);
     const track = free < 0 ? ends.indexOf(Math.min(...ends)) : free;
     ends[track] = Math.max(right, left + widthOf(name, 10) + 8);

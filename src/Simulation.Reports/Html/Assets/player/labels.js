@@ -8,7 +8,7 @@ import { namesOf, pluralOf } from "./model.js";
 import { DOT, LARGE } from "./rows.js";
 import { drawShardNote } from "./shards.js";
 import { heldValue, stepAt } from "./steps.js";
-import { fit, pickable, rect, text, tooltip, widthOf } from "./svg.js";
+import { fit, pickable, rect, tag, text, tooltip, widthOf } from "./svg.js";
 import { countTrouble, troubleAmong } from "./trouble.js";
 
 /** @import { Layout, PlacedRow } from "./layout.js" */
@@ -122,11 +122,16 @@ function drawCounts({ columns }, row, state) {
       ? { tone: "change", text: `● ${led > 1 ? `${led} ${pluralOf(leader)}` : leader}` }
       : { tone: "quiet", text: total && row.size === DOT ? `${total} up` : "" };
     const remark = countTrouble(units, state) ?? usual;
-    return text(
-      x + width / 2,
-      row.bottom + 14,
-      fit(remark.text, 10, width + 12),
-      `remark halo middle ${remark.tone}`,
+    const words = fit(remark.text, 10, width + 8);
+    const length = widthOf(words, 10) + 8;
+    const plate = rect(
+      { x: x + (width - length) / 2, y: row.bottom + 5, width: length, height: 14 },
+      7,
+      "gauge",
+    );
+    return (
+      words &&
+      tag("g", {}, plate, text(x + width / 2, row.bottom + 15.5, words, `remark middle ${remark.tone}`))
     );
   });
 }

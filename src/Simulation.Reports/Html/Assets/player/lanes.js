@@ -109,7 +109,7 @@ function moveLane(run, { component, step, bytes, phases, blocked }) {
       plotStrip(blocked, step, scale, isBlocked => (isBlocked ? "bad" : "")),
     read: time => {
       const index = Math.floor(time / step);
-      const phase = valueIn(blocked, index) ? "writes blocked" : valueIn(phases, index);
+      const phase = valueIn(phases, index);
       return [phase, formatQuantity(valueIn(bytes, index - 1) ?? 0, "bytes")].filter(Boolean).join(" · ");
     },
   };
@@ -172,15 +172,21 @@ function workloadSeries(run, regions) {
       values: counts.map((count, index) => (count ? waits[index] / count : null)),
       factor: 5,
     },
-    { name: "throughput", unit: "rate", values: counts.map(count => (1000 * count) / step), factor: 2.5 },
+    {
+      name: "throughput",
+      unit: "rate",
+      values: counts.map(count => (1000 * count) / step),
+      factor: run.resources.length > 0 ? 1.5 : 2.5,
+    },
   ].map(({ name, unit, values, factor }) => {
     const sorted = sortBy(
       values.slice(Math.ceil(run.warmup / step)).flatMap(value => value || []),
       value => value,
     );
     const label = `${name} of ${regions[0].workload}`;
+    const isSustained = 3 * sorted.length > values.length;
     const relevance =
-      sorted[Math.floor(0.95 * sorted.length)] > factor * sorted[sorted.length >> 2] ? 1.5 : 0;
+      isSustained && sorted[Math.floor(0.95 * sorted.length)] > factor * sorted[sorted.length >> 2] ? 1.5 : 0;
     return { key: label, label, component: "", caption: "", unit, relevance, step, values, targets: [] };
   });
 }

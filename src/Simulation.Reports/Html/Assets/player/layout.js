@@ -1,6 +1,7 @@
 // Gives everything on a stage its position once, so that nothing moves while time plays.
 
 import { REGION_GAP, REGION_PADDING, chipsPerLine, gridFor, unitsIn } from "./grid.js";
+import { inscribe } from "./inscriptions.js";
 import { chunks, groupBy, largest, sum } from "./lists.js";
 import { DOT, LARGE, SMALL } from "./rows.js";
 
@@ -8,7 +9,8 @@ import { DOT, LARGE, SMALL } from "./rows.js";
 /** @import { Model, Unit } from "./model.js" */
 /** @import { ChipSize, Row } from "./rows.js" */
 
-/** @typedef {Omit<Region, "zones"> & { x: number, zones: { name: string | null, x: number, width: number }[] }} Column */
+/** @typedef {{ name: string | null, x: number, width: number }} Zone */
+/** @typedef {Omit<Region, "zones"> & { x: number, zones: Zone[] }} Column */
 
 /**
  * @typedef {object} Spot The place of a chip or of a workload's pill.
@@ -18,6 +20,8 @@ import { DOT, LARGE, SMALL } from "./rows.js";
  * @property {number} y The centre.
  * @property {number} room The width that it may use.
  * @property {number} half Half of its height.
+ * @property {number} halfWidth
+ * @property {string | null} inscription
  */
 
 /**
@@ -81,7 +85,15 @@ function spread(units, box, { size, y, half }) {
   const room = Math.min(box.width / count, isClients ? 150 : pitchMax);
   return units.map((unit, index) => {
     const x = box.x + box.width / 2 + ((index % count) - (count - 1) / 2) * room;
-    return { unit, size, room, half, x, y: y + Math.floor(index / count) * size.pitch };
+    return {
+      ...inscribe(unit, size, room),
+      unit,
+      size,
+      room,
+      half,
+      x,
+      y: y + Math.floor(index / count) * size.pitch,
+    };
   });
 }
 

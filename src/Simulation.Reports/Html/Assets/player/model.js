@@ -5,8 +5,9 @@ import { checkPlayback } from "./schema.js";
 
 /** @import { Clients, Group, Playback, PlaybackNode, Resource, UnitChange } from "./types.js" */
 
-/** @typedef {PlaybackNode & { index: number }} Node */
-/** @typedef {Playback["members"][number] & { index: number, units: Unit[], groups: Group[], isSharded: boolean }} Member */
+/** @typedef {Required<PlaybackNode> & { index: number }} Node */
+/** @typedef {{ index: number, units: Unit[], groups: Group[], isSharded: boolean }} Deployment */
+/** @typedef {Playback["members"][number] & Deployment} Member */
 
 /**
  * @typedef {object} Unit The replicas, pods or clients of one member or shard on one node.
@@ -36,7 +37,7 @@ import { checkPlayback } from "./schema.js";
  */
 export function buildModel(playback) {
   const run = checkPlayback(playback);
-  const nodes = run.nodes.map((node, index) => ({ ...node, index }));
+  const nodes = run.nodes.map((node, index) => ({ cloud: "", zone: "", outages: [], ...node, index }));
   const regions = distinct(nodes.map(node => node.region));
   /** @type {Member[]} */
   const members = run.members.map((member, index) => ({
@@ -57,7 +58,10 @@ export function buildModel(playback) {
         group => group.shard === shard && group.terms.some(([, , leader]) => leader === node),
       ),
       resources: run.resources.filter(
-        one => one.node === node && (one.member ?? index) === index && (one.shard ?? shard) === shard,
+        one =>
+          one.node === node &&
+          (one.member ?? index) === index &&
+          (!member.isSharded || (one.shard ?? shard) === shard),
       ),
       clients: run.clients.find(
         one =>

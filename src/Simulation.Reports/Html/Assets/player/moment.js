@@ -10,18 +10,26 @@ import { includes, isTelling } from "./steps.js";
 /** The fewest failed requests and lost writes that are more than noise. */
 const HARM_MIN = 5;
 
+/** @type {(harms: Harm[]) => number} */
+const weightOf = harms => sum(harms.map(harm => harm.weight));
+
 /**
  * @param {Playback} run
  * @returns {Harm[]}
  */
 function harmsOf(run) {
-  const start = run.faults[0]?.start ?? Math.max(run.warmup, run.duration / 20);
-  return range(Math.ceil(run.duration / run.step) - 1)
+  const firstFault = run.faults[0]?.start ?? Infinity;
+  const start = Math.min(firstFault, Math.max(run.warmup, run.duration / 20));
+  const harms = range(Math.ceil(run.duration / run.step) - 1)
     .map(step => ({
       time: (step + 1) * run.step,
       weight: sum(run.clients.map(one => one.failed[step] + one.lost[step] - (one.overwritten[step] ?? 0))),
     }))
     .filter(harm => harm.weight > 0 && harm.time > start);
+
+  // Earlier failures count only if they dominate, as when the fault is the remedy for an overload.
+  const later = harms.filter(harm => harm.time > firstFault);
+  return weightOf(harms) > 10 * Math.max(HARM_MIN, weightOf(later)) ? harms : later;
 }
 
 /**
@@ -42,8 +50,8 @@ function peakOf(run) {
 }
 
 /**
- * Returns the middle of the failed requests, preferably during a fault. Without those, it returns a metric's peak, or
- * the middle of the first fault or of the run.
+ * Returns the middle of the failed requests, preferably during a fault. Without those, it returns the time of a
+ * failed check, a metric's peak, or the middle of the first fault or of the run.
  * @param {Playback[]} runs At least one run.
  * @returns {number}
  */
@@ -51,15 +59,16 @@ export function tellingTime(runs) {
   const faults = runs.flatMap(run => run.faults);
   const all = sortBy(runs.flatMap(harmsOf), harm => harm.time);
   const during = all.filter(({ time }) => faults.some(fault => includes([fault.start, fault.end], time)));
-  const total = sum(all.map(harm => harm.weight));
+  const total = weightOf(all);
   if (total >= HARM_MIN) {
-    const harms = 2 * sum(during.map(harm => harm.weight)) > total ? during : all;
+    const harms = 2 * weightOf(during) > total ? during : all;
     const totals = runningTotals(harms.map(harm => harm.weight));
     const half = largest(totals) / 2;
     return harms[totals.findIndex(value => value >= half)].time;
   }
-  const [peak] = sortBy(runs.flatMap(peakOf), harm => -harm.weight);
+  const failure = runs.flatMap(run => run.findings).find(finding => finding.time !== null);
+  const [peak] = sortBy(runs.map(peakOf).find(harms => harms.length > 0) ?? [], harm => -harm.weight);
   const { duration } = runs[0];
   const { start, end } = faults[0] ?? { start: 0, end: null };
-  return Math.min(duration, peak?.time ?? Math.round((start + (end ?? duration)) / 2));
+  return Math.min(duration, failure?.time ?? peak?.time ?? Math.round((start + (end ?? duration)) / 2));
 }

@@ -31,7 +31,7 @@ const FRAMES = 30;
 const LOOP_SECONDS = 18;
 const BADGES_MAX = 4;
 const BADGE_PITCH = 17;
-const LANES_MAX = 5;
+const LANES_MAX = 6;
 const LANE_PITCH = LANE_HEIGHT + 19;
 
 /** @type {(x: number, y: number, ...children: string[]) => string} */
@@ -141,26 +141,24 @@ function drawCards(film, width) {
 }
 
 /**
- * @param {unknown[]} playbacks At least one playback.
+ * @param {unknown[]} playbacks At least one playback. Those that do not fit side by side are left out.
  * @param {string} css The rules of stage.css.
  * @returns {string}
  */
 export function drawPicture(playbacks, css) {
-  const models = playbacks.map(buildModel);
+  const all = playbacks.map(buildModel);
+  const models = all.slice(0, columnsFor(all, WIDTH_MAX - MARGIN, MARGIN));
   const runs = models.map(model => model.run);
   const duration = largest(runs.map(run => run.duration));
   const [resting, interval] = [tellingTime(runs), duration / FRAMES];
   const restingFrame = Math.max(0, Math.round(resting / interval) - 1);
   const times = range(FRAMES).map(frame => (frame === restingFrame ? resting : (frame + 1) * interval));
   const film = { models, duration, times, animation: new Animation(FRAMES, restingFrame) };
-  const columns = columnsFor(models, WIDTH_MAX - MARGIN, MARGIN);
+  const columns = models.length;
   const pitch = Math.min(CARD_WIDTH_MAX, Math.floor((WIDTH_MAX - MARGIN) / columns));
   const axis = drawAxis(film, columns * pitch - MARGIN);
   const { cards, height: cardHeight } = drawCards(film, pitch - MARGIN);
-  const [width, height] = [
-    columns * pitch + MARGIN,
-    Math.ceil(MARGIN + axis.height + Math.ceil(cards.length / columns) * cardHeight + 8),
-  ];
+  const [width, height] = [columns * pitch + MARGIN, Math.ceil(MARGIN + axis.height + cardHeight + 8)];
   return tag(
     "svg",
     {
@@ -174,14 +172,7 @@ export function drawPicture(playbacks, css) {
     tooltip(runs[0].title || runs[0].scenario),
     tag("style", {}, css, film.animation.toCss(LOOP_SECONDS)),
     rect({ x: 0, y: 0, width, height }, 12, "paper"),
-    moved(
-      MARGIN,
-      14,
-      axis.svg,
-      ...cards.map((card, index) =>
-        moved((index % columns) * pitch, axis.height + Math.floor(index / columns) * cardHeight, card),
-      ),
-    ),
+    moved(MARGIN, 14, axis.svg, ...cards.map((card, index) => moved(index * pitch, axis.height, card))),
     text(width - MARGIN, height - 12, `${runs[0].scenario}, seed ${runs[0].seed}`, "minor end"),
   );
 }

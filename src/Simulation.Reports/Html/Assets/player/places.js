@@ -4,7 +4,7 @@ import { REGION_GAP } from "./grid.js";
 import { BRACKET_HEIGHT, TITLE_HEIGHT } from "./layout.js";
 import { distinct, range } from "./lists.js";
 import { namesOf } from "./model.js";
-import { includes } from "./steps.js";
+import { isDown } from "./state.js";
 import { fit, path, pickable, rect, shape, text, tooltip, widthOf } from "./svg.js";
 
 /** @import { Column, Layout } from "./layout.js" */
@@ -24,7 +24,7 @@ const FLAGS = { "": "", cut: "cut", outbound: "cut →", inbound: "← cut", deg
  * @returns {boolean}
  */
 function areDown(nodes, state) {
-  const running = new Set(nodes.filter(node => !node.outages.some(outage => includes(outage, state.time))));
+  const running = new Set(nodes.filter(node => !isDown(node, state.time)));
   return (
     running.size < nodes.length &&
     !state.model.units.some(unit => running.has(unit.node) && state.of(unit).total > 0)
@@ -88,14 +88,14 @@ export function drawPlaceNames({ columns, top }, state) {
   return columns.flatMap(column => {
     const { name, nodes, x, width } = column;
     if (!name) return [shape("place", text(x + 9, top + 16, "outside", "minor"))];
-    const isDown = areDown(nodes, state);
+    const isOut = areDown(nodes, state);
     const words =
-      isDown && widthOf(`${name} is down`, 12) < width - 18 ? `${name} is down` : fit(name, 12, width - 16);
+      isOut && widthOf(`${name} is down`, 12) < width - 18 ? `${name} is down` : fit(name, 12, width - 16);
     const shapes = [
       title(
         { kind: "region", label: `region ${name}`, region: name, nodes: namesOf(nodes) },
         { x, y: top, width, height: TITLE_HEIGHT },
-        text(x + 9, top + 16, words, isDown ? "heading bad" : "heading halo"),
+        text(x + 9, top + 16, words, isOut ? "heading bad" : "heading halo"),
       ),
       ...drawZones(column, top + TITLE_HEIGHT),
     ];

@@ -78,7 +78,7 @@ export function plotRequests(run, { ok, failed, stalled }, scale) {
 }
 
 /**
- * Draws a bar for each term. Terms that overlap share the height.
+ * Draws a bar for each term. Terms that visibly overlap share the height.
  * @param {Model} model
  * @param {Term[]} terms
  * @param {Scale} scale
@@ -88,7 +88,7 @@ export function plotTerms({ nodes }, terms, { x }) {
   /** @type {number[]} */
   const ends = [];
   const bars = terms.map(([start, last, node]) => {
-    const track = range(ends.length + 1).findIndex(index => (ends[index] ?? 0) <= start);
+    const track = range(ends.length + 1).findIndex(index => x(ends[index] ?? 0) <= x(start) + 0.5);
     ends[track] = last ?? Infinity;
     return { start, end: ends[track], track, name: nodes[node].name };
   });
@@ -98,7 +98,9 @@ export function plotTerms({ nodes }, terms, { x }) {
         1 +
         largest([
           track,
-          ...bars.filter(other => other.start < end && other.end > start).map(other => other.track),
+          ...bars
+            .filter(other => x(other.start) + 0.5 < x(end) && x(other.end) > x(start) + 0.5)
+            .map(other => other.track),
         ]);
       const height = LANE_HEIGHT / tracks;
       const box = { x: x(start), y: track * height, width: Math.max(1, x(end) - x(start)), height };

@@ -34,9 +34,11 @@ const WIRES_MAX = 12;
  * @returns {Anchor}
  */
 function anchorAround(spots) {
-  const reach = spots[0].half + (spots.length > 1 ? 3 : 0);
-  const [xs, ys] = [spots.map(spot => spot.x), spots.map(spot => spot.y)];
-  const [left, right] = [Math.min(...xs) - reach, largest(xs) + reach];
+  const margin = spots.length > 1 ? 3 : 0;
+  const reach = spots[0].half + margin;
+  const ys = spots.map(spot => spot.y);
+  const left = Math.min(...spots.map(spot => spot.x - spot.halfWidth)) - margin;
+  const right = largest(spots.map(spot => spot.x + spot.halfWidth)) + margin;
   return {
     units: spots.map(spot => spot.unit),
     x: (left + right) / 2,
@@ -50,7 +52,7 @@ function anchorAround(spots) {
 const curve = (fromX, fromY, toX, toY) => ["C", fromX, (fromY + toY) / 2, toX, (fromY + toY) / 2, toX, toY];
 
 /**
- * Returns an arc within a row, or a curve to another. It passes other rows along the edge of the target's region.
+ * Returns an arc within a row, or a curve to another. It passes other rows beside their chips.
  * @param {Layout} layout
  * @param {Anchor} from
  * @param {Anchor} to
@@ -73,7 +75,12 @@ function pathBetween({ rows, columns }, from, to) {
   );
   const column = columns.find(one => one.name === to.units[0].node.region);
   if (passed.length === 0 || !column) return [...start, ...curve(from.x, from.bottom, to.x, to.top)];
-  const edge = passed.length % 2 ? column.x + column.width - 4 : column.x + 4;
+  const spots = passed.flatMap(row => row.spots).filter(spot => spot.unit.node.region === column.name);
+  const sides = [to.x, ...spots.flatMap(({ x, room }) => [x - room / 2 - 8, x + room / 2 + 8])];
+  const edge =
+    passed.length % 2
+      ? Math.min(largest(sides), column.x + column.width - 4)
+      : Math.max(Math.min(...sides), column.x + 4);
   const [enter, leave] = [
     passed[0].y - passed[0].spots[0].half,
     Math.max(passed[passed.length - 1].bottom, to.top - 24),
@@ -113,7 +120,8 @@ function wireRoutes({ run, nodes }, layout) {
     const isBundled = !isInternal && flows.length > WIRES_MAX;
     const wires = flows.flatMap(([source, target, rates]) => {
       const [from, to] = [anchorOf(source, isBundled), anchorOf(target, isBundled)];
-      if (!from || !to || from === to) return [];
+      if (!from || !to || from === to || (isInternal && from.top < layout.top && to.top < layout.top))
+        return [];
       return [isInternal && from.x > to.x ? { from: to, to: from, rates } : { from, to, rates }];
     });
     return groupBy(wires, ({ from, to }) => `${from.x} ${from.top} ${to.x}`).map(same => {

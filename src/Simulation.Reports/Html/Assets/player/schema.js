@@ -13,6 +13,8 @@ const string = value => typeof value === "string";
 /** @type {(check: Check) => Check} */
 const orNull = check => value => value === null || check(value);
 /** @type {(check: Check) => Check} */
+const ifPresent = check => value => value === undefined || check(value);
+/** @type {(check: Check) => Check} */
 const list = check => value => Array.isArray(value) && value.every(check);
 /** @type {(...checks: Check[]) => Check} */
 const tuple =
@@ -54,10 +56,16 @@ function fieldsOf(run) {
     warmup: number,
     step,
     clients: records({ workload: string, region: string, label: string, ...requests, ...wrongData }),
-    nodes: records({ name: string, cloud: string, region: string, zone: string, outages: periods }),
+    nodes: records({
+      name: string,
+      cloud: ifPresent(string),
+      region: string,
+      zone: ifPresent(string),
+      outages: ifPresent(periods),
+    }),
     members: records({ name: string, kind: string, role: string, leader: string }),
     calls: list(tuple(member, member, string)),
-    units: list(tuple(member, optional, node, list(tuple(number, number, number, number)))),
+    units: list(tuple(member, optional, node, list(numbers))),
     groups: records({ label: string, shard: optional, terms: list(tuple(number, optional, node)) }),
     faults: records({ id: string, kind: string, start: number, end: optional, ...hits }),
     faultsOmittedFrom: optional,

@@ -10,7 +10,7 @@ import { drawLinks, drawPlaceNames, drawRegions } from "./places.js";
 import { routesOf } from "./routes.js";
 import { State } from "./state.js";
 import { tag } from "./svg.js";
-import { drawTrays, drawWires } from "./wires.js";
+import { drawIdleRoutes, drawTrays, drawWires } from "./wires.js";
 
 /** @import { Model } from "./model.js" */
 /** @import { Shape } from "./svg.js" */
@@ -24,7 +24,7 @@ export class Stage {
     this.model = model;
     this.layout = layOut(model, width);
     this.routes = routesOf(model, this.layout);
-    this.trays = drawTrays(this.routes);
+    this.backdrop = this.layout.isList ? drawIdleRoutes(this.routes) : drawTrays(this.routes);
     this.names = drawNames(this.layout);
   }
 
@@ -43,7 +43,8 @@ export class Stage {
     );
     return [
       drawRegions(layout, state),
-      [...this.trays, ...drawWires(this.routes, state)],
+      this.backdrop,
+      drawWires(this.routes, state),
       [...drawPlaceNames(layout, state), ...drawLinks(layout, state), ...this.names, ...chips],
       drawNotes(layout, state),
     ];

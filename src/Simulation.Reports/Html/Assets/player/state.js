@@ -4,7 +4,7 @@ import { distinct } from "./lists.js";
 import { Network } from "./network.js";
 import { includes, stepAt } from "./steps.js";
 
-/** @import { Model, Unit } from "./model.js" */
+/** @import { Model, Node, Unit } from "./model.js" */
 /** @import { Fault, Group, Remark, Resource } from "./types.js" */
 
 /**
@@ -28,6 +28,9 @@ export const leadersOf = (group, time) =>
  */
 export const isLeaderless = (group, time) =>
   group.terms[0]?.[0] <= time && leadersOf(group, time).length === 0;
+
+/** @type {(node: Node, time: number) => boolean} */
+export const isDown = (node, time) => node.outages.some(outage => includes(outage, time));
 
 /** @type {(resource: Resource, time: number) => boolean} */
 export const isFull = (resource, time) => resource.full.some(period => includes(period, time));

@@ -42,15 +42,15 @@
 /** @typedef {[start: number, end: number | null]} Period A null end outlasts the run. */
 /** @typedef {[start: number, end: number | null, node: number]} Term */
 /** @typedef {[member: number, node: number | null, isWholeRegion: number]} FlowEnd */
-/** @typedef {[time: number, total: number, down: number, paused: number, isStarting: number]} UnitChange */
+/** @typedef {[time: number, total: number, down?: number, paused?: number, isStarting?: number]} UnitChange */
 
 /**
  * @typedef {object} PlaybackNode A server, or all clients of one workload in one region.
  * @property {string} name Empty for clients.
- * @property {string} cloud
+ * @property {string} [cloud]
  * @property {string} region Empty outside the scenario's regions.
- * @property {string} zone
- * @property {Period[]} outages
+ * @property {string} [zone]
+ * @property {Period[]} [outages]
  */
 
 /**

@@ -85,8 +85,14 @@ export function drawWires(routes, state) {
  */
 export function drawTrays(routes) {
   return distinct(routes.flatMap(route => [route.from, route.to]))
-    .filter(anchor => anchor.units.length > 1 && anchor.width > 0)
+    .filter(anchor => anchor.units.length > 1)
     .map(({ x, width, top, bottom }) =>
       shape("tray", rect({ x: x - width / 2, y: top, width, height: bottom - top }, 8, "box")),
     );
 }
+
+/**
+ * Draws every route faintly, so that a list shows who calls whom even while no message flows.
+ * @type {(routes: Route[]) => Shape[]}
+ */
+export const drawIdleRoutes = routes => routes.map(route => shape("flow idle", path(route.path, "line")));
