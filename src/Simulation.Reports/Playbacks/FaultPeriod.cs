@@ -9,10 +9,19 @@ namespace Simulation.Reports.Playbacks;
 internal sealed record FaultPeriod(FaultOutcome Fault, SimTime Start, SimTime? End, FaultActivation Hit)
 {
     /// <summary>The faults that name a component, but leave its running replicas healthy.</summary>
-private static readonly string[] IndirectKinds = ["image-missing", "rollout", "manual-edit", "operator-fault"];
+    private static readonly string[] IndirectKinds =
+    [
+        "image-missing",
+        "rollout",
+        "manual-edit",
+        "operator-fault",
+    ];
 
-/// <summary>Whether the fault had an effect that the states of the replicas do not show.</summary>
-    public bool NeedsMark => Fault.Touched > 0 && !FaultSentences.StopsReplicas(Fault.Kind) && !IndirectKinds.Contains(Fault.Kind, StringComparer.Ordinal);
+    /// <summary>Whether the fault had an effect that the states of the replicas do not show.</summary>
+    public bool NeedsMark =>
+        Fault.Touched > 0
+        && !FaultSentences.StopsReplicas(Fault.Kind)
+        && !IndirectKinds.Contains(Fault.Kind, StringComparer.Ordinal);
 
     /// <summary>Returns the activations of a run's faults in the order of their start.</summary>
     public static FaultPeriod[] Of(RunResult run) =>

@@ -29,15 +29,31 @@ internal static class RunDocument
     /// <param name="charts">The chart files that Markdown shows, or null if there are none.</param>
     public static Document Of(Report report, Formats format, IReadOnlyList<ImageFile>? charts = null)
     {
+        Block?[] blocks = BlocksOf(report, format, charts ?? []);
+        return new Document(
+            report.Title,
+            format == Formats.Html ? SectionFolding.Apply(blocks, report) : blocks
+        )
+        {
+            TitleIn = Formats.Html,
+            Kind = report.Scenario,
+            Styles = report.Runs.Any(run => run.Script is not null) ? [.. Styles, "steps.css"] : Styles,
+            Scripts = ["uPlot.iife.min.js", "report.js", "spacetime.js"],
+            Modules = ["player/report-page.js"],
+        };
+    }
+
+    private static Block?[] BlocksOf(Report report, Formats format, IReadOnlyList<ImageFile> charts)
+    {
         Block? In(Formats formats, Func<Report, Block?> build) =>
             formats.HasFlag(format) ? ContainedBlocks.Build(report, build) : null;
         Figure Draw(Action<HtmlText, Report> write) => ContainedBlocks.Draw(report, write);
         Section Drawn(string id, string title, Action<HtmlText, Report> write) =>
             new(title, [Draw(write)]) { Id = id };
-        ILookup<bool, ImageFile> isLead = (charts ?? []).ToLookup(one =>
+        ILookup<bool, ImageFile> isLead = charts.ToLookup(one =>
             one.File is KeyMetricCharts.LeadFile or PlayedRuns.PictureFile
         );
-        Block?[] blocks =
+        return
         [
             Drawn("verdict", "Verdict", VerdictSection.Write),
             In(FullText, _ => ResultsBlocks.Of(report, isLead[true])),
@@ -81,17 +97,6 @@ internal static class RunDocument
             In(Formats.Terminal, WarningBlocks.LastLogLines),
             In(Formats.Terminal, ExpectationBlocks.Of),
         ];
-        return new Document(
-            report.Title,
-            format == Formats.Html ? SectionFolding.Apply(blocks, report) : blocks
-        )
-        {
-            TitleIn = Formats.Html,
-            Kind = report.Scenario,
-            Styles = report.Runs.Any(run => run.Script is not null) ? [.. Styles, "steps.css"] : Styles,
-            Scripts = ["uPlot.iife.min.js", "report.js", "spacetime.js"],
-            Modules = ["player/report-page.js"],
-        };
     }
 
     private static bool IsTopology(ImageFile chart) =>

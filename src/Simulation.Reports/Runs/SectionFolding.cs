@@ -42,7 +42,9 @@ internal static class SectionFolding
             "Requests" or "Placement" or "reproduce" or "words" => true,
             "Expectations" => Finding.Of(report).Count == 0,
             "guarantees" or "anomalies" or "space-time" => report.Exit == ExitCode.Held,
-            "Faults" => report.Runs.All(run => run.Faults.All(fault => fault.Status != FaultStatus.NotApplied)),
+            "Faults" => report.Runs.All(run =>
+                run.Faults.All(fault => fault.Status != FaultStatus.NotApplied)
+            ),
             "topology" => !report.Runs.Any(run => run.Topology?.Members.Count > SimpleMembersMax),
             "resharding" => report.Runs.SelectMany(run => run.Reshardings).All(IsNegligible),
             _ => false,

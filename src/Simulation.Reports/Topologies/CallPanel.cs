@@ -51,7 +51,8 @@ internal sealed class CallPanel(TopologyView view, DiagramCanvas canvas)
     private string CaptionOf(int member) =>
         view.Members[member].Role == MemberRole.Clients
             ? Figures.Some(view.InitialCountOf(member), "client")
-            : DiagramCanvas.Shorten(view.Members[member].Kind, NameLengthMax) + $" \u00d7{Figures.Count(view.InitialCountOf(member))}";
+            : DiagramCanvas.Shorten(view.Members[member].Kind, NameLengthMax)
+                + $" \u00d7{Figures.Count(view.InitialCountOf(member))}";
 
     private void DrawBox(int index, double x, double y, double width)
     {

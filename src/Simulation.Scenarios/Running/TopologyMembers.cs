@@ -40,7 +40,7 @@ internal sealed class TopologyMembers
         ILookup<string, string> next = arrows.ToLookup(arrow => arrow.From, arrow => arrow.To);
         foreach ((WorkloadOptions workload, Workload running) in cell.Workloads.Zip(workloads))
         {
-int index = AddWorkload(workload, running);
+            int index = AddWorkload(workload, running);
             foreach (string target in workload.Callees.Append(workload.Guards).OfType<string>().Distinct())
             {
                 AddFrom(target, cell, next);
@@ -92,24 +92,24 @@ int index = AddWorkload(workload, running);
     /// <summary>Returns the index of a workload, or null if the name is unknown.</summary>
     public int? FindWorkload(string name) => _workloadIndexes.TryGetValue(name, out int index) ? index : null;
 
-private int AddWorkload(WorkloadOptions workload, Workload running)
-{
-            int index = _workloadIndexes[workload.Name] = _members.Count;
-            foreach (ProcessRef client in running.Clients)
-            {
-                _workloadByNode[client.Node.Index] = index;
-            }
+    private int AddWorkload(WorkloadOptions workload, Workload running)
+    {
+        int index = _workloadIndexes[workload.Name] = _members.Count;
+        foreach (ProcessRef client in running.Clients)
+        {
+            _workloadByNode[client.Node.Index] = index;
+        }
 
-            _members.Add(
-                new TopologyMember(
-                    workload.Name,
-                    workload.Run is null ? workload.Kind : ScriptReader.Key,
-                    MemberRole.Clients,
-                    ""
-                )
-            );
-return index;
-}
+        _members.Add(
+            new TopologyMember(
+                workload.Name,
+                workload.Run is null ? workload.Kind : ScriptReader.Key,
+                MemberRole.Clients,
+                ""
+            )
+        );
+        return index;
+    }
 
     /// <summary>Adds a component and those that it leads to, depth first.</summary>
     private void AddFrom(string start, ScenarioCell cell, ILookup<string, string> next)

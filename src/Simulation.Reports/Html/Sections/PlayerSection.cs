@@ -30,5 +30,8 @@ internal static class PlayerSection
     }
 
     /// <summary>Returns the attribute that holds a playback. Its single quotes let JSON keep its own.</summary>
-public static string AttributeOf(string playback) => "data-playback='" + SecurityElement.Escape(playback.TrimEnd()).Replace("&quot;", "\"", StringComparison.Ordinal) + "'";
+    public static string AttributeOf(string playback) =>
+        "data-playback='"
+        + SecurityElement.Escape(playback.TrimEnd()).Replace("&quot;", "\"", StringComparison.Ordinal)
+        + "'";
 }

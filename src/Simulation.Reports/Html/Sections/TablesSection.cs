@@ -15,7 +15,7 @@ internal static class TablesSection
         report
             .Designs.SelectMany(design => design.Runs[0].Tables)
             .OrderByDescending(table => report.Runs[0].Workloads.Any(one => one.Target == table.Component))
-.Select(table => table.Title)
+            .Select(table => table.Title)
             .Distinct()
             .Select(title => new Section(title, [new Figure(html => Write(html, report, title))])
             {
