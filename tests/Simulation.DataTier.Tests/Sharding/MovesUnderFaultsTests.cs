@@ -102,7 +102,14 @@ liveness: {heal-at: 16s, must-progress-within: {{{recoverySeconds}}}s}
 """,
             }.AssertHolds("lost_writes == 0", $"history(u) is {model}");
 
-            Assert.True(CountOf(run, "resharding-done") >= 3, $"seed {seed}");
+            int idle = run.Faults.Count(one =>
+                one
+                    is {
+                        Kind: "add-shard" or "split-shard" or "remove-shard",
+                        Status: FaultStatus.NotApplied
+                    }
+            );
+            Assert.True(CountOf(run, "resharding-done") >= 3 - idle, $"seed {seed}");
         }
     }
 }
