@@ -34,6 +34,9 @@ internal sealed record WrongDataOutcome(
     /// <summary>Whether <see cref="Count"/> is extrapolated from a sample.</summary>
     public bool IsEstimate { get; init; }
 
+    /// <summary>For each traced write, the term of the leader that took it, reduced to that instant.</summary>
+    public IReadOnlyList<LeaderTerm> Losses { get; init; } = [];
+
     /// <summary>The ids of the faults that the evidence names. They are not tested as causes.</summary>
     public IReadOnlyList<string> Faults { get; init; } = [];
 }

@@ -169,7 +169,10 @@ internal sealed class LostWriteTracer
                 $"the former leader {leader} never committed it{Overlap(first, next)}",
             ],
             faults
-        );
+        )
+        {
+            Loss = first with { Start = time, End = time },
+        };
     }
 
     private bool CommitsAfter(LeaderTerm term, string key, SimTime time)
@@ -231,7 +234,10 @@ internal sealed class LostWriteTracer
             : outage is null ? "discarded"
             : outage.DestroysData ? "copies-destroyed"
             : "not-durable";
-        return new OperationTrace(write, mechanism, [.. lines], [.. faults, damage, outage?.Fault]);
+        return new OperationTrace(write, mechanism, [.. lines], [.. faults, damage, outage?.Fault])
+        {
+            Loss = term is null ? null : term with { Start = first.Time, End = first.Time },
+        };
     }
 
     /// <summary>Returns the first later leader that lacked a write, up to the one that followed its removal.</summary>

@@ -175,6 +175,7 @@ internal sealed class WrongDataFinder(
         {
             Count = count,
             IsEstimate = isEstimate,
+            Losses = [.. same.Select(one => one.Loss).OfType<LeaderTerm>()],
             Faults = [.. example.Faults.OfType<string>().Distinct(StringComparer.Ordinal)],
         };
 
