@@ -61,7 +61,10 @@ internal sealed class ResurrectedKeys
         var count = new Measurement.Total(
             FindAll(run, query).DistinctBy(one => (one.Data, one.Delete.Key)).Count()
         );
-        return run.WhyLossesAreUnknown(query) is { } reason ? new Measurement.AtLeast(count, reason) : count;
+        string? hidden = run.RecordsOf(query).FirstOrDefault(record => record.Class is not null)?.WhyNoTruth;
+        return (hidden ?? run.WhyLossesAreUnknown(query)) is { } reason
+            ? new Measurement.AtLeast(count, reason)
+            : count;
     }
 
     private static bool HasDeleted(WorkloadRecord record) =>

@@ -29,10 +29,14 @@ public class ActorsBenchmarks
                     $"{(Protocol == BuiltIn ? "raft" : Protocol)}.yaml"
                 )
             )
-            .MustReplace("rate: 40/s", "rate: 200/s, lasts: 10s");
+            .Replace("rate: 40/s", "rate: 200/s, lasts: 10s", StringComparison.Ordinal);
         text =
             Protocol == BuiltIn
-                ? text.MustReplace("actors, run: Raft, call-timeout: 250ms", "kv-store, protocol: raft")
+                ? text.Replace(
+                    "actors, run: Raft, call-timeout: 250ms",
+                    "kv-store, protocol: raft",
+                    StringComparison.Ordinal
+                )
                 : text;
         _cell = TestScenario.Load(text, "bug=none").Single() with { Expectations = [] };
     }

@@ -66,7 +66,7 @@ public sealed class ActorStoreTests
             Verdicts(
                 Run(
                     text
-                        + "\nfaults: [{id: f, at: 500ms, inject: duplicate-request, workload: load, share: 50%}]"
+                        + "\nfaults: [{id: f, at: 500ms, inject: duplicate-request, workload: load, share: 50%, optional: true}]"
                 )
             )
         );
@@ -143,6 +143,58 @@ public sealed class ActorStoreTests
                 )
             )
         );
+
+    [Fact]
+    public void Resurrected_keys_inside_a_class_are_unknown() =>
+        Assert.Equal(
+            "Unknown",
+            Verdicts(
+                Run(
+                    Of(
+                        Local + " delete(k) { this.put(k); }",
+                        "mix: {read: 40%, write: 30%, delete: 30%}",
+                        "expect: [{that: resurrected_keys == 0}]",
+                        replicas: 1
+                    )
+                )
+            )
+        );
+
+    [Theory]
+    [InlineData("++this.term", "Held")]
+    [InlineData("this.term", "Failed")]
+    public void A_check_judges_classes_that_call_each_other_without_a_workload(string term, string verdict)
+    {
+        string members =
+            "async start() { check('one-leader', count('elected', await master.replicas[0].next()) === 1); } } "
+            + $"export class Master {{ term = store.replicas.length; next() {{ return {term}; }}";
+        string text = Of(members, rest: "  master: {kind: actors, run: Master, runs-on: [a]}");
+
+        Assert.Equal(verdict, Verdicts(Run(text.MustReplace("workload: ", "workload: [] # "))));
+    }
+
+    [Fact]
+    public void A_store_that_loses_the_write_of_a_class_does_not_pass()
+    {
+        const string Rest = """
+              db: {kind: kv-store, protocol: multi-leader}
+            expect: [{that: lost_writes == 0}]
+            faults: [{id: f, at: 1s, for: 100ms, inject: wipe, nodes: [a, b, c]}]
+            """;
+        string text = Of(
+                "async start() { if (self.incarnation === 1) await db.put('own', 1); }",
+                "starts: 2s",
+                Rest,
+                replicas: 1
+            )
+            .MustReplace("target: store", "target: db");
+
+        Assert.Contains(
+            "Writes that store made to db were lost",
+            Run(text).Expectations[0].Because,
+            StringComparison.Ordinal
+        );
+    }
 
     [Fact]
     public void A_workloads_call_to_a_replica_is_an_operation()

@@ -76,12 +76,13 @@ public sealed class ProtocolTests
     }
 
     [SlowTheory]
-    [InlineData("none", "log", "Held")]
+    [InlineData("none", "read-index", "Held")]
     [InlineData("local-reads", "local", "Failed")]
     public void Raft_as_a_script_has_the_verdict_of_the_built_in_one(string bug, string reads, string verdict)
     {
         string script =
-            Read("raft") + "faults: [{id: cut, at: 4s, for: 5s, inject: partition, roles: [leader]}]";
+            Read("raft").MustReplace("timeout: 1s", "timeout: 1s, roam: 50%")
+            + "faults: [{id: cut, at: 4s, for: 5s, inject: partition, roles: [leader]}]";
 
         Assert.Equal(verdict, Verdicts(Run(script, $"bug={bug}")));
         Assert.Equal(verdict, Verdicts(Run(BuiltIn(script, reads), "bug=none")));
@@ -100,7 +101,7 @@ public sealed class ProtocolTests
                 CultureInfo.InvariantCulture
             );
 
-        Assert.InRange(ValueOf(script) / ValueOf(BuiltIn(script, "log")), 0.9, 1.1);
+        Assert.InRange(ValueOf(script) / ValueOf(BuiltIn(script, "read-index")), 0.9, 1.1);
     }
 
     [SlowFact]
@@ -136,6 +137,7 @@ public sealed class ProtocolTests
     private static string BuiltIn(string script, string reads) =>
         script.MustReplace(
             "kind: actors, run: Raft, call-timeout: 250ms",
-            $"kind: kv-store, protocol: raft, raft: {{reads: {reads}, heartbeat-interval: 150ms, election-timeout: 500ms}}"
+            $"kind: kv-store, protocol: raft, raft: {{reads: {reads}, heartbeat-interval: 150ms, "
+                + "election-timeout-min: 400ms, election-timeout-max: 1s}"
         );
 }

@@ -12,6 +12,7 @@ using Simulation.Scenarios.Running;
 using Simulation.Server.Lab;
 using Simulation.Testing;
 using Simulation.Tests.Contracts;
+using Simulation.Tests.Reports.Playbacks;
 
 namespace Simulation.Tests.Server;
 
@@ -92,6 +93,31 @@ public sealed class WhatIfMenuTests
                     hashes.Length / 2,
                     hashes.AsSpan().CommonPrefixLength(HashesOf(rerun.Playback!))
                 );
+            }
+        );
+    }
+
+    [SlowFact]
+    public void A_class_plays_with_its_leader_and_takes_every_entry()
+    {
+        ScenarioCell cell = TestScenario.LoadFile("leased-primary.yaml", "design=monotonic")[0];
+        RunResult run = TestScenario.Run(cell);
+        string playback = PlaybackJson.Write(run);
+        ILaboratory laboratory = Laboratory.Create();
+
+        PlaybackContract.AssertMatches(run);
+        Assert.Single(
+            PlaybackContract.AssertDraws(playback, times: 3).TooltipsAt(3),
+            text => text.Contains(", leader", StringComparison.Ordinal)
+        );
+        Assert.NotEmpty(EntriesOf(playback));
+        Assert.All(
+            EntriesOf(playback),
+            fault =>
+            {
+                Rerun rerun = WhatIf.Run(laboratory, cell.Resolved, [fault], _ => { }, () => false);
+                Assert.Equal("", string.Concat(rerun.Problems));
+                Assert.NotEqual(playback, rerun.Playback, StringComparer.Ordinal);
             }
         );
     }

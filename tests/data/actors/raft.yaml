@@ -37,10 +37,14 @@ script: |
       }
     }
 
-    get(key) {
-      if (params.bug === "local-reads" && this.leader === self.index) return this.#rows[key];
-      return this.#submit({ key });
+    // Section 8: a leader that has committed in its term confirms its leadership, and then reads.
+    async get(key) {
+      if (this.leader !== self.index || this.log[this.commit].term !== this.term) return this.#submit({ key });
+      if (params.bug !== "local-reads") await Promise.quorum(peers.map(peer => peer.confirm(this.term)), MAJORITY - 1);
+      return this.#rows[key];
     }
+
+    confirm(term) { if (term < this.term) fail("deposed"); }
 
     put(key, value) { return this.#submit({ key, value }); }
 
