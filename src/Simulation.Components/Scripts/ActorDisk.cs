@@ -10,7 +10,7 @@ internal sealed record DiskWrite(long Position, string Key, Value Value, ScriptS
     public override string ToString() =>
         Value.IsNil
             ? $"disk.delete({ScriptCallText.Quote(Key)})"
-            : $"disk.put({ScriptCallText.Quote(Key)}, {ScriptCallText.Describe(Value)})";
+            : $"disk.put({ScriptCallText.Quote(Key)}, {ScriptCallText.DescribeData(Value)})";
 }
 
 /// <summary>The keys and values of one replica, in a log on its disk. A crash keeps a prefix of the writes.</summary>

@@ -40,7 +40,11 @@ internal sealed class ActorReplica(ActorGroup group, int index, Queue<DiskWrite>
 
     public void Reply(ProcessRef client, object reply) => Send(client, reply);
 
-    public void Execute(ActorTask task, Value arguments) => task.Start(_heap, arguments);
+    public void Execute(ActorTask task, Value arguments)
+    {
+        task.Operands = task.IsForClient ? Value.Of([.. arguments.Items[..^1]]) : Value.Nil;
+        task.Start(_heap, arguments);
+    }
 
     /// <summary>Takes a role, or returns false if the replica already has it.</summary>
     public bool TryBecome(string role)

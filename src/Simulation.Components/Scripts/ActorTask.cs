@@ -28,6 +28,9 @@ internal sealed class ActorTask(
     /// <summary>Whether a client of the store called the method, and not a script through a replica's object.</summary>
     public bool IsForClient { get; init; }
 
+    /// <summary>The arguments of a client's request without its id, as a list.</summary>
+    public Value Operands { get; set; }
+
     /// <summary>Whether the caller receives the method's result, which must then be JSON.</summary>
     public bool NeedsResult { get; init; }
 

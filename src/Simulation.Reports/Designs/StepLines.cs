@@ -50,6 +50,11 @@ internal static class StepLines
             [.. start, texts, sites],
             [.. start, texts, positions],
         ];
+        if (explanation.IsOfReplicas && Excess(layouts[^1]) > 0)
+        {
+            return [.. Wrap(layouts[^1], Math.Max(TextWidthMin, texts[0].Length - Excess(layouts[^1])))];
+        }
+
         string[][] layout =
             Array.Find(layouts, one => Excess(one) <= 0)
             ??
@@ -75,6 +80,26 @@ internal static class StepLines
         step.End == step.Start ? "" : Figures.Length(step.End - step.Start);
 
     public static string PositionOf(ExplainedStep step) => $"{step.Site.Line}:{step.Site.Column}";
+
+    /// <summary>Continues a long call on further lines, because any of its values can be the evidence.</summary>
+    /// <param name="columns">The columns, of which the last two have the calls and their positions.</param>
+    private static IEnumerable<string> Wrap(string[][] columns, int length)
+    {
+        for (int row = 0; row < columns[0].Length; row++)
+        {
+            string start = string.Concat(columns[..^2].Select(column => column[row] + Gap));
+            (string rest, string position) = (Redaction.Mask(columns[^2][row].TrimEnd()), columns[^1][row]);
+            while (rest.Length > 0)
+            {
+                int end =
+                    rest.Length <= length ? rest.Length
+                    : rest.LastIndexOfAny([' ', ','], length - 1) is > 0 and var gap ? gap + 1
+                    : length - (char.IsLowSurrogate(rest[length]) ? 1 : 0);
+                yield return (start + rest[..end].PadRight(length) + Gap + position).TrimEnd();
+                (start, rest, position) = (new string(' ', start.Length), rest[end..].TrimStart(), "");
+            }
+        }
+    }
 
     /// <summary>Removes the middle of a call, because its end has the outcome.</summary>
     private static string Shorten(string text, int length)

@@ -129,6 +129,7 @@ internal sealed record KnownError(ErrorClass Class, string Text, string? Label =
         new(ErrorClass.Other, "mismatch", "compare-and-set outcome unknown after a retry"),
         new(ErrorClass.Other, "in-doubt"),
         new(ErrorClass.Other, "no quorum"),
+        new(ErrorClass.Other, "quorum larger than its array"),
         new(ErrorClass.Other, "connection lost"),
         new(ErrorClass.Other, "connection reset"),
         new(ErrorClass.Other, "the alias cannot be read"),

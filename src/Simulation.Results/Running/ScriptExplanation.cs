@@ -12,6 +12,9 @@ internal sealed record ScriptExplanation(
     IReadOnlyList<ExplainedStep> Steps
 )
 {
+    /// <summary>Whether the steps are those of a class for a counterexample, and not those before a check.</summary>
+    public bool IsOfReplicas { get; init; }
+
     /// <summary>The names of the anomalies in lower case, or an empty string.</summary>
     public string Mechanism => string.Join(", ", Anomalies.Select(one => one.Name.ToLowerInvariant()));
 

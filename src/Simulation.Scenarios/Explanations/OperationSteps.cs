@@ -77,7 +77,10 @@ internal sealed class OperationSteps(World world, IReadOnlyList<Operation> opera
                     Role = StepRole.Failure,
                 },
             ]
-        );
+        )
+        {
+            IsOfReplicas = true,
+        };
     }
 
     public override void OnCallStarted(ScriptExecution execution, ScriptCall call)
@@ -125,18 +128,18 @@ internal sealed class OperationSteps(World world, IReadOnlyList<Operation> opera
 
         string outcome = failure switch
         {
-            null => task.NeedsResult ? $"returns {ScriptCallText.Describe(result)}" : "returns",
+            null => task.NeedsResult ? $"returns {ScriptCallText.DescribeData(result)}" : "returns",
             { RedirectTo: not null } => "redirects",
             _ => $"fails: {failure.Reason}",
         };
-        string key = task.Origin.Key is { } name ? ScriptCallText.Quote(name) : "";
+
         _answered.Add(task.Origin);
         _lastReply = _steps.Count;
         _steps.Add(
             StepOf(
                 task,
                 lane,
-                $"{task.Method.Name}({key}) {outcome}",
+                $"{ScriptCallText.Describe(task.Method.Name, task.Operands)} {outcome}",
                 task.EndSite,
                 failure?.RedirectTo is null ? StepRole.Evidence : StepRole.Detail
             )

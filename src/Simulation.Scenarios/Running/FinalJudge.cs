@@ -8,7 +8,8 @@ namespace Simulation.Scenarios.Running;
 
 /// <summary>Decides from the final reads of a class which writes are lost, and whether it converged.</summary>
 /// <param name="record">The workload, whose history has the final reads.</param>
-internal sealed class FinalJudge(WorkloadRecord record, FinalKey[] keys)
+/// <param name="mayRepeat">Whether a retry can make a write run twice.</param>
+internal sealed class FinalJudge(WorkloadRecord record, FinalKey[] keys, bool mayRepeat)
 {
     private const long SearchSteps = 1_000_000;
 
@@ -113,7 +114,7 @@ internal sealed class FinalJudge(WorkloadRecord record, FinalKey[] keys)
             .. found.Select(one => one.Lost.Select(write => write.Index)).Aggregate(Enumerable.Intersect),
         ];
         return lost.Length == 0 || (isCounter ? key.IsAgreed : key.IsAnswered)
-            ? (lost, found.All(one => one.AreAll))
+            ? (lost, found.All(one => one.AreAll) && !(isCounter && mayRepeat))
             : ([], false);
     }
 
@@ -163,6 +164,11 @@ internal sealed class FinalJudge(WorkloadRecord record, FinalKey[] keys)
             return value.AsNumber < acknowledged ? $"{acknowledged} increments were acknowledged"
                 : value.AsNumber > writes.Length ? $"only {writes.Length} increments can have taken effect"
                 : null;
+        }
+
+        if (value.AsList?.CountBy(one => one).FirstOrDefault(one => one.Value > 1) is { Value: > 1 } twice)
+        {
+            return $"{twice.Key} was added only once";
         }
 
         HashSet<Value> written = [.. writes.Select(one => FinalReads.ValueWrittenBy(one) ?? one.Argument)];

@@ -20,8 +20,8 @@ namespace Simulation.Scenarios.Running;
 internal sealed class FinalReader
 {
     /// <summary>The rounds for replicas that disagree, which span five minutes if convergence is checked.</summary>
-    private const int RoundsMax = 3;
-    private const int PatientRoundsMax = 15;
+    private const int RoundsMax = 4;
+    private const int PatientRoundsMax = 16;
     private static readonly SimDuration RoundInterval = 20.Seconds;
 
     private readonly World _world;
@@ -99,7 +99,8 @@ internal sealed class FinalReader
                 WorkloadRecord record = records[source.Index];
                 record.Final = new FinalJudge(
                     record,
-                    [.. keys.Where(key => record.OwnsKey?.Invoke(key.Name) != false)]
+                    [.. keys.Where(key => record.OwnsKey?.Invoke(key.Name) != false)],
+                    MayRepeat(source)
                 ).Judge(before, HasCache(source));
             }
         }
@@ -134,6 +135,10 @@ internal sealed class FinalReader
     private static IEnumerable<string> KeysOf(Operation write) =>
         write.Key is { } key ? [key] : write.Argument.AsList!.Select(step => step.Items[1].AsText!);
 
+    private bool MayRepeat(Source source) =>
+        _cell.Workloads[source.Index] is var options
+        && (options.Retry is not null || source.Groups.All(group => group.Name != options.Target));
+
     private bool HasCache(Source source) =>
         ComponentGraph
             .ReachableFrom(_cell.Components, _cell.Workloads[source.Index].Target)
@@ -151,11 +156,11 @@ internal sealed class FinalReader
             {
                 KvReply reply = failed.GetValueOrDefault(replica) ?? Read(client, recorder, key, replica);
 
-                // A replica that redirects does not claim to have the key.
-                if (reply.Status is not (KvStatus.Done or KvStatus.Redirect))
+                // A replica that redirects to no other does not claim to have the key.
+                if (reply is not ({ Status: KvStatus.Done } or { Status: KvStatus.Redirect, Target: null }))
                 {
                     failed[replica] = reply;
-                    key.Failure ??= $"{replica.Node.Name}: {reply.Reason}";
+                    key.Failure ??= $"{replica.Node.Name}: {reply.Reason ?? "too many redirects"}";
                 }
             }
         }

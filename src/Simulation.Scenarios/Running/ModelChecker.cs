@@ -191,7 +191,7 @@ internal static class ModelChecker
         }
 
         return verdicts
-            .Select(found => WithFinalReads(found, record.Final))
+            .Select(found => WithFinalReads(found, ConvergenceOf(record.Final, options)))
             .Select(found =>
                 ToOutcome(
                     record.History.Name,
@@ -213,9 +213,17 @@ internal static class ModelChecker
             .Select(outcome => DeliveryVerdicts.Combine(WithEvidence(outcome, record), record));
     }
 
+    /// <summary>Final reads show that replicas converge, but not that they do so within <c>max-age</c>.</summary>
+    private static Verdict? ConvergenceOf(FinalState? final, JudgeOptions options) =>
+        final is not { Convergence: null or Verdict.Holds } || options.StalenessMax is null
+            ? final?.Convergence
+            : new Verdict.Undecided(
+                "final reads cannot show when the replicas of a class converged; remove max-age"
+            );
+
     /// <summary>Lets a class's final reads decide on convergence, unless the history has a violation.</summary>
-    private static ModelVerdict WithFinalReads(ModelVerdict found, FinalState? final) =>
-        final?.Convergence is { } verdict
+    private static ModelVerdict WithFinalReads(ModelVerdict found, Verdict? verdict) =>
+        verdict is not null
         && found.Verdict is not Verdict.Violated
         && (verdict is Verdict.Holds ? found.Model.Name == "eventual" : IsEventual(found.Model.Name))
             ? found with

@@ -14,6 +14,7 @@ internal sealed class Quorum
     private readonly ManualPromise _result;
     private readonly List<JsValue> _values = [];
     private readonly double _needed;
+    private readonly string _error;
 
     /// <summary>The number of promises that have not failed.</summary>
     private long _possible;
@@ -42,6 +43,7 @@ internal sealed class Quorum
                 "the size of a quorum must be a whole number",
                 "round it with Math.floor"
             );
+        _error = _needed > _possible ? "quorum larger than its array" : "no quorum";
         _result = interpreter.Engine.Advanced.RegisterPromise();
         SettleIfDecided();
         interpreter.Errors.AwaitEach(all, OnResult, OnError);
@@ -77,7 +79,7 @@ internal sealed class Quorum
         _isSettled = true;
         JsValue outcome = isReached
             ? new JsArray(_interpreter.Engine, [.. _values])
-            : _interpreter.Errors.CreateCallError(new("no quorum", "Promise.quorum", _site), isUnknown: true);
+            : _interpreter.Errors.CreateCallError(new(_error, "Promise.quorum", _site), isUnknown: true);
         _interpreter.Run(_interpreter.Host, () => (isReached ? _result.Resolve : _result.Reject)(outcome));
     }
 }

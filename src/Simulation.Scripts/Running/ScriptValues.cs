@@ -53,16 +53,6 @@ internal sealed class ScriptValues(Interpreter interpreter)
     /// <summary>Parses JSON. Other text, which a component without a script may have written, stays a string.</summary>
     public JsValue Parse(string text)
     {
-        // Most values are keys and ids, for which starting the parser costs more than the parsing.
-        if (
-            text is ['"', .., '"']
-            && !text.AsSpan(1, text.Length - 2).ContainsAnyExceptInRange('#', '~')
-            && !text.Contains('\\', StringComparison.Ordinal)
-        )
-        {
-            return text[1..^1];
-        }
-
         try
         {
             return _parser.Parse(text);

@@ -196,6 +196,49 @@ public sealed class ActorStoreTests
         );
     }
 
+    [Theory]
+    [InlineData("store", "duplicate-request, workload: load")]
+    [InlineData("front", "duplicate")]
+    public void A_copy_of_a_refused_write_causes_no_violation(string target, string fault)
+    {
+        const string Members =
+            " seen = new Set(); put(k, v, id) { if (v % 2 && !this.seen.has(id) && this.seen.add(id)) fail('busy'); this.rows[k] = v; }";
+        string rest =
+            "  front: {kind: service, calls: [store], runs-on: [b]}\nexpect: [{that: history(load) is linearizable}]\n"
+            + $"faults: [{{id: f, at: 100ms, inject: {fault}, share: 100%}}]";
+
+        Assert.Equal(
+            "Held",
+            Verdicts(
+                Run(
+                    Of(Local + Members, rest: rest, replicas: 1)
+                        .MustReplace("target: store", $"target: {target}")
+                )
+            )
+        );
+    }
+
+    [Theory]
+    [InlineData(" get(k) { return self.index ? self.redirect(self) : this.rows[k]; }", 3, "")]
+    [InlineData("", 1, ", max-age: 1s")]
+    public void Convergence_is_unknown_with_a_redirect_loop_or_a_deadline(
+        string members,
+        int replicas,
+        string option
+    ) =>
+        Assert.Equal(
+            Judgement.Unknown,
+            Run(
+                Of(
+                    Local + members,
+                    rest: $"check: [{{history: load, models: [eventual]{option}}}]",
+                    replicas: replicas
+                )
+            )
+                .Models[0]
+                .Judgement
+        );
+
     [Fact]
     public void A_workloads_call_to_a_replica_is_an_operation()
     {

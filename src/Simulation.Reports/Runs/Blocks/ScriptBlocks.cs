@@ -17,7 +17,11 @@ internal static class ScriptBlocks
             [
                 .. explanation
                     .Anomalies.Select(one => $"{one}")
-                    .DefaultIfEmpty("The cause was not found. These calls came before the check:")
+                    .DefaultIfEmpty(
+                        explanation.IsOfReplicas
+                            ? "The replicas took these steps:"
+                            : "The cause was not found. These calls came before the check:"
+                    )
                     .Select(text => new Paragraph(text, Tone.Strong) { In = causeIn }),
                 new Listing(StepLines.Of(explanation, width: null))
                 {

@@ -26,7 +26,7 @@ internal static class WrongDataExplanations
     private static IEnumerable<Explanation> OfScriptChecks(Design design) =>
         from run in design.Runs
         from check in run.Expectations
-        where check.Explanation is not null
+        where check.Explanation is { IsOfReplicas: false } or { Anomalies.Count: > 0 }
         select new Explanation(Topic.WrongData, run, WrongDataSentences.Of(check.Explanation!))
         {
             Identity = check.Explanation!.Mechanism,
