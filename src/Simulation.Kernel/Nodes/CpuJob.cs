@@ -34,7 +34,7 @@ internal class CpuJob(ProcessCpu owner, CpuDemand demand)
 
     public CpuDemand Demand { get; set; } = demand;
 
-    /// <summary>Whether the job is a cost of other jobs, such as sending their writes, and not load of its own.</summary>
+    /// <summary>Whether the job is a cost of other jobs, such as sending their writes, and not new load.</summary>
     public bool IsOverhead { get; init; }
 
     /// <summary>The number of equal parts that run on separate threads.</summary>

@@ -31,7 +31,9 @@ internal sealed record MechanismOutcome(
     /// <summary>The error that its component returns or raises because of it, or null.</summary>
     public FailureReason? Error { get; init; }
 
-    /// <summary>Each <see cref="WriteExplanation.Kind"/> or <see cref="WrongDataOutcome.Mechanism"/> it causes.</summary>
+    /// <summary>
+    /// Each <see cref="WriteExplanation.Kind"/> or <see cref="WrongDataOutcome.Mechanism"/> that it causes.
+    /// </summary>
     public IReadOnlyList<string> WrongData { get; init; } = [];
 
     /// <summary>Its component, and those that the component uses.</summary>

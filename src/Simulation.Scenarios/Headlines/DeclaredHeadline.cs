@@ -8,12 +8,16 @@ using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Statistics;
 
 namespace Simulation.Scenarios.Headlines;
 
 /// <summary>A headline of a component kind, applied to one component of a scenario.</summary>
 internal sealed record DeclaredHeadline(PlannedComponent Component, Headline Headline)
 {
+    /// <summary>The text of a time that did not come within the run.</summary>
+    public const string Never = "never";
+
     /// <summary>Whether the headline uses a built-in metric of the whole run.</summary>
     public bool IsBuiltIn =>
         Headline.Metric is { } name && FindOwn(name) is null && MetricCatalog.Find(name) is not null;
@@ -77,6 +81,23 @@ internal sealed record DeclaredHeadline(PlannedComponent Component, Headline Hea
             )
             : null;
     }
+
+    /// <summary>Returns an outcome with the longest period of a shortfall, or with its end.</summary>
+    public HeadlineOutcome WithShortfall(HeadlineOutcome outcome, Shortfall? shortfall) =>
+        (
+            shortfall is null ? outcome
+            : Headline.Statistic != HeadlineStatistic.ShortfallEnd
+                ? outcome with
+                {
+                    Value = shortfall.Longest.Nanoseconds,
+                    IsLowerBound = shortfall.IsOpen,
+                }
+            : shortfall.IsOpen ? outcome with { Text = Never }
+            : outcome with { Value = shortfall.End?.Nanoseconds }
+        ) with
+        {
+            Unit = MetricUnit.Duration,
+        };
 
     /// <summary>Returns an outcome with the count of the events, or with the last one.</summary>
     public HeadlineOutcome WithEvents(HeadlineOutcome outcome, Happening[] events)

@@ -21,8 +21,6 @@ internal sealed class HeadlineMeasurer
     /// <summary>The maximum number of declared charts. Charts for expectations are not limited.</summary>
     private const int DeclaredSeriesMax = 40;
 
-    private const string Never = "never";
-
     /// <summary>The models that imply every model of the row for the observed consistency.</summary>
     private static readonly string[] StrongestModels = ["linearizable", "strict-serializable"];
 
@@ -198,12 +196,12 @@ internal sealed class HeadlineMeasurer
         if (declared.Target is { } target)
         {
             var shortfall = Shortfall.Of(series, _seriesByMetric[target.Call.Metric], span);
-            return WithShortfall(outcome, headline, shortfall);
+            return declared.WithShortfall(outcome, shortfall);
         }
 
         if (headline.Statistic == HeadlineStatistic.LongestAboveZero)
         {
-            return WithShortfall(outcome, headline, Shortfall.AboveZero(series, span));
+            return declared.WithShortfall(outcome, Shortfall.AboveZero(series, span));
         }
 
         if (headline.Statistic == HeadlineStatistic.LastIncrease)
@@ -229,26 +227,6 @@ internal sealed class HeadlineMeasurer
                 Parent = ComponentGraph.Find(_cell.Components, component)?.Parent,
             };
 
-    private static HeadlineOutcome WithShortfall(
-        HeadlineOutcome outcome,
-        Headline headline,
-        Shortfall? shortfall
-    ) =>
-        (
-            shortfall is null ? outcome
-            : headline.Statistic != HeadlineStatistic.ShortfallEnd
-                ? outcome with
-                {
-                    Value = shortfall.Longest.Nanoseconds,
-                    IsLowerBound = shortfall.IsOpen,
-                }
-            : shortfall.IsOpen ? outcome with { Text = Never }
-            : outcome with { Value = shortfall.End?.Nanoseconds }
-        ) with
-        {
-            Unit = MetricUnit.Duration,
-        };
-
     private HeadlineOutcome Measure(MetricExpression expression, Window? window, HeadlineOutcome outcome)
     {
         Claim claim = Claims.Of(expression.Call, expression.Divisor);
@@ -267,7 +245,7 @@ internal sealed class HeadlineMeasurer
                     },
             Unit = expression.ResultUnit,
             Value = value,
-            Text = measured is Measurement.Endless ? Never : null,
+            Text = measured is Measurement.Endless ? DeclaredHeadline.Never : null,
             IsLowerBound = measured is Measurement.AtLeast,
             IsTotal = expression.IsTotal,
         };
@@ -335,7 +313,7 @@ internal sealed class HeadlineMeasurer
         {
             Alert = alert,
             Value = delay?.Nanoseconds,
-            Text = window is not null && delay is null ? Never : null,
+            Text = window is not null && delay is null ? DeclaredHeadline.Never : null,
             IsExpected = true,
         };
         return [key];

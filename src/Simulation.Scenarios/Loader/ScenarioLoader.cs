@@ -274,14 +274,23 @@ public sealed class ScenarioLoader
         _unusedOptions.Add(written, bound, products.WarningBySetting);
         ScenarioSecrets.Register(script?.AddTo(written) ?? written, []);
         ScenarioVocabulary.Register(bound with { UserCode = _extensions.Gate }, map, resolved);
-        YamlMap whole = plain;
-        plain = EmpiricalTables.Inline(plain.Without(OverrideFiles.RealKey), _options.ReadFile);
+        return WithSources(bound with { Programs = programs.Programs }, plain, settings, script);
+    }
+
+    /// <summary>Returns a cell with the text and the files that reproduce its run.</summary>
+    private ScenarioCell WithSources(
+        ScenarioCell bound,
+        YamlMap whole,
+        CellSettings settings,
+        LoadedScript? script
+    )
+    {
+        YamlMap plain = EmpiricalTables.Inline(whole.Without(OverrideFiles.RealKey), _options.ReadFile);
         return bound with
         {
             Written = whole,
             ExtensionFiles = _extensions.Files,
             UserCode = _extensions.Gate,
-            Programs = programs.Programs,
             Resolved = ResolvedScenario.Of(plain.Without("swarm"), bound.Seed, settings.Values, script),
             ResolveWithSeed = plain["swarm"] is not null
                 ? null

@@ -1,5 +1,6 @@
 using Simulation.Checkers;
 using Simulation.Kernel.Metrics;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Expressions;
@@ -118,9 +119,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             Happenings = facts.HappeningCounts(),
             Happened = facts.Happenings ?? [],
             EventComponents = [.. (facts.Happenings ?? []).Select(one => one.Owner?.Component)],
-            Takeovers = facts is { Faults.Count: > 0, Happenings: { } happenings }
-                ? Takeovers.Of(happenings, facts.Recovery, facts.Faults.Min(fault => fault.Start))
-                : [],
+            Takeovers = TakeoversIn(facts),
             Nodes = facts.Nodes,
             Placements = facts.Placements,
             Reshardings = ReshardingMeasurer.WithClients(facts, workloads),
@@ -129,6 +128,11 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             ResolvedScenario = cell.Resolved,
         };
     }
+
+    private static IReadOnlyList<Happening> TakeoversIn(RunFacts facts) =>
+        facts is { Faults.Count: > 0, Happenings: { } happenings }
+            ? Takeovers.Of(happenings, facts.Recovery, facts.Faults.Min(fault => fault.Start))
+            : [];
 
     private string[] NotesOn(RunFacts facts) =>
         [
