@@ -117,7 +117,7 @@ internal sealed class LockClient(Workload workload, int number) : StatementClien
         {
             string owner = string.Create(
                 CultureInfo.InvariantCulture,
-                $"{Address.Node.Name}#{++Workload.LockAttemptCount}"
+                $"{Address.Node.RequestedName}#{++Workload.LockAttemptCount}"
             );
             var job = new Job(planned, Value.Of(owner));
             _jobByOwner.Add(job.Owner, job);

@@ -206,7 +206,9 @@ public sealed class Clog(ClogOptions options) : Fault
             {
                 // Each direction has its own random stream, so that other traffic does not change when it
                 // clogs.
-                RandomStream random = context.Random.Split($"clog/{source.Name}/{target.Name}");
+                RandomStream random = context.Random.Split(
+                    $"clog/{source.RequestedName}/{target.RequestedName}"
+                );
                 pipe = new Pipe(random, mean, _start, () => Unclog(source, target));
                 _pipes.Add((source.Index, target.Index), pipe);
             }

@@ -148,7 +148,11 @@ public sealed class Partition(PartitionOptions options) : Fault
             context.Activation.HitSides(PartitionShapes.NamesBySide(context.World, sides));
         }
 
-        _target = string.Join(" | ", context.Activation.Sides.Select(side => string.Join(" ", side)));
+        string Requested(string name) => context.World.Topology.Find(name)?.RequestedName ?? name;
+        _target = string.Join(
+            " | ",
+            context.Activation.Sides.Select(side => string.Join(" ", side.Select(Requested)))
+        );
         FaultEffect.Tally cutOff = context.Effect.Of("node cut off", "nodes cut off");
         cutOff.Add(CountMinority(context.World, sides));
 

@@ -54,7 +54,6 @@ internal static class PartitionShapes
     }
 
     /// <summary>Returns the names of the nodes on each side.</summary>
-    /// <summary>Returns the names of the nodes on each side.</summary>
     public static string[][] NamesBySide(World world, ulong[] sides) =>
         [
             .. sides

@@ -104,7 +104,7 @@ public sealed class Node
     public IReadOnlyList<ProcessRef> Processes => _processes;
 
     /// <summary>The disk that the node's processes share.</summary>
-    public DiskDevice Device => _device ??= new DiskDevice(_world, Name);
+    public DiskDevice Device => _device ??= new DiskDevice(_world, RequestedName);
 
     /// <summary>
     /// The CPU slowdown factor, which is 1 when healthy. Service times on the node are multiplied by it.
