@@ -102,8 +102,18 @@ internal static class PlaceFaults
             bool isUnique = all.Count(other => other.Zone == place.Zone) == 1;
             string name = isUnique ? place.Zone : $"{place.Region}/{place.Zone}";
             string region = $"regions: [{Quote(place.Region)}]";
-            yield return Lost("zone", name, $"inject: zone-outage, zone: {Quote(place.Zone)}, {region}");
-            yield return CutOff("zone", name, $"inject: partition, zones: [{Quote(place.Zone)}], {region}");
+            yield return Lost("zone", name, $"inject: zone-outage, zone: {Quote(place.Zone)}, {region}") with
+            {
+                Place = place.Zone,
+            };
+            yield return CutOff(
+                "zone",
+                name,
+                $"inject: partition, zones: [{Quote(place.Zone)}], {region}"
+            ) with
+            {
+                Place = place.Zone,
+            };
         }
     }
 
@@ -152,13 +162,13 @@ internal static class PlaceFaults
         {
             MakesCallersWait = true,
             IsPermanent = true,
-            Place = name.Split('/')[^1],
+            Place = name,
         };
 
     private static SingleFault CutOff(string level, string name, string keys) =>
         new($"{level}:{name}:cut-off", $"{level} {name} is cut off from the rest of the network", keys)
         {
             MakesCallersWait = true,
-            Place = name.Split('/')[^1],
+            Place = name,
         };
 }

@@ -67,8 +67,7 @@ public sealed class FlightLog
                 EndFlight((source, target, line.Detail), record, FlightEnd.Delivered, "");
                 break;
             case TraceKind.Dropped:
-                (string words, string reason) = SplitDropReason(line.Detail);
-                EndFlight((source, target, words), record, FlightEnd.Dropped, reason);
+                Drop(source, target, record);
                 break;
             default:
                 break;
@@ -135,11 +134,24 @@ public sealed class FlightLog
         }
     }
 
-    /// <summary>Splits a drop record into the message and the reason in trailing parentheses.</summary>
-    private static (string Words, string Reason) SplitDropReason(string detail)
+    /// <summary>
+    /// Ends the flight of a drop record, whose reason follows the message in parentheses. Keys and the ids of faults
+    /// can have parentheses too, so the message is the longest start of the record that is in flight.
+    /// </summary>
+    private void Drop(string source, string target, NumberedLine record)
     {
-        int place = detail.EndsWith(')') ? detail.LastIndexOf(" (", StringComparison.Ordinal) : -1;
-        return place < 0 ? (detail, "") : (detail[..place], detail[(place + 2)..^1]);
+        string detail = record.Line.Detail;
+        string words = detail;
+        while (
+            !_inFlight.ContainsKey((source, target, words))
+            && words.LastIndexOf(" (", StringComparison.Ordinal) is >= 0 and int end
+        )
+        {
+            words = words[..end];
+        }
+
+        string reason = detail[words.Length..] is [' ', '(', .. var inside, ')'] ? inside : "";
+        EndFlight((source, target, words), record, FlightEnd.Dropped, reason);
     }
 
     private sealed class Entry(Flight flight, NumberedLine first)

@@ -66,6 +66,16 @@ public sealed class FlightLogTests
         Assert.Equal((FlightEnd.UnderWay, "New"), (Assert.Single(flights).End, flights[0].Words));
     }
 
+    [Fact]
+    public void A_key_and_the_reason_for_a_drop_may_have_parentheses()
+    {
+        Flight flight = Assert.Single(
+            Read((1, TraceKind.Sent, "Put a (b)"), (2, TraceKind.Dropped, "Put a (b) (cut (west))"))
+        );
+
+        Assert.Equal((FlightEnd.Dropped, "cut (west)"), (flight.End, flight.Reason));
+    }
+
     private static IReadOnlyList<Flight> Read(params (long Time, TraceKind Kind, string Words)[] records)
     {
         FlightLog log = new();
