@@ -1,4 +1,5 @@
 using Simulation.Components.Stores;
+using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
@@ -8,9 +9,20 @@ namespace Simulation.Components.Scripts;
 /// Records one run of a workload's function as a request. It failed if the function ended with an error, or if its last
 /// call failed. The last call is the last one to end, or else one that the function then began and did not wait for.
 /// </summary>
-internal sealed class RecordedRequest(HistoryRecorder recorder, int client, string function, SimTime start)
+internal sealed class RecordedRequest(Workload workload, int client, SimTime start)
 {
-    private readonly int _index = recorder.Invoke(client, function, null, Value.Nil, start);
+    private readonly int _index = workload.Runs!.Invoke(
+        client,
+        workload.Plan.Function!,
+        null,
+        Value.Nil,
+        start
+    );
+    private Dictionary<
+        (string, ScriptMethod, string?),
+        (SimTime FailedAt, List<SimTime> Starts)
+    >? _failedCalls;
+    private SimTime _lastCallAt;
     private SimTime _lastReplyAt = start;
     private string? _error;
     private bool _awaitsReply;
@@ -18,13 +30,18 @@ internal sealed class RecordedRequest(HistoryRecorder recorder, int client, stri
     private bool _isComplete;
 
     // A rollback always succeeds, and must not hide the failure that caused it.
-    public void OnCallStarted(ScriptCall call) => _awaitsReply |= call.Method != ScriptMethod.Rollback;
+    public void OnCallStarted(ScriptCall call, SimTime now)
+    {
+        _awaitsReply |= call.Method != ScriptMethod.Rollback;
+        _lastCallAt = now;
+    }
 
     public void OnCallEnded(ScriptCall call, KvReply reply, SimTime now)
     {
         if (call.Method != ScriptMethod.Rollback)
         {
             (_awaitsReply, _lastReplyAt, _error) = (false, now, call.ErrorIn(reply));
+            TrackRetries(call, now);
             CompleteIfDecided(now);
         }
     }
@@ -40,13 +57,37 @@ internal sealed class RecordedRequest(HistoryRecorder recorder, int client, stri
         CompleteIfDecided(now);
     }
 
+    /// <summary>Records the failed attempts of a call that succeeds more than a timeout after the first.</summary>
+    private void TrackRetries(ScriptCall call, SimTime now)
+    {
+        // A repeated write may have a new key, but a read of another key is no retry.
+        (string, ScriptMethod, string?) same = (
+            call.Component.Name,
+            call.Method,
+            call.IsWrite ? null : call.Key
+        );
+        if (_error is not null)
+        {
+            (_failedCalls ??= []).TryAdd(same, (now, []));
+            _failedCalls[same].Starts.Add(_lastCallAt);
+        }
+        else if (
+            _failedCalls is not null
+            && _failedCalls.Remove(same, out (SimTime FailedAt, List<SimTime> Starts) attempts)
+            && now - attempts.FailedAt > workload.Plan.Timeout
+        )
+        {
+            workload.Stalls.AddRange(attempts.Starts);
+        }
+    }
+
     private void CompleteIfDecided(SimTime now)
     {
         if (_hasReturned && !_awaitsReply && !_isComplete)
         {
             _isComplete = true;
             Outcome outcome = _error is null ? Outcome.Succeeded : Outcome.Lost;
-            recorder.Complete(
+            workload.Runs!.Complete(
                 _index,
                 outcome,
                 Value.Of((now - _lastReplyAt).Nanoseconds),

@@ -46,7 +46,7 @@ internal sealed class ScriptClient(Workload workload, int number) : KvClient(wor
         long id = planned.Question.Argument.AsNumber;
         string key = Workload.KeyAt(planned.Question.Key);
         var region = JsonEncodedText.Encode(Address.Node.Place.Region);
-        RecordedRequest request = new(Workload.Runs!, _number, Plan.Function!, World.Loop.Now);
+        RecordedRequest request = new(Workload, _number, World.Loop.Now);
         new ArrivalTask(this, id) { Key = key, UserRequest = request }.Start(
             _run.ClientHeap,
             Value.Of($$"""{"client":{{_number}},"id":{{id}},"key":{{Value.Of(key)}},"region":"{{region}}"}""")

@@ -27,7 +27,11 @@ internal sealed record ScriptPlan(
 /// <summary>A reason why a script may not test what its author meant.</summary>
 /// <param name="Claim">What a pass needs, such as <c>check total can run</c>.</param>
 /// <param name="Because">Sentences with the cause and the remedy.</param>
-internal sealed record ScriptDoubt(string Claim, string File, int Line, string Because);
+internal sealed record ScriptDoubt(string Claim, string File, int Line, string Because)
+{
+    /// <summary>Whether the code does something else than was meant, as opposed to leaving out a check.</summary>
+    public bool ChangesBehavior { get; init; }
+}
 
 /// <summary>The function that records a metric of a script.</summary>
 internal enum ScriptMetricKind

@@ -74,7 +74,7 @@ internal abstract class ScriptTask(ScriptRun run, string name, string function, 
             observer.OnCallStarted(this, call);
         }
 
-        UserRequest?.OnCallStarted(call);
+        UserRequest?.OnCallStarted(call, run.World.Loop.Now);
 
         if (call.Replica is not null)
         {

@@ -5,6 +5,7 @@ using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Workloads;
 
@@ -56,6 +57,9 @@ public sealed class Workload
 
     /// <summary>Records each run of the script's function, or null if the workload has none.</summary>
     internal HistoryRecorder? Runs { get; }
+
+    /// <summary>When each failed call began that a run repeated for longer than the timeout until it worked.</summary>
+    internal List<SimTime> Stalls { get; } = [];
 
     /// <summary>The component behind the target in which an operation failed, by the operation's index.</summary>
     internal Dictionary<int, string> FailedIn { get; } = [];
@@ -184,11 +188,10 @@ public sealed class Workload
             for (int place = 0; place < group.Count; place++)
             {
                 int number = workload._clients.Count;
-
-                // The name of a process seeds its random stream, so it stays the same if the node's gets a suffix.
-                string name = $"{plan.Name}-{number}";
-                Node node = world.Topology.AddNode(name, group.Place, isClient: true);
-                workload._clients.Add(world.Deploy(node, $"client@{name}", workload.ClientFactory(number)));
+                Node node = world.Topology.AddNode($"{plan.Name}-{number}", group.Place, isClient: true);
+                workload._clients.Add(
+                    world.Deploy(node, $"client@{node.Name}", workload.ClientFactory(number))
+                );
             }
         }
 

@@ -3,6 +3,7 @@ using Simulation.Cli.Surveys;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
+using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
@@ -239,7 +240,7 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
             [
                 .. result.Workloads.Select(
                     (one, index) =>
-                        WithModelGap(
+                        WithDoubts(
                             OutageMeasurement.Of(one, _thinkTimes[index], run, times, baseline[index].Impact),
                             result,
                             one.Name
@@ -248,17 +249,14 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
             ];
     }
 
-    private static OutageMeasurement WithModelGap(OutageMeasurement seen, RunResult run, string workload) =>
-        seen.Gap is null
-        && run.MetricDoubts.FirstOrDefault(one =>
-            one.BearsOn(new Claim("availability") { Workload = workload })
-        )
-            is { } gap
-            ? seen with
-            {
-                Gap = $"meets a gap in the model of {gap.Component}. {gap.Because}",
-            }
-            : seen;
+    private OutageMeasurement WithDoubts(OutageMeasurement seen, RunResult run, string workload)
+    {
+        Claim claim = new("availability") { Workload = workload };
+        string? doubt = run.MetricDoubts.FirstOrDefault(one => one.BearsOn(claim)) is { } gap
+            ? $"meets a gap in the model of {gap.Component}. {gap.Because}"
+            : WorkPreconditions.WhyScriptMisbehaves(plan.Cell);
+        return seen with { Gap = seen.Gap ?? doubt };
+    }
 
     private OutageMeasurement[] Unknown(string reason) =>
         [.. _thinkTimes.Select(_ => OutageMeasurement.Missing(reason))];

@@ -2,6 +2,7 @@ using Simulation.Cli.Lab;
 using Simulation.Cli.Runs;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Capacity;
+using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
@@ -159,7 +160,7 @@ internal sealed class DesignSearch : ILoadSearch
             .Select(sample =>
                 sample.WhyNotApplied is { } reason
                     ? $"The fault {_options.Fault} did not take place: {reason}. Correct it, or omit --fault."
-                    : sample.Gap
+                    : sample.Gap ?? WorkPreconditions.WhyScriptMisbehaves(_cell)
             )
             .OfType<string>()
             .FirstOrDefault();

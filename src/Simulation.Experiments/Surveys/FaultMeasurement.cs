@@ -1,6 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Surveys;
+using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 
@@ -39,6 +40,9 @@ internal sealed record FaultMeasurement(
     /// <summary>Why the fault was not applied, or null if it was.</summary>
     public string? WhyNotApplied { get; private init; }
 
+    /// <summary>Why no rule can pass, such as a job that never started, or null.</summary>
+    public string? Obstacle { get; private init; }
+
     /// <inheritdoc cref="RunResult.MetricDoubts"/>
     public IReadOnlyList<MetricDoubt> MetricDoubts { get; private init; } = [];
 
@@ -69,6 +73,7 @@ internal sealed record FaultMeasurement(
         )
         {
             WhyNotApplied = EvidenceRule.WhyNoFaultWasApplied(run),
+            Obstacle = WorkPreconditions.WhyCopyCannotPass(cell, run),
             MetricDoubts = run.MetricDoubts,
             Transfers = run
                 .Applications?.Transfers.Where(one =>
@@ -78,14 +83,14 @@ internal sealed record FaultMeasurement(
             Timelines =
             [
                 .. run.Workloads.Select(one => new RecoveryTimeline(
-                    one.Requests.Decided(),
+                    one.Requests.ForRecovery(),
                     schedule.RecoveryPeriodOf(fault)
                 )),
             ],
             Windows =
             [
                 .. run.Workloads.Select(one => new RecoveryTimeline(
-                    one.Requests.Decided(),
+                    one.Requests.ForRecovery(),
                     (schedule.Start, schedule.End)
                 )),
             ],

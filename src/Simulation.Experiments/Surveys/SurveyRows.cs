@@ -127,6 +127,7 @@ internal sealed class SurveyRows(
             Notes = [.. notes, .. SurveyNotes.CallErrorsOf(cells)],
             Metrics = [.. MetricsOf(fault, runs)],
             BrokenChecks = [.. runs.SelectMany(run => run.Broken)],
+            Obstacle = runs[0].Obstacle,
             MetricDoubts = runs[0].MetricDoubts,
             IsHarmful = isHarmful,
             LostWork = [.. runs.Select(run => run.LostWork).OfType<LostWork>()],

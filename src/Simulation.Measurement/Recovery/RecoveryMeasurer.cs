@@ -120,7 +120,7 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
         ];
         Operation[] lost = [.. own.SelectMany(loss => loss).DistinctBy(write => write.Index)];
         SimTime struck = fault.Start;
-        History requests = record.Requests.Decided();
+        History requests = record.Requests.ForRecovery();
         SimTime? restored = RecoveryTime.FindRestoreTime(
             requests,
             record.Requests.OnsetOf(struck),

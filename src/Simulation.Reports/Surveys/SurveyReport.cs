@@ -153,6 +153,9 @@ internal sealed record SurveyRow(
     /// <summary>The checks of components, such as an application's invariants, that failed in any run.</summary>
     public IReadOnlyList<string> BrokenChecks { get; init; } = [];
 
+    /// <summary>Why no rule can pass, such as a job that never started, or null.</summary>
+    public string? Obstacle { get; init; }
+
     /// <inheritdoc cref="RunResult.MetricDoubts"/>
     public IReadOnlyList<MetricDoubt> MetricDoubts { get; init; } = [];
 

@@ -16,6 +16,9 @@ internal sealed record RequestLog(History Calls)
     /// </summary>
     public History? Runs { get; init; }
 
+    /// <summary>When each failed call began that a run repeated for longer than the timeout until it worked.</summary>
+    public IReadOnlyList<SimTime> Stalls { get; init; } = [];
+
     /// <summary>The time at which <see cref="Runs"/> was read.</summary>
     public SimTime ReadAt { get; init; }
 
@@ -31,6 +34,29 @@ internal sealed record RequestLog(History Calls)
         IsOfJob ? new History(Calls.Name, [])
         : CountsRuns ? repairs.Append(ReadAt).Aggregate(Runs!, Interrupt)
         : Calls;
+
+    /// <summary>
+    /// Returns the decided requests, and a failed one for each of the <see cref="Stalls"/>. A user who waits for the
+    /// end of an outage sees no error, but the system has not recovered.
+    /// </summary>
+    public History ForRecovery()
+    {
+        History decided = Decided();
+        if (Stalls.Count == 0 || !CountsRuns)
+        {
+            return decided;
+        }
+
+        Operation failed = Runs!.Operations[0] with { Outcome = Outcome.Lost, Error = null };
+        IEnumerable<Operation> stalls = Stalls.Select(time =>
+            failed with
+            {
+                Invoked = time,
+                Completed = time,
+            }
+        );
+        return new History(decided.Name, [.. decided.Operations.Concat(stalls).OrderBy(one => one.Invoked)]);
+    }
 
     /// <summary>Returns how many decided requests started from a time on, and how many of them failed.</summary>
     public (int Requests, int Failed) CountFrom(SimTime start) =>

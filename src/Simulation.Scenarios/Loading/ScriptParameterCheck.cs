@@ -42,6 +42,9 @@ internal static class ScriptParameterCheck
                         read.Site.Line,
                         $"At {source.Describe(read.Site)}, {message}. To get a verdict, {remedy}."
                     )
+                    {
+                        ChangesBehavior = true,
+                    }
                 );
             }
         }

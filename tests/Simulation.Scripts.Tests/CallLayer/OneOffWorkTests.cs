@@ -80,6 +80,18 @@ public sealed class OneOffWorkTests
             )
         );
 
+    [Theory]
+    [InlineData("await sleep('1h'); await db.put('a', 1);", 1)]
+    [InlineData("await db.put('a', 1); await sleep('1h');", 0)]
+    public void An_unfinished_job_withholds_a_pass_if_it_made_no_call(string body, int unmet) =>
+        Assert.Equal(
+            unmet,
+            Run(
+                "workload: [{name: j, run: job}]",
+                $"export async function job() {{ {body} }}"
+            ).UnmetPreconditions.Count
+        );
+
     [Fact]
     public void A_setup_that_rethrows_a_refusal_runs_again() =>
         TestScenario.AssertHeld(

@@ -14,6 +14,8 @@ public sealed class ScriptedRequestTests
     private const string Reads = "for (let i = 0; i < 9; i++) await catalog.get(`item/${i}`); ";
     private const string Retries = $"for (;;) try {{ {Write} return; }} catch {{ await sleep(5000); }}";
     private const string Fallback = $"try {{ {Write} }} catch {{ await catalog.put(`order/${{id}}`, id); }}";
+    private const string Switched = $"if (params.safe) {Fallback} else {Write}";
+    private const string SwitchOff = "params: {safe: off}\n";
     private const string Job = "rate: 12/s}, {name: backfill, run: backfill, starts: 12s";
     private const string Crash =
         "faults: [{id: f, at: 8s, for: 3s, inject: crash, nodes: [d1]}]\nexpect: [{that: rto < 1m}]";
@@ -58,6 +60,8 @@ public sealed class ScriptedRequestTests
 
     [SlowTheory]
     [InlineData(Reads + Write, "rate: 12/s", 3)]
+    [InlineData(Retries, "rate: 12/s", 3)]
+    [InlineData($"for (;;) try {{ {Reads}{Write} return; }} catch {{ await sleep(50); }}", "think: 50ms", 3)]
     [InlineData("await sleep(5000); " + Write, "rate: 12/s", 3)]
     [InlineData(Write + " await sleep(5000);", "rate: 12/s", 3)]
     [InlineData($"for (;;) {{ try {{ {Write} }} catch {{}} await sleep(50); }}", "think: 1ms", 3)]
@@ -89,6 +93,66 @@ public sealed class ScriptedRequestTests
         Assert.InRange(Assert.Single(load.Workloads).ErrorRate, 0.24, 0.25);
         Assert.Equal(0, load.Workloads[0].Errors);
     }
+
+    [SlowTheory]
+    [InlineData(Fallback, "rate: 12/s", "  export const audit = () => check('total', false);", "audit()")]
+    [InlineData(Fallback, "rate: 12/s}, {name: late, run: backfill, starts: 39s", "", "never started")]
+    [InlineData(Switched, "rate: 12/s", SwitchOff, "is the text")]
+    public void A_survey_is_unknown_if_work_did_not_run_as_written(
+        string body,
+        string load,
+        string rest,
+        string reason
+    ) =>
+        AssertUnknown(
+            reason,
+            RunSurvey(Scenario(body, load) + rest, [.. LostNode, "--fail-on=errors > 15%", "-o", "json"])
+        );
+
+    [SlowFact]
+    public void A_misread_parameter_meets_no_yearly_target()
+    {
+        string text = Rated(
+            Scenario(Switched, "rate: 12/s") + SwitchOff,
+            "'node:d1:lost': {rate: 2/year, repair: 1h}"
+        );
+
+        AssertUnknown("is the text", RunSurvey(text, [.. LostNode, "--fail-on=yearly_target", "-o", "json"]));
+    }
+
+    [SlowFact]
+    public void A_misread_parameter_gives_no_capacity()
+    {
+        const string Text = """
+            params: {cached: off}
+            components: {api: {kind: service, workers: 1, endpoints: {page: {run: page}}}}
+            workload: [{name: users, target: api, endpoint: page, rate: 5/s}]
+            script: |
+              export const page = () => sleep(params.cached ? 20 : 100);
+            """;
+
+        AssertUnknown("is the text", Simlab(Text, "capacity", "-", "--jobs=1", "-o", "json"));
+    }
+
+    [SlowFact]
+    public void The_name_of_a_region_does_not_change_its_downtime()
+    {
+        string text = Scenario(Write, "rate: 12/s, clients: {eu: 1}")
+            .Replace("[d1, c1]}", "[c1]}, 'aws:us/east': {nodes: [d1]}", StringComparison.Ordinal);
+
+        JsonElement year = Years(
+            Rated(text, "'region:aws:us/east:lost': {rate: 2/year, repair: 1h}"),
+            ["--fault=region:aws:us/east:lost", .. LostNode[1..]]
+        )[0];
+
+        AssertDowntime(7_200, 0.01, year);
+    }
+
+    private static void AssertUnknown(string reason, (int Exit, string Output, string Error) result) =>
+        Assert.True(
+            result.Exit == 2 && result.Output.Contains(reason, StringComparison.Ordinal),
+            $"exit {result.Exit}: {result.Error}{result.Output}"
+        );
 
     private static string Scenario(string body, string load) =>
         $$"""
