@@ -20,6 +20,9 @@ internal sealed record ScriptRecord(
     /// <summary>The scripted workloads whose function never started.</summary>
     public IReadOnlyList<string> UnstartedWorkloads { get; init; } = [];
 
+    /// <summary>The one-off jobs whose function ended with an error.</summary>
+    public IReadOnlyList<(string Name, string Error)> FailedJobs { get; init; } = [];
+
     /// <summary>The one-off jobs whose function started but did not end.</summary>
     public IReadOnlyList<string> UnfinishedJobs { get; init; } = [];
 

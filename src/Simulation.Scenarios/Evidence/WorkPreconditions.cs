@@ -1,3 +1,4 @@
+using Simulation.Components.Scripts;
 using Simulation.Components.Workloads;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
@@ -14,24 +15,24 @@ internal static class WorkPreconditions
         [
             .. from doubt in cell.Script?.Doubts ?? []
             select Unmet(doubt.Claim, doubt.File, doubt.Line, doubt.Because),
-            .. from one in cell.Workloads.Index()
-            let workload = one.Item
-            let because = WhyIdle(cell, facts, workload)
-            where because is not null
+            .. from workload in cell.Workloads
+            where
+                facts.Script?.UnstartedWorkloads.Contains(workload.Name, StringComparer.Ordinal) == true
+                && !IsTurnedOff(workload)
+            select Unstarted(cell, workload),
+            .. from job in IncompleteJobsIn(facts)
+            where !VerifiesOutcome(cell)
             select Unmet(
-                $"workload {workload.Name} runs",
+                $"workload {job.Name} finishes",
                 cell.File,
-                (cell.Written?["workload"] as YamlList)?.Items.ElementAtOrDefault(one.Index)?.Span.Line ?? 0,
-                because
-            ) with
-            {
-                Claim = new() { Workload = workload.Name },
-            },
+                LineOf(cell, job.Name),
+                $"{job.Problem} To get a verdict, {job.Remedy}, or check the outcome in verify()."
+            ),
         ];
 
     /// <summary>
     /// Returns why a run of a changed copy of a cell cannot pass, or null. Only the original cell knows which checks no
-    /// design can reach.
+    /// design can reach. A job that the copy's fault or duration cuts short does not count.
     /// </summary>
     public static string? WhyCopyCannotPass(ScenarioCell original, RunResult copy) =>
         original.Script?.Doubts is [var doubt, ..]
@@ -53,31 +54,39 @@ internal static class WorkPreconditions
             let workload = cell.Workloads.First(one => one.Name == record.History.Name)
             where workload.Run is null && !IsTurnedOff(workload)
             select $"Workload {workload.Name} sent no operation. To test it, {RemedyFor(cell, workload)}.",
-            .. from job in facts.Script?.UnfinishedJobs ?? []
-            select $"Workload {job} had not finished when the run ended. If it should, extend 'duration'.",
+            .. from job in IncompleteJobsIn(facts) where VerifiesOutcome(cell) select job.Problem,
         ];
 
-    /// <summary>Returns why a scripted workload did none of its work, or null if it did some.</summary>
-    private static string? WhyIdle(ScenarioCell cell, RunFacts facts, WorkloadOptions workload)
+    private static ExpectationOutcome Unstarted(ScenarioCell cell, WorkloadOptions workload)
     {
-        string name = workload.Name;
-        if (facts.Script is not { } script || IsTurnedOff(workload))
+        (string name, string pace) = (workload.Name, workload.Rate is null ? "think" : "rate");
+        string because =
+            $"Workload {name} never started {workload.Run}(). To get a verdict, {RemedyFor(cell, workload)}."
+            + (workload.RunsOnce ? "" : $" To run it once at 'starts', remove '{pace}'.");
+        return Unmet($"workload {name} runs", cell.File, LineOf(cell, name), because) with
         {
-            return null;
-        }
+            Claim = new() { Workload = name },
+        };
+    }
 
-        if (script.UnstartedWorkloads.Contains(name, StringComparer.Ordinal))
-        {
-            string pace = workload.Rate is null ? "think" : "rate";
-            return $"Workload {name} never started {workload.Run}(). To get a verdict, {RemedyFor(cell, workload)}."
-                + (workload.RunsOnce ? "" : $" To run it once at 'starts', remove '{pace}'.");
-        }
+    private static IEnumerable<(string Name, string Problem, string Remedy)> IncompleteJobsIn(
+        RunFacts facts
+    ) =>
+        [
+            .. from job in facts.Script?.FailedJobs ?? []
+            select (job.Name, $"Workload {job.Name} ended with an error: {job.Error}.", "handle the error"),
+            .. from job in facts.Script?.UnfinishedJobs ?? []
+            select (job, $"Workload {job} had not finished when the run ended.", "extend 'duration'"),
+        ];
 
-        return
-            script.UnfinishedJobs.Contains(name, StringComparer.Ordinal)
-            && facts.Records.Any(one => one.History.Name == name && one.History.Operations.Count == 0)
-            ? $"Workload {name} had made no call when the run ended. To get a verdict, extend 'duration'."
-            : null;
+    /// <summary>A job may be meant to stop halfway if a check judges what it left behind.</summary>
+    private static bool VerifiesOutcome(ScenarioCell cell) =>
+        cell.ScriptChecks.Any(check => check.ReachedFrom.Contains(ScriptPlan.Verify, StringComparer.Ordinal));
+
+    private static int LineOf(ScenarioCell cell, string workload)
+    {
+        int index = cell.Workloads.TakeWhile(one => one.Name != workload).Count();
+        return (cell.Written?["workload"] as YamlList)?.Items.ElementAtOrDefault(index)?.Span.Line ?? 0;
     }
 
     /// <summary>A design can leave a workload out with <c>rate: 0/s</c>.</summary>

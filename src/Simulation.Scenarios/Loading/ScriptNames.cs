@@ -201,6 +201,19 @@ internal sealed class ScriptNames(
     private string SuggestName(string name)
     {
         string[] components = [.. declared.Select(ScriptComponent.IdentifierOf)];
+        string[] unusable =
+        [
+            .. declared.Where(one =>
+                !ScriptComponent
+                    .IdentifierOf(one)
+                    .All(letter => char.IsLetterOrDigit(letter) || letter is '_' or '$')
+            ),
+        ];
+        if (Array.Find(unusable, one => Suggestion.DidYouMean(name, [one]) is not null) is { } meant)
+        {
+            return $"rename '{meant}' with only letters, digits and hyphens; a script calls orders-db as ordersDb";
+        }
+
         return Parameters.Contains(name, StringComparer.Ordinal)
             ? $"write params.{name}"
             : Suggestion.DidYouMean(

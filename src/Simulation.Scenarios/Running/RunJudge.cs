@@ -77,7 +77,6 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         [
             .. facts.Records.Select(record => Measure(record, models, facts.Faults, notes, shared)),
         ];
-        var recoveries = new RecoveryMeasurer(facts, workloads);
         IReadOnlyList<SloOutcome> slos = SloMeasurer.Measure(
             cell,
             facts.Records,
@@ -103,7 +102,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             Models = models,
             Expectations = IsCut ? [] : ExpectationChecker.Check(cell, facts, models, workloads, slos),
             RequestedMetrics = IsCut ? [] : ExpectationChecker.MeasureRequested(cell, facts, workloads, slos),
-            Recoveries = HasRecoveryExpectation() ? recoveries.RecoveriesIn(Measured) : [],
+            Recoveries = RecoveriesOf(new RecoveryMeasurer(facts, workloads)),
             Notes = NotesOn(facts),
             Assumptions = Assumptions.OutcomesOf(cell, facts.Assumptions),
             Writes = facts.Audit?.ToOutcomes() ?? [],
@@ -225,6 +224,13 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             }
         }
     }
+
+    private RecoveryOutcome[] RecoveriesOf(RecoveryMeasurer measurer) =>
+        HasRecoveryExpectation() ? [.. measurer.RecoveriesIn(Measured).Where(IsShown)] : [];
+
+    /// <summary>A one-off job has no recovery time, so only its losses are of interest.</summary>
+    private bool IsShown(RecoveryOutcome recovery) =>
+        recovery.LostWrites > 0 || !cell.Workloads.Any(one => one.Name == recovery.Workload && one.RunsOnce);
 
     private bool HasRecoveryExpectation() =>
         cell.Expectations.Any(expectation =>

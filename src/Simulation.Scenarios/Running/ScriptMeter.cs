@@ -33,6 +33,7 @@ internal sealed class ScriptMeter : ScriptObserver
 
     /// <summary>The clients that have started a function, and whether one has ended there.</summary>
     private readonly Dictionary<ProcessRef, bool> _hasEndedByClient = [];
+    private readonly Dictionary<ProcessRef, ScriptFailure> _errorByClient = [];
     private long _arrivals;
 
     private ScriptMeter(World world, ScriptPlan plan, ScenarioCell cell)
@@ -89,6 +90,13 @@ internal sealed class ScriptMeter : ScriptObserver
                 where one.Run is not null && !StartedClientsOf(one).Any()
                 select one.Name,
             ],
+            FailedJobs =
+            [
+                .. from one in _cell.Workloads
+                where one.RunsOnce
+                from client in StartedClientsOf(one).Where(_errorByClient.ContainsKey)
+                select (one.Name, Describe(_errorByClient[client])),
+            ],
             UnfinishedJobs =
             [
                 .. from one in _cell.Workloads
@@ -125,6 +133,7 @@ internal sealed class ScriptMeter : ScriptObserver
 
         if (failure is not null && IsArrival(execution))
         {
+            _errorByClient[execution.Process] = failure;
             ScriptFailure error =
                 _errors.Count < ErrorsMax || _errors.ContainsKey(failure)
                     ? failure

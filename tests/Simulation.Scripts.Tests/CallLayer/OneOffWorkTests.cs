@@ -81,15 +81,25 @@ public sealed class OneOffWorkTests
         );
 
     [Theory]
-    [InlineData("await sleep('1h'); await db.put('a', 1);", 1)]
-    [InlineData("await db.put('a', 1); await sleep('1h');", 0)]
-    public void An_unfinished_job_withholds_a_pass_if_it_made_no_call(string body, int unmet) =>
+    [InlineData("await sleep('1h')", "", true)]
+    [InlineData("fail('halfway')", "", true)]
+    [InlineData(
+        "fail('halfway')",
+        "export const verify = async () => check('a', await db.get('a') === 1);",
+        false
+    )]
+    public void An_incomplete_job_withholds_a_pass_unless_its_outcome_is_checked(
+        string end,
+        string verify,
+        bool isUnmet
+    ) =>
         Assert.Equal(
-            unmet,
+            isUnmet ? ["workload j finishes"] : [],
             Run(
                 "workload: [{name: j, run: job}]",
-                $"export async function job() {{ {body} }}"
-            ).UnmetPreconditions.Count
+                $"export async function job() {{ await db.put('a', 1); {end}; }}\n{verify}"
+            )
+                .UnmetPreconditions.Select(one => one.That)
         );
 
     [Fact]

@@ -96,7 +96,7 @@ public sealed class ScriptedRequestTests
 
     [SlowTheory]
     [InlineData(Fallback, "rate: 12/s", "  export const audit = () => check('total', false);", "audit()")]
-    [InlineData(Fallback, "rate: 12/s}, {name: late, run: backfill, starts: 39s", "", "never started")]
+    [InlineData(Fallback, "rate: 12/s}, {name: late, run: backfill, starts: 1h", "", "never started")]
     [InlineData(Switched, "rate: 12/s", SwitchOff, "is the text")]
     public void A_survey_is_unknown_if_work_did_not_run_as_written(
         string body,
@@ -124,6 +124,9 @@ public sealed class ScriptedRequestTests
     public void A_misread_parameter_gives_no_capacity()
     {
         const string Text = """
+            scenario: v1
+            name: page
+            duration: 10s
             params: {cached: off}
             components: {api: {kind: service, workers: 1, endpoints: {page: {run: page}}}}
             workload: [{name: users, target: api, endpoint: page, rate: 5/s}]
