@@ -47,9 +47,11 @@ public static class WorkloadNotes
     }
 
     /// <summary>Compares a script's requests with its calls, in the design in which they differ most.</summary>
-    private static string? FailedRunsNote(Report report, string workload) =>
-        (
-            from design in report.Designs
+    private static string? FailedRunsNote(Report report, string workload)
+    {
+        (string Design, string Note)[] differing =
+        [
+            .. from design in report.Designs
             let outcomes = ClientView.OutcomesOf(design, workload).FindAll(one => one.Requests.CountsRuns)
             let counts = outcomes.ConvertAll(one => one.Requests.CountFrom(one.Windows[0].Start))
             let runs = (
@@ -64,10 +66,19 @@ public static class WorkloadNotes
             let difference = Math.Abs(((double)runs.Good / runs.All) - ((double)calls.Good / calls.All))
             where difference >= ShownDifferenceMin
             orderby difference descending
-            select (report.Designs.Count > 1 ? design.Title + ": " : "")
-                + $"{Figures.Share(runs.Good, runs.All)} of the requests of {workload} succeeded. Its availability of "
-                + $"{Figures.Share(calls.Good, calls.All)} counts each call of the script."
-        ).FirstOrDefault();
+            select (
+                design.Title,
+                $"{Figures.Share(runs.Good, runs.All)} of the requests of {workload} succeeded. Its availability of "
+                    + $"{Figures.Share(calls.Good, calls.All)} counts each call of the script."
+            ),
+        ];
+        string others = string.Join("; ", differing.Skip(1).Select(one => one.Design));
+        return differing is [var most, ..]
+            ? (report.Designs.Count > 1 ? most.Design + ": " : "")
+                + most.Note
+                + (others.Length == 0 ? "" : $" Requests and calls also differ in {others}.")
+            : null;
+    }
 
     /// <summary>Returns a note if all workloads only read, and no keys are preloaded.</summary>
     private static string? NothingWrittenNote(Report report, string workload)
