@@ -44,7 +44,8 @@ internal sealed class ProcessGroups(
     Func<string, bool> isSharded
 )
 {
-    private readonly Dictionary<string, ProcessGroup> _groupsByName = new(StringComparer.Ordinal);
+    /// <summary>A deployment named <c>api</c> shares its name with the cluster's API servers.</summary>
+    private readonly Dictionary<(string Name, ProcessOwner? Owner), ProcessGroup> _groupsByName = [];
     private readonly Dictionary<string, IReadOnlyList<string>> _dependencies = new(StringComparer.Ordinal);
     private readonly List<ProcessGroup> _groups = [];
     private readonly List<ProcessGroup> _groupByProcess = [];
@@ -56,9 +57,9 @@ internal sealed class ProcessGroups(
         while (_groupByProcess.Count < world.Processes.Count)
         {
             ProcessRef next = world.Processes[_groupByProcess.Count];
-            if (!_groupsByName.TryGetValue(next.GroupName, out ProcessGroup? group))
+            if (!_groupsByName.TryGetValue((next.GroupName, next.Owner), out ProcessGroup? group))
             {
-                _groupsByName.Add(next.GroupName, group = Create(next));
+                _groupsByName.Add((next.GroupName, next.Owner), group = Create(next));
                 _groups.Add(group);
             }
 
@@ -71,7 +72,7 @@ internal sealed class ProcessGroups(
 
     /// <summary>Returns the group whose processes have a name such as <c>pg.0</c>, or null.</summary>
     public ProcessGroup? Find(string name) =>
-        world.Processes.FirstOrDefault(process => process.GroupName == name) is { } member
+        world.Processes.LastOrDefault(process => process.GroupName == name) is { } member
             ? Of(member)
             : null;
 
