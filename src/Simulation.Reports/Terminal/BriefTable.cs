@@ -53,7 +53,10 @@ internal static class BriefTable
         ];
         bool HasFailed(HeadlineRow row) =>
             row.Metric is { IsExpected: true, Claim: var own }
-            && failed.Any(one => (one.Metric, one.Percentile) == (own.Metric, own.Percentile));
+            && failed.Any(one =>
+                (one.Metric, one.Percentile, one.Component) == (own.Metric, own.Percentile, own.Component)
+                && (one.Workload == own.Workload || report.Runs[0].Workloads.Count == 1)
+            );
         Relevance RelevanceOf(HeadlineRow row) =>
             row.Metric switch
             {

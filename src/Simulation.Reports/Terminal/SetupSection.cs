@@ -41,7 +41,10 @@ internal static class SetupSection
             ) by member.Item.Name into same
             let kinds = string.Join(" or ", same.Select(one => one.Kind).Distinct(StringComparer.Ordinal))
             let nodes = same.All(one => one.Nodes == same.First().Nodes) ? same.First().Nodes : ""
-            select $"{same.Key} ({kinds}{nodes})",
+            let scope = same.Count() < report.Designs.Count(one => one.Runs[0].Topology is not null)
+                ? ", in some designs"
+                : ""
+            select $"{same.Key} ({kinds}{nodes}{scope})",
             ComponentsMax
         );
 
@@ -110,7 +113,11 @@ internal static class SetupSection
                 : 0;
 
         // A script's arrival can make any number of calls.
-        string noun = report.Runs[0].Script is null ? "request" : "call";
+        string noun = report
+            .Runs.SelectMany(run => run.Topology?.Members ?? [])
+            .Any(one => one is { Role: MemberRole.Clients, Kind: "script" } && one.Name == workload)
+            ? "call"
+            : "request";
         List<WorkloadOutcome>[] designs =
         [
             .. report

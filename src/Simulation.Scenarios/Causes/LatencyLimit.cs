@@ -36,6 +36,8 @@ internal sealed class LatencyLimit
             .. from planned in cell.Expectations
             let compare = planned.Expectation as Expectation.Compare
             where compare is { Metric.Metric: "latency", IsUpperBound: true, Limit.Unit: MetricUnit.Duration }
+            // A timeline does not record its operation, and slow writes must not explain a limit on reads.
+            where compare.Metric.Filters.All(one => one.Key is "workload" or "region")
             select new LatencyLimit(planned, compare, cell.Options.Duration),
         ];
 

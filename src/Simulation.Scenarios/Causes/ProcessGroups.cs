@@ -72,9 +72,7 @@ internal sealed class ProcessGroups(
 
     /// <summary>Returns the group whose processes have a name such as <c>pg.0</c>, or null.</summary>
     public ProcessGroup? Find(string name) =>
-        world.Processes.LastOrDefault(process => process.GroupName == name) is { } member
-            ? Of(member)
-            : null;
+        world.Processes.LastOrDefault(process => process.GroupName == name) is { } member ? Of(member) : null;
 
     /// <summary>Returns the groups of a component, as far as <see cref="Of"/> has found them.</summary>
     public IEnumerable<ProcessGroup> GroupsOf(string component) =>

@@ -22,7 +22,7 @@ internal sealed record DesignReason(IReadOnlyList<Design> Designs, string Text)
             let failure = Array.Find(failures, one => one.Design == design.Title)
             let text = failure is null
                 ? OfResults(pair.Second, all) ?? OfUneventful(design)
-                : OfFailure(failure, explanations.Of(design with { Runs = [failure.Run] }))
+                : OfFailure(failure, ExplanationsOf(failure.Run))
             where text is not null
             group design by text into same
             select new DesignReason([.. same], same.Key),
@@ -38,6 +38,13 @@ internal sealed record DesignReason(IReadOnlyList<Design> Designs, string Text)
                 .OrderBy(one => one.Expectation.IsWarning)
                 .DistinctBy(one => one.Design, StringComparer.Ordinal),
         ];
+
+    /// <summary>Explains one run alone, because another seed may not have its failure.</summary>
+    private static Explanation[] ExplanationsOf(RunResult run)
+    {
+        Report alone = new([run]);
+        return new Explanations(alone).Of(alone.Designs[0]);
+    }
 
     private static string OfFailure(Finding failure, Explanation[] explanations)
     {
