@@ -213,7 +213,7 @@ public sealed class MechanismTests
     [InlineData("cache-in-front-of-postgres", "older than the TTL of 5s")]
     [InlineData(
         "rolling-update-under-load",
-        "without a readiness probe, .* drained:v2 could not be pulled .* without a preStop delay"
+        "^(?=.*without a readiness probe)(?=.*drained:v2 could not be pulled).*without a preStop delay"
     )]
     [InlineData("dr-strategies", "shipped its writes only after .* the decision to fail over took 60s")]
     [InlineData("mesh-retry-budget", "the mesh retried a failed call")]
