@@ -78,13 +78,14 @@ public sealed class WhatIfTests(Browser browser) : IClassFixture<Browser>
         await page.ReloadAsync();
         await Expect(faults).ToHaveCountAsync(1);
 
-        await Link(page, "Open in the editor").ClickAsync();
+        await Panel(page).GetByText("Edit").ClickAsync();
         await Expect(page.Locator("#checked")).ToHaveTextAsync("No problems");
+        await Expect(page.Locator(".cm-content").GetByText("what-if-1")).ToBeInViewportAsync();
         await Button(page, "Run").ClickAsync();
         await Expect(page.Locator(".player")).ToContainTextAsync("what-if-1");
         await AddFaultAsync(page, "users", "sends twice the load");
         await Expect(faults).ToContainTextAsync("id: what-if-2");
-        await Button(page, "Save and open the report").ClickAsync();
+        await Button(page, "Save report").ClickAsync();
         await Expect(page).ToHaveURLAsync(new Regex(@"/report#t=\d+$"));
         Assert.Empty(open.ConsoleErrors);
     }

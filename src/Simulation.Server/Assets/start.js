@@ -103,6 +103,8 @@ const open = async () => {
   current = name;
   begunWith = answer.text ?? "";
   editor.open(sessionStorage.getItem(draft(name)) ?? begunWith);
+  const addedFault = name === WHAT_IF ? editor.text().split("\n").findIndex(line => line.includes("id: what-if-")) : -1;
+  if (addedFault >= 0) editor.select({ line: addedFault + 1, column: Infinity, length: 0 });
   drawing++;
   design.replaceChildren();
   design.hidden = true;

@@ -108,11 +108,11 @@ function branchRow(branch, { faults }, actions) {
 
   const href = `data:application/yaml;charset=utf-8,${encodeURIComponent(branch.resolved)}`;
   const title = `'simlab run ${FILE_NAME}' repeats this run, with the fingerprint ${branch.playback.fingerprint}`;
-  const edit = Object.assign(create("a", "", "Open in the editor"), { href: "/new?name=what-if" });
+  const edit = Object.assign(create("a", "", "Edit"), { href: "/new?name=what-if" });
   edit.dataset.view = "Editor";
   edit.addEventListener("click", () => sessionStorage.setItem("draft what-if", branch.resolved));
   return row(create("div", "", describeChanges(branch), create("p", "quiet", ...claim), ...warnings), [
-    Object.assign(create("a", "", `Download ${FILE_NAME}`), { href, download: FILE_NAME, title }),
+    Object.assign(create("a", "", "Download YAML"), { href, download: FILE_NAME, title }),
     edit,
     saveButton(() => actions.save(branch.resolved)),
   ]);
@@ -122,7 +122,7 @@ function branchRow(branch, { faults }, actions) {
 function describeChanges(branch) {
   const changes = changedTotals(branch)
     .slice(0, CHANGES_SHOWN)
-    .map(({ label, before, after }) => create("span", "", `${label} ${before} → `, create("b", "", after)));
+    .map(({ label, before, after }) => create("span", "", `${label}: ${before} → `, create("b", "", after)));
   return create(
     "p",
     "what-if-changes",
@@ -133,7 +133,7 @@ function describeChanges(branch) {
 
 /** @param {() => void} save */
 function saveButton(save) {
-  return createButton("", save, "Save and open the report");
+  return createButton("", save, "Save report");
 }
 
 /**

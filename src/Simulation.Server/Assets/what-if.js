@@ -68,8 +68,8 @@ export function comparePast({ playback, design: { playback: original } }, faults
  */
 export function changedTotals({ playback, design }) {
   return playback.totals.flatMap(({ label, text }) => {
-    const before = design.playback.totals.find(total => total.label === label)?.text;
-    return before === undefined || before === text ? [] : [{ label, before, after: text }];
+    const before = design.playback.totals.find(total => total.label === label)?.text ?? "not measured";
+    return before === text ? [] : [{ label, before, after: text }];
   });
 }
 
