@@ -51,6 +51,12 @@ public sealed class WhatIfTests(Browser browser) : IClassFixture<Browser>
             .GetProperty("fingerprint")
             .GetString()!;
         await Expect(Link(page, "Download")).ToHaveAttributeAsync("title", new Regex(fingerprint));
+        await Expect(Panel(page)).ToContainTextAsync(new Regex(@"failed requests: [\d,]+ more.*Failed: "));
+
+        await page.Locator("[data-label=n4]").First.ClickAsync();
+        await Expect(page.GetByRole(AriaRole.Dialog)).ToContainTextAsync("active until 40.0 s");
+        await Button(page, "Go to a quiet moment").ClickAsync();
+        await Expect(page.GetByRole(AriaRole.Dialog)).Not.ToContainTextAsync("active until");
         Assert.Empty(open.ConsoleErrors);
     }
 

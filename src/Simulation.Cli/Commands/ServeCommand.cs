@@ -125,7 +125,7 @@ internal sealed class ServeCommand : Command
         LabServer server = await OpenAsync(root, validator, rerunner, events, parsed).ConfigureAwait(false);
         await using (server.ConfigureAwait(false))
         {
-            _shell.Out.Write($"{root} is at {server.Address}   Press Ctrl+C to stop\n");
+            _shell.Out.Write($"simlab is at {server.Address}   Press Ctrl+C to stop\n");
             while (!_shell.IsInterrupted)
             {
                 await Task.Delay(PollInterval).ConfigureAwait(false);

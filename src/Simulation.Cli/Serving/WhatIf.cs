@@ -105,7 +105,7 @@ internal static class WhatIf
             && own.All(fault => first.At < fault.At)
         )
         {
-            yield return $"'{first.Id}' is now the first fault, which some metrics use as their reference";
+            yield return $"'{first.Id}' is now the first fault, which can change what RPO and RTO measure";
         }
     }
 

@@ -2,7 +2,7 @@
 
 import { rerun, runAndStore, scenarioText } from "./requests.js";
 import { WhatIfPanel } from "./what-if-panel.js";
-import { messageOf, runExperiment } from "./what-if.js";
+import { messageOf, momentOfHarm, runExperiment } from "./what-if.js";
 
 /** @import { Playback } from "../../Simulation.Reports/Html/Assets/player/types.js" */
 /** @import { AddedFault } from "../../Simulation.Reports/Html/Assets/player/what-if-menu.js" */
@@ -26,7 +26,9 @@ let currentJob = new AbortController();
 let pauseAt = Infinity;
 
 shareTime(() => player.time);
-if ("canRun" in section.dataset) startWhatIf();
+// Without trace hashes, as on real systems, no rerun could be compared with the original.
+const hasHashes = originals.every(run => !run?.clients || run.hashes?.length > 0);
+if ("canRun" in section.dataset && hasHashes) startWhatIf();
 else offerFaults(player);
 
 function startWhatIf() {
@@ -66,8 +68,8 @@ function shownDesigns() {
 function warmUp() {
   const job = currentJob;
   setTimeout(() => job.abort(), WARM_UP_MS);
-  rerun(designs[0].key, [], { signal: job.signal, onProgress() {} }).catch(() => {
-    // A click would meet the same problem, and report it.
+  rerun(designs[0].key, [], { signal: job.signal, onProgress() {} }).catch(error => {
+    if (!job.signal.aborted) panel.showRefusal(messageOf(error));
   });
 }
 
@@ -95,17 +97,19 @@ function addFault(fault, clicked) {
 function tryFaults(chosen, faults, known = []) {
   const latest = faults[faults.length - 1];
   startJob(`Simulating: ${latest.words}…`, async job => {
-    show([...experiments, await runExperiment(chosen, faults, known, job)]);
+    const experiment = await runExperiment(chosen, faults, known, job);
+    show([...experiments, experiment]);
     panel.root.scrollIntoView({ block: "start" });
-    playFault(latest);
+    playFault(latest.start, momentOfHarm(experiment.branches[0], latest));
   });
 }
 
 /**
  * Plays from the start of a fault, and pauses while its effect is still in the picture.
- * @param {AddedFault} fault
+ * @param {number} start
+ * @param {number} peak
  */
-function playFault({ start, peak }) {
+function playFault(start, peak) {
   if (matchMedia("(prefers-reduced-motion: reduce)").matches) {
     player.seek(peak);
   } else {
@@ -113,6 +117,21 @@ function playFault({ start, peak }) {
     pauseAt = peak;
     player.play();
   }
+}
+
+/** @param {Experiment} current */
+function undo({ branches, faults }) {
+  goBackTo(experiments.slice(0, -1));
+
+  // A reload restores all faults as one step.
+  const branched = branches.map(branch => branch.design);
+  if (experiments.length === 0 && faults.length > 1) tryFaults(branched, faults.slice(0, -1));
+}
+
+/** @param {string} scenario */
+function edit(scenario) {
+  sessionStorage.setItem("draft what-if", scenario);
+  location.href = `/new?name=what-if#t=${player.time}`;
 }
 
 /** @param {string | Promise<string>} scenario */
@@ -181,9 +200,10 @@ function showPanel() {
   const { example } = section.dataset;
   if (current) {
     panel.showExperiment(current, compared.length, {
-      undo: () => goBackTo(experiments.slice(0, -1)),
+      undo: () => undo(current),
       startOver: () => goBackTo([]),
       applyToAll: () => tryFaults(compared, current.faults, current.branches),
+      edit,
       save,
     });
   } else {

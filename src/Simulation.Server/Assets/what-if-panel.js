@@ -1,6 +1,6 @@
 // The panel above the player: how to add a fault, the progress of a run, and the current experiment.
 
-import { changedTotals, comparePast } from "./what-if.js";
+import { changedTotals, comparePast, excessOf, sum } from "./what-if.js";
 
 /** @import { Branch, Experiment } from "./what-if.js" */
 
@@ -9,6 +9,7 @@ import { changedTotals, comparePast } from "./what-if.js";
  * @property {() => void} undo
  * @property {() => void} startOver
  * @property {() => void} applyToAll
+ * @property {(scenario: string) => void} edit
  * @property {(scenario: string) => void} save
  */
 
@@ -32,6 +33,11 @@ export class WhatIfPanel {
     this.#content.replaceChildren(row(invitation, save ? [saveButton(save)] : []));
   }
 
+  /** @param {string} reason */
+  showRefusal(reason) {
+    this.#content.replaceChildren(row(create("p", "", `Faults cannot be added to this run: ${reason}`), []));
+  }
+
   /**
    * @param {Experiment} experiment
    * @param {number} designCount The number of designs to which the faults can be applied.
@@ -52,8 +58,8 @@ export class WhatIfPanel {
       createButton("", actions.startOver, "Start over"),
     ];
     if (branches.length + problems.length < designCount) {
-      const all = designCount === 2 ? "both" : `all ${designCount}`;
-      buttons.unshift(createButton("main", actions.applyToAll, `Apply to ${all} designs`));
+      const all = designCount === 2 ? "both designs" : `the ${designCount} designs shown`;
+      buttons.unshift(createButton("main", actions.applyToAll, `Apply to ${all}`));
     }
     this.#content.replaceChildren(
       row(create("ol", "", ...questions), buttons),
@@ -108,27 +114,47 @@ function branchRow(branch, { faults }, actions) {
 
   const href = `data:application/yaml;charset=utf-8,${encodeURIComponent(branch.resolved)}`;
   const title = `'simlab run ${FILE_NAME}' repeats this run, with the fingerprint ${branch.playback.fingerprint}`;
-  const edit = Object.assign(create("a", "", "Edit"), { href: "/new?name=what-if" });
-  edit.dataset.view = "Editor";
-  edit.addEventListener("click", () => sessionStorage.setItem("draft what-if", branch.resolved));
   return row(create("div", "", describeChanges(branch), create("p", "quiet", ...claim), ...warnings), [
     Object.assign(create("a", "", "Download YAML"), { href, download: FILE_NAME, title }),
-    edit,
+    createButton("", () => actions.edit(branch.resolved), "Edit"),
     saveButton(() => actions.save(branch.resolved)),
   ]);
 }
 
 /** @param {Branch} branch */
 function describeChanges(branch) {
-  const changes = changedTotals(branch)
-    .slice(0, CHANGES_SHOWN)
-    .map(({ label, before, after }) => create("span", "", `${label}: ${before} → `, create("b", "", after)));
+  const { playback, design } = branch;
+  const totals = changedTotals(branch);
+  const finding = playback.findings.find(one => design.playback.findings.every(old => old.text !== one.text));
+  const changes = [
+    ...describeExcess(branch, "failed", "failed requests"),
+    ...(playback.knowsLosses && design.playback.knowsLosses
+      ? describeExcess(branch, "lost", "lost writes")
+      : []),
+    ...(finding ? [create("span", "bad", `${finding.verdict}: ${finding.text}`)] : []),
+    ...totals
+      .slice(0, CHANGES_SHOWN)
+      .map(({ label, before, after }) =>
+        create("span", "", `${label}: ${before} → `, create("b", "", after)),
+      ),
+  ];
   return create(
     "p",
     "what-if-changes",
-    create("b", "", branch.design.name),
+    create("b", "", design.name),
     ...(changes.length > 0 ? changes : ["The totals are unchanged."]),
   );
+}
+
+/**
+ * @param {Branch} branch
+ * @param {"failed" | "lost"} outcome
+ * @param {string} label
+ */
+function describeExcess(branch, outcome, label) {
+  const excess = sum(excessOf(branch, outcome));
+  const words = `${label}: ${Math.abs(excess).toLocaleString("en")} ${excess > 0 ? "more" : "fewer"}`;
+  return excess === 0 ? [] : [create("b", excess > 0 ? "bad" : "", words)];
 }
 
 /** @param {() => void} save */

@@ -57,7 +57,7 @@ export async function runExperiment(designs, faults, known, { signal, onProgress
  */
 export function comparePast({ playback, design: { playback: original } }, faults) {
   const { hashes, step } = playback;
-  const firstDifferent = hashes.findIndex((hash, index) => hash !== original.hashes?.[index]);
+  const firstDifferent = hashes.findIndex((hash, index) => hash !== original.hashes[index]);
   const identicalUntil = step * (firstDifferent < 0 ? hashes.length : firstDifferent);
   return { identicalUntil, isSame: faults.some(fault => fault.start < identicalUntil + step) };
 }
@@ -67,10 +67,40 @@ export function comparePast({ playback, design: { playback: original } }, faults
  * @param {Branch} branch
  */
 export function changedTotals({ playback, design }) {
-  return playback.totals.flatMap(({ label, text }) => {
-    const before = design.playback.totals.find(total => total.label === label)?.text ?? "not measured";
-    return before === text ? [] : [{ label, before, after: text }];
+  const runs = [design.playback, playback];
+  const labels = new Set(runs.flatMap(run => run.totals.map(total => total.label)));
+  return [...labels].flatMap(label => {
+    const [before, after] = runs.map(run => run.totals.find(total => total.label === label)?.text ?? "–");
+    return before === after ? [] : [{ label, before, after }];
   });
+}
+
+/**
+ * Returns, for each step, how many more requests failed or writes were lost than in the original run.
+ * @param {Branch} branch
+ * @param {"failed" | "lost"} outcome
+ */
+export function excessOf({ playback, design }, outcome) {
+  /** @type {(run: Playback, step: number) => number} */
+  const count = (run, step) => sum(run.clients.map(clients => clients[outcome][step] ?? 0));
+  return playback.hashes.map((_, step) => count(playback, step) - count(design.playback, step));
+}
+
+/**
+ * Returns the middle of the additional failures after a fault's start, or its expected peak if there are none.
+ * @param {Branch} branch
+ * @param {AddedFault} fault
+ */
+export function momentOfHarm(branch, { start, peak }) {
+  const { step } = branch.playback;
+  const excess = excessOf(branch, "failed").map((count, index) => (index * step < start ? 0 : count));
+  let remaining = sum(excess) / 2;
+  return remaining > 0 ? step * (1 + excess.findIndex(count => (remaining -= count) <= 0)) : peak;
+}
+
+/** @param {number[]} numbers */
+export function sum(numbers) {
+  return numbers.reduce((total, number) => total + number, 0);
 }
 
 /** @param {unknown} error */

@@ -77,6 +77,8 @@ class PeriodFields {
   #slider = Object.assign(create("input", ""), { type: "range" });
   #clock = create("b", "");
   #lengths = create("select", "");
+  #overlap = create("small", "doubtful");
+  #playback;
   #duration;
   #preferredLength;
   element = create(
@@ -84,13 +86,16 @@ class PeriodFields {
     "what-if-period",
     create("label", "", create("span", "", "At ", this.#clock), this.#slider),
     create("label", "", create("span", "", "Lasting"), this.#lengths),
+    this.#overlap,
   );
 
   /**
    * @param {Pick} pick
    * @param {(time: number) => void} seek
    */
-  constructor({ time, playback: { duration, step } }, seek) {
+  constructor({ time, playback }, seek) {
+    const { duration, step } = playback;
+    this.#playback = playback;
     this.#duration = duration;
     this.#preferredLength = LENGTHS.findLast(length => length <= duration / 6) ?? Infinity;
 
@@ -128,6 +133,35 @@ class PeriodFields {
     this.#clock.textContent = this.#slider.ariaValueText = formatTime(start);
     this.#lengths.replaceChildren(...lengths.map(length => new Option(formatLength(length), String(length))));
     this.#lengths.selectedIndex = lengths.findIndex(length => length >= this.#preferredLength);
+    this.#overlap.replaceChildren(...this.#explainOverlap(start));
+  }
+
+  /**
+   * Names the fault that is already active, because it can hide the effect of a new one.
+   * @param {number} start
+   */
+  #explainOverlap(start) {
+    const { faults, warmup, duration } = this.#playback;
+    /** @type {(time: number, length: number) => Playback["faults"]} */
+    const activeIn = (time, length) =>
+      faults.filter(fault => fault.start <= time + length && time < (fault.end ?? duration));
+    const [active] = activeIn(start, 0);
+    if (!active) return [];
+    const until = active.end === null ? "the end" : formatTime(active.end);
+    const note = `Your fault adds to “${active.id}: ${active.kind}”, which is active until ${until}.`;
+
+    const candidates = [warmup, ...faults.map(fault => fault.end ?? duration)]
+      .map(time => time + duration / 20)
+      .filter(time => time < 0.9 * duration && activeIn(time, 0).length === 0);
+    const quiet =
+      candidates.find(time => activeIn(time, this.#preferredLength).length === 0) ?? candidates[0];
+    if (quiet === undefined) return [note];
+    const moveThere = () => {
+      this.#slider.valueAsNumber = quiet;
+      this.#slider.focus();
+      this.#slider.dispatchEvent(new Event("input"));
+    };
+    return [note, createButton("", moveThere, "Go to a quiet moment")];
   }
 }
 
@@ -173,5 +207,5 @@ function show(menu, anchor, content) {
   const top = Math.min(anchor.top - menu.offsetHeight / 3, clientHeight - MARGIN - menu.offsetHeight);
   menu.style.left = `${Math.max(MARGIN, left)}px`;
   menu.style.top = `${Math.max(MARGIN, top)}px`;
-  menu.querySelector("button")?.focus();
+  content.find(element => element instanceof HTMLButtonElement)?.focus();
 }
