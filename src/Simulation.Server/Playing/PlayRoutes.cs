@@ -47,11 +47,18 @@ internal sealed class PlayRoutes(ServerOptions options, RunCatalogue runs)
                 .Select(one => (one.Key, one.ReadPlayback() ?? ""))
         );
         string title = report.Title.Length > 0 ? report.Title : report.Scenario;
-        string seeds = report.Seeds.Count > 1 ? $"; showing seed {run.Seed}, one of {report.Seeds.Count}" : "";
+        string seeds =
+            report.Seeds.Count > 1 ? $"; showing seed {run.Seed}, one of {report.Seeds.Count}" : "";
         string views = ViewLinks.Of(report, run, RunView.Player, CanRun);
         return Layout.SendAsync(
             context,
-            Layout.Write($"{report.Scenario} {report.Id}: {report.Verdict}{seeds}", title, body, "play.js", views)
+            Layout.Write(
+                $"{report.Scenario} {report.Id}: {report.Verdict}{seeds}",
+                title,
+                body,
+                "play.js",
+                views
+            )
         );
     }
 
