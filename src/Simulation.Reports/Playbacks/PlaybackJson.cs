@@ -84,9 +84,9 @@ internal static class PlaybackJson
         return playback;
     }
 
-    /// <summary>Returns the design's name, without its matrix key if the value is clear alone.</summary>
-    private static string NameOf(RunResult run) =>
-        run.Cell is [{ Key: "design" or "protocol" or "product" } only] ? only.Value : Design.TitleOf(run);
+    /// <summary>Returns the design's name, without the matrix keys whose values are clear alone.</summary>
+private static string NameOf(RunResult run) =>
+run.Cell.Count == 0 ? run.Scenario : string.Join(", ", run.Cell.Select(one => one.Key is "design" or "protocol" or "product" or "level" or "strategy" ? one.Value : $"{one.Key}={one.Value}"));
 
     private static bool KnowsLosses(RunResult run) =>
         run.Workloads.Any(one => one.AcknowledgedWrites > 0)

@@ -124,6 +124,7 @@ function drawCards(film, width) {
   const badges = models.map(model => times.map(time => badgesAt(model, time, models).slice(0, BADGES_MAX)));
   const badgesTop = 42 + largest(stages.map(({ layout }) => (layout.height * width) / layout.width));
   const lanesTop = badgesTop + 10 + BADGE_PITCH * largest(badges.flat().map(set => set.length));
+  const hasLongTitles = models.some(model => widthOf(model.run.design, 16) > width);
   const cards = models.map((model, index) => {
     const lines = badges[index].map(set =>
       set.map((badge, line) =>
@@ -131,7 +132,7 @@ function drawCards(film, width) {
       ),
     );
     return [
-      text(0, 14, fit(model.run.design, 16, width), "title"),
+      text(0, 14, fit(model.run.design, 12, width), hasLongTitles ? "heading" : "title"),
       moved(0, 24, drawStage(film, stages[index], width)),
       animation.add(lines),
       moved(0, lanesTop, drawLanes(film, lanes, index, width)),
