@@ -9,6 +9,7 @@ using Simulation.Cli.Surveys;
 using Simulation.Cli.Verification;
 using Simulation.Kernel.Determinism;
 using Simulation.Reports;
+using Simulation.Reports.Charts;
 using Simulation.Reports.Files;
 using Simulation.Scenarios.Running;
 
@@ -307,10 +308,16 @@ internal sealed class RunCommand : Command
                 "--summary",
                 folder,
             ]);
-            FileOutput.WriteTo(
-                root,
-                () => SummaryFolder.Write(report, root, command, [PlaybackPicture.Draw(report)])
-            );
+            Chart[] pictures = [];
+            try
+            {
+                pictures = [PlaybackPicture.Draw(report)];
+            }
+            finally
+            {
+                // A bug in the picture is reported, but does not cost the summary.
+                FileOutput.WriteTo(root, () => SummaryFolder.Write(report, root, command, pictures));
+            }
         }
     }
 

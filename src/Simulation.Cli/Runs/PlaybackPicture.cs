@@ -15,7 +15,7 @@ internal static class PlaybackPicture
 {
     private const int DesignsMax = 4;
 
-    /// <summary>Returns the picture of the first and the last design, and of some evenly spaced between them.</summary>
+    /// <summary>Returns the picture of evenly spaced designs, among them the first that failed.</summary>
     public static Chart Draw(Report report)
     {
         RunResult[] runs = PlayedRuns.Of(report);
@@ -23,7 +23,10 @@ internal static class PlaybackPicture
         IEnumerable<string> playbacks = Enumerable
             .Range(0, DesignsMax)
             .Select(index => index * (designs.Length - 1) / (DesignsMax - 1))
+            .Prepend(Math.Max(0, Array.FindIndex(designs, PlayedRuns.HasFailed)))
             .Distinct()
+            .Take(DesignsMax)
+            .Order()
             .Select(index => PlaybackJson.Write(designs[index]));
         using Engine engine = new();
         string svg = engine

@@ -43,7 +43,7 @@ internal sealed class ClientSteps(WorkloadOutcome workload, string region, Playb
             .With("failed", Failed.Cast<object?>())
             .With("lost", _lost.Cast<object?>())
             .With("overwritten", UnlessZero(_overwritten))
-            .With("stale", workload.AreReadsJudged ? UnlessZero(_stale) : null)
+            .With("stale", workload.AreReadsJudged || !workload.IsKept ? UnlessZero(_stale) : null)
             .With(
                 "latency",
                 _totalMilliseconds.Zip(

@@ -85,8 +85,17 @@ internal static class PlaybackJson
     }
 
     /// <summary>Returns the design's name, without the matrix keys whose values are clear alone.</summary>
-private static string NameOf(RunResult run) =>
-run.Cell.Count == 0 ? run.Scenario : string.Join(", ", run.Cell.Select(one => one.Key is "design" or "protocol" or "product" or "level" or "strategy" ? one.Value : $"{one.Key}={one.Value}"));
+    private static string NameOf(RunResult run) =>
+        run.Cell.Count == 0
+            ? run.Scenario
+            : string.Join(
+                ", ",
+                run.Cell.Select(one =>
+                    one.Key is "design" or "protocol" or "product" or "level" or "strategy"
+                        ? one.Value
+                        : $"{one.Key}={one.Value}"
+                )
+            );
 
     private static bool KnowsLosses(RunResult run) =>
         run.Workloads.Any(one => one.AcknowledgedWrites > 0)
@@ -98,7 +107,15 @@ run.Cell.Count == 0 ? run.Scenario : string.Join(", ", run.Cell.Select(one => on
     private static JsonMap ToJson(Finding finding) =>
         new JsonMap()
             .With("verdict", finding.Word)
-            .With("text", $"{finding.Sentence}: {finding.Instead}".TrimEnd(':', ' '))
+            .With(
+                "text",
+                $"expected {finding.Sentence}"
+                    + (
+                        finding.Expectation.Was.Length == 0
+                            ? ""
+                            : $", but found {Prose.Measure(finding.Expectation.Was)}"
+                    )
+            )
             .With("time", finding.Expectation.At is { } time ? PlaybackClock.Milliseconds(time) : null);
 
     private static IEnumerable<JsonMap> TotalsOf(RunResult run) =>

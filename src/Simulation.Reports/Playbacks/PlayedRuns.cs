@@ -11,14 +11,15 @@ internal static class PlayedRuns
 
     private const int RunsMax = 24;
 
+    public static bool HasFailed(RunResult run) =>
+        run.Expectations.Any(one => one is { Judgement: Judgement.Failed, IsWarning: false });
+
     /// <summary>
     /// Returns the runs by seed and then by design. The seed with the first failure comes first, and further seeds
     /// follow if all their designs fit.
     /// </summary>
     public static RunResult[] Of(Report report)
     {
-        static bool HasFailed(RunResult run) =>
-            run.Expectations.Any(one => one is { Judgement: Judgement.Failed, IsWarning: false });
         return
         [
             .. report

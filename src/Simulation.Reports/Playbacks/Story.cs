@@ -29,6 +29,7 @@ internal sealed record StoryLine(SimTime Time, StoryTone Tone, string Text)
 internal static class Story
 {
     private const int LinesPerKindMax = 8;
+    private const int RepeatsMax = 2;
     private const int LinesMax = 100;
 
     /// <summary>The run's duration divided by the period within which events of one kind share a sentence.</summary>
@@ -47,7 +48,7 @@ internal static class Story
         [
             .. FaultsOf(run, faults),
             .. EventsOf(run, faults, burst),
-            .. run.Reshardings.Select(one => Merge(MovesOf(one), SimDuration.Zero)),
+            .. run.Reshardings.Select(MovesOf).SelectMany(MergeByTone),
             .. from full in run.Topology?.Activity?.FullResources ?? []
             where full.End > SimTime.Zero + run.Warmup
             orderby full.Start
@@ -56,7 +57,7 @@ internal static class Story
                 full.Kind
             ) into same
             select Merge(same, run.Duration / 4),
-            .. clients.Select(one => Merge(ErrorsOf(one, clock, faults), SimDuration.Zero)),
+            .. clients.Select(one => ErrorsOf(one, clock, faults)).SelectMany(MergeByTone),
             from check in run.Expectations
             where check is { Judgement: Judgement.Failed, At: not null, IsAtFirstOfMany: false }
             select new StoryLine(check.At!.Value, StoryTone.Bad, $"An expectation fails: {check.That}"),
@@ -87,10 +88,23 @@ internal static class Story
                 fault.Fault.Status == FaultStatus.NotApplied
                     ? ($"Fault {fault.Fault.Id} ({fault.Fault.Kind}) is injected, but has no effect", null)
                     : FaultSentences.Of(fault.Fault.Kind, fault.Hit, names, fault.Fault.Target);
-            lines.Add(new StoryLine(fault.Start, StoryTone.Fault, start));
+            int? factor = run.Topology?.Faults.FirstOrDefault(one => one.Id == fault.Fault.Id)?.LoadFactor;
+            lines.Add(
+                new StoryLine(
+                    fault.Start,
+                    StoryTone.Fault,
+                    factor is null ? start : $"{start} ({factor} times the usual rate)"
+                )
+            );
             if (end is not null && fault.End > fault.Start)
             {
-                lines.Add(new StoryLine(fault.End.Value, StoryTone.Fault, end));
+                lines.Add(
+                    new StoryLine(
+                        fault.End.Value,
+                        StoryTone.Fault,
+                        run.Faults.Count > 1 ? $"{end} (fault {fault.Fault.Id})" : end
+                    )
+                );
             }
         }
 
@@ -117,7 +131,7 @@ internal static class Story
         return from one in run.Happened.Index()
             where one.Item.Name != "failover" || !elections.Contains((one.Item.Time, one.Item.Process))
             where one.Item.Time >= start && !EventSentences.IsNoise(one.Item.Name)
-            group one by one.Item.Name into same
+            group one by (one.Item.Name, run.EventComponents.ElementAtOrDefault(one.Index)) into same
             select Merge(
                 same,
                 burst,
@@ -187,6 +201,9 @@ internal static class Story
         }
     }
 
+    private static IEnumerable<List<StoryLine>> MergeByTone(IEnumerable<StoryLine> lines) =>
+        lines.GroupBy(line => line.Tone).Select(same => Merge(same, SimDuration.Zero));
+
     private static List<StoryLine> Merge(IEnumerable<StoryLine> lines, SimDuration burst) =>
         Merge(lines, burst, line => line.Time, line => line);
 
@@ -201,12 +218,17 @@ internal static class Story
         List<StoryLine> lines = [];
         foreach (T item in items)
         {
-            // Each loss has its own amount, so the first cannot stand for the others.
+            // Changes of role are the plot of a story. Other events are told twice, and then only counted.
             if (
                 lines is [.., var last]
                 && (
-                    (timeOf(item) - last.Time <= burst && last.Tone != StoryTone.Loss)
-                    || lines.Count > LinesPerKindMax
+                    timeOf(item) - last.Time <= burst
+                    || lines.Count
+                        >= (
+                            burst == SimDuration.Zero || last.Tone == StoryTone.Change
+                                ? LinesPerKindMax
+                                : RepeatsMax
+                        )
                 )
             )
             {

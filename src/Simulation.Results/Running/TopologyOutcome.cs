@@ -77,7 +77,11 @@ internal enum CallRole
 /// <param name="Id">The fault's id.</param>
 /// <param name="Kind">The name of the fault kind.</param>
 /// <param name="Activations">The activations, in chronological order. Empty if the fault was not injected.</param>
-internal sealed record TopologyFault(string Id, string Kind, IReadOnlyList<FaultActivation> Activations);
+internal sealed record TopologyFault(string Id, string Kind, IReadOnlyList<FaultActivation> Activations)
+{
+    /// <summary>The factor by which the fault multiplies a request rate, or null.</summary>
+    public int? LoadFactor { get; init; }
+}
 
 /// <summary>What one activation of a fault hit.</summary>
 /// <param name="Nodes">The targeted nodes. Empty if the fault targets links.</param>

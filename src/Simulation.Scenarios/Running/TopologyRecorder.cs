@@ -1,3 +1,4 @@
+using Simulation.Components.Faults;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
@@ -109,7 +110,10 @@ internal sealed class TopologyRecorder
                     fault.Id,
                     fault.Kind.Name,
                     ActivationsOf(fault)
-                )),
+                )
+                {
+                    LoadFactor = (fault.Options as LoadSpikeOptions)?.Factor,
+                }),
             ],
             [.. _units.ToUnits().Concat(ClientUnits())]
         )

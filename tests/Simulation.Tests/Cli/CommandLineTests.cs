@@ -481,7 +481,14 @@ public sealed class CommandLineTests : IDisposable
         string folder = Path.Combine(_folder, "consistency-under-partition");
 
         Assert.Equal(
-            ["availability.svg", "comparison.svg", "latency.svg", "summary.md", "throughput.svg"],
+            [
+                "availability.svg",
+                "comparison.svg",
+                "latency.svg",
+                "playback.svg",
+                "summary.md",
+                "throughput.svg",
+            ],
             Directory.GetFiles(folder).Select(path => Path.GetFileName(path)).Order(StringComparer.Ordinal)
         );
         Assert.StartsWith(

@@ -152,7 +152,7 @@ function createTotals({ run }, { models, seek }) {
       ),
     );
   const findings = run.findings.map(({ verdict, text, time }) => {
-    const parts = [create("b", verdict === "Failed" ? "bad" : "doubtful", verdict), ` ${text}`];
+    const parts = [create("b", verdict === "Failed" ? "bad" : "doubtful", verdict), `: ${text}`];
     return time === null
       ? create("div", "player-finding", ...parts)
       : createButton("player-finding", () => seek(time), ...parts);

@@ -1,6 +1,6 @@
 // Draws a chip for each replica, and a pill for each workload's clients.
 
-import { formatPercent, formatQuantity } from "./format.js";
+import { formatPercent, formatQuantity, formatSome } from "./format.js";
 import { LARGE, SMALL } from "./rows.js";
 import { serviceAt } from "./service.js";
 import { isDown } from "./state.js";
@@ -12,8 +12,9 @@ import { fit, path, pickable, rect, text, tooltip, widthOf } from "./svg.js";
 /** @import { Shape } from "./svg.js" */
 /** @import { Remark, Target } from "./types.js" */
 
-/** @type {(now: UnitState) => string} */
-const countOf = ({ total, stopped }) => (stopped ? `${total - stopped}/${total}` : `×${total}`);
+/** @type {(now: UnitState, hasRoom: boolean) => string} */
+const countOf = ({ total, stopped }, hasRoom) =>
+  stopped ? `${total - stopped}/${total}` : hasRoom && total < 10 ? `${total} up` : `×${total}`;
 
 /**
  * @param {Unit} unit
@@ -62,6 +63,7 @@ export function drawChip(spot, state) {
   const remarks = remarksOn(unit, now);
   const shard = member.isSharded ? unit.shard : null;
   const status = now.health === "absent" ? ["not running"] : remarks.map(remark => remark.text);
+  if (spot.inscription === null && now.total > 0) status.unshift(formatSome(now.total, "instance"));
   const parts = [
     tooltip(
       [`${member.name}${shard === null ? "" : ` shard ${shard}`} on ${node.name}`, ...status].join(", "),
@@ -79,7 +81,12 @@ export function drawChip(spot, state) {
     );
   } else if (now.health !== "absent") {
     parts.push(
-      text(x, y + (size === LARGE ? 4 : 3.2), spot.inscription ?? countOf(now), "inscription middle"),
+      text(
+        x,
+        y + (size === LARGE ? 4 : 3.2),
+        spot.inscription ?? countOf(now, size === LARGE),
+        "inscription middle",
+      ),
     );
   }
   if (size === LARGE) parts.push(...drawRemarks(spot, remarks));

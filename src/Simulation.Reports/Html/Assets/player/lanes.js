@@ -212,7 +212,11 @@ export function lanesOf(model) {
     ...wrongDataLane(
       run,
       clients.map(one => one.stale),
-      { label: "stale reads", tone: "warn", isComplete: clients.some(one => one.stale) },
+      {
+        label: "stale reads",
+        tone: "warn",
+        isComplete: clients.length > 0 && clients.every(one => one.stale),
+      },
     ),
     ...run.reshardings.map(resharding => moveLane(run, resharding)),
     ...series.map(one => metricLane(run, one)),

@@ -205,7 +205,8 @@ export function drawLinks({ columns: all, top, bottom }, { network }) {
       link,
       rect({ x: from, y: y - 7, width: to - from, height: 14 }, 5, "hit"),
       path(["M", from, bottom, "V", y, "H", to, "V", bottom], "bracket"),
-      flag((from + to) / 2, y, link),
+      flag((from + to) / 2, y, link) ||
+        text((from + to) / 2, y - 3, fit(`link ${near.name} – ${far.name}`, 10, to - from), "middle"),
     );
   });
   return [...gaps, ...brackets];

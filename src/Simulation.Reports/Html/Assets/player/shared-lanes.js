@@ -50,8 +50,13 @@ export function shareLanes(models) {
       .filter(same => ranked.includes(same))
       .map(same => ({
         lanes: byRun.map(
-          lanes =>
-            lanes.find(lane => same.includes(lane)) ?? { ...same[0], plot: () => "", read: () => missing },
+          (lanes, index) =>
+            lanes.find(lane => same.includes(lane)) ?? {
+              ...same[0],
+              plot: () => "",
+              read: () =>
+                topic === "leader" && models[index].run.groups.length > 0 ? "not in this design" : missing,
+            },
         ),
         peak: largest(same.map(lane => lane.peak)),
         isMain: main.includes(same),
