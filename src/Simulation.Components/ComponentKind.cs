@@ -2,7 +2,6 @@ using Simulation.Components.Calls;
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
 using Simulation.Components.Scrapes;
-using Simulation.Components.Scripts;
 using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
@@ -40,9 +39,7 @@ public sealed partial record ComponentKind(
 
     /// <summary>The name with its indefinite article, for use in messages.</summary>
     public string Called =>
-        ("aeiou".Contains(Name[0]) ? "an " : "a ")
-        + Name
-        + (OptionsType == typeof(ActorOptions) ? " component" : "");
+        ("aeiou".Contains(Name[0]) ? "an " : "a ") + Name + (Name == "actors" ? " component" : "");
 
     /// <summary>Returns the kind of request that the component accepts, given its options.</summary>
     public Func<object, ClientLanguage> LanguageOf { get; init; } = _ => ClientLanguage.Keys;
@@ -458,9 +455,6 @@ public sealed record Component(
 
     /// <summary>Whether services reach it through a database driver, which avoids dead and distant replicas.</summary>
     internal bool IsDataStore { get; init; }
-
-    /// <summary>The replicas if they run a script's class, which reports no ground truth. Otherwise null.</summary>
-    internal ActorGroup? Actors { get; init; }
 
     /// <summary>The component to which this one only directs its clients, as a traffic router does.</summary>
     internal Component? Fronted { get; init; }

@@ -80,6 +80,7 @@ internal sealed class ActorDefinition : ComponentDefinition<ActorOptions>
         Node[] nodes = deployment.World.Topology.ServersIn(options.RunsOn);
         nodes = ReplicaPlacement.Choose(nodes, options.Replicas ?? nodes.Length, options.Placement);
         var group = new ActorGroup(deployment.Name, options);
+        deployment.World.Install(ActorGroup.PartPrefix + deployment.Name, group);
         foreach ((int index, Node node) in nodes.Index())
         {
             options.Disk.ApplyTo(node.Device);
@@ -98,7 +99,6 @@ internal sealed class ActorDefinition : ComponentDefinition<ActorOptions>
         {
             IsDataStore = true,
             RequiresWholeTransactions = true,
-            Actors = group,
         };
     }
 
@@ -119,6 +119,8 @@ internal sealed class ActorDefinition : ComponentDefinition<ActorOptions>
 /// <summary>The replicas of one component of kind <c>actors</c>.</summary>
 internal sealed class ActorGroup(string name, ActorOptions options)
 {
+    public const string PartPrefix = "actors/";
+
     public string Name => name;
 
     public ActorOptions Options => options;
@@ -130,4 +132,10 @@ internal sealed class ActorGroup(string name, ActorOptions options)
 
     /// <summary>Whether a client has written anything but a number, so that a read may return any JSON.</summary>
     public bool HasTextValues { get; set; }
+
+    /// <summary>Returns the replicas if they run a class, which has no ground truth. Otherwise null.</summary>
+    public static ActorGroup? Of(Component component) =>
+        component.Replicas is [var first, ..]
+            ? first.World.Installed<ActorGroup>(PartPrefix + component.Name)
+            : null;
 }

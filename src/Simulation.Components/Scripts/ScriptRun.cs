@@ -55,7 +55,8 @@ internal sealed class ScriptRun(World world, ScriptPlan plan, IReadOnlyList<Comp
         ];
 
     /// <summary>Returns the replicas of a component of kind <c>actors</c>.</summary>
-    public ActorGroup ActorsOf(string component) => components.First(one => one.Name == component).Actors!;
+    public ActorGroup ActorsOf(string component) =>
+        ActorGroup.Of(components.First(one => one.Name == component))!;
 
     /// <summary>Returns the client through which a running process calls single replicas.</summary>
     public ReplicaClient ReplicaClientOf(ProcessRef caller)

@@ -281,7 +281,7 @@ internal sealed class WriteAuditor
 
     private static bool IsUnobserved(FlowNode store, WriteLineage lineage) =>
         lineage.IsAmbiguous(store)
-        || store.Deployed.Actors is not null
+        || ActorGroup.Of(store.Deployed) is not null
         || store.Truth is { Log.Count: 0, HomesOf: null, Buffers.Count: 0 };
 
     private static string? WhyUnobserved(
@@ -296,14 +296,14 @@ internal sealed class WriteAuditor
             ? $"Workloads with separate histories write to {store.Name}, so its writes cannot be traced. "
                 + "Send them to the same target."
         : unobserved.Contains(store) && check.AcknowledgedByStore.GetValueOrDefault(store)?.Count > 0
-            ? store.Deployed.Actors is { } actors ? WhyHidden(actors)
+            ? ActorGroup.Of(store.Deployed) is { } actors ? WhyHidden(actors)
                 : $"Component {store.Name} does not report its contents, so its writes cannot be audited."
         : null;
 
     private string? WhyUntraced(FlowNode store, StoreScan? scan) =>
         scan is { HasUntracedScriptLosses: true }
             ? $"Writes that {UntracedWriterOf(store)} made to {store.Name} were lost. They are not counted."
-        : store.Deployed.Actors is { } actors && HasAggregates(store) ? WhyHidden(actors)
+        : ActorGroup.Of(store.Deployed) is { } actors && HasAggregates(store) ? WhyHidden(actors)
         : scan is { HasUntracedLosses: true } && HasAggregates(store)
             ? $"Results that a pipeline wrote to {store.Name} were lost. They cannot be traced to client writes."
         : null;

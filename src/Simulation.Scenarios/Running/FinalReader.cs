@@ -129,7 +129,7 @@ internal sealed class FinalReader
         select new FinalKey(
             name,
             kind.Language == ClientLanguage.Transactions ? null : kind.ReadFunction,
-            source.Receiver.RequiredStores(name).Select(one => one.Deployed.Actors).LastOrDefault()
+            source.Receiver.RequiredStores(name).Select(one => ActorGroup.Of(one.Deployed)).LastOrDefault()
         );
 
     private static IEnumerable<string> KeysOf(Operation write) =>
@@ -200,7 +200,7 @@ internal sealed class FinalReader
     private sealed record Source(int Index, Workload Workload, FlowNode Receiver)
     {
         public IEnumerable<ActorGroup> Groups =>
-            Receiver.Behind().Select(one => one.Deployed.Actors).OfType<ActorGroup>();
+            Receiver.Behind().Select(one => ActorGroup.Of(one.Deployed)).OfType<ActorGroup>();
     }
 }
 
