@@ -3,7 +3,6 @@ using Simulation.Components.Waits;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
-using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
@@ -30,7 +29,6 @@ internal sealed class CauseRecorder
     /// <param name="components">The deployed components.</param>
     /// <param name="workloads">The deployed workloads, in the order of the file.</param>
     /// <param name="faults">The scheduled faults.</param>
-    /// <param name="deployerOf">Returns the component that deployed a process, or null for a client.</param>
     public CauseRecorder(
         ScenarioCell cell,
         World world,

@@ -4,7 +4,6 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Running;

@@ -3,7 +3,7 @@ using Simulation.Kernel.Time;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Running;
 
-namespace Simulation.Real.Tests;
+namespace Simulation.Tests.Scenarios.Running;
 
 public sealed class FinalReadsTests
 {
