@@ -107,13 +107,7 @@ internal sealed class ScriptClient(Workload workload, int number) : KvClient(wor
         OutgoingCall outgoing = ((OpenScriptCall)open).Outgoing;
         ScriptCall call = outgoing.Call;
         string function = call.Method == ScriptMethod.Get ? Functions.Read : Functions.Write;
-        open.Operation = Workload.Recorder.Invoke(
-            open.Process,
-            function,
-            call.Key,
-            call.Argument,
-            World.Loop.Now
-        );
+        RecordInvocation(open, function, call.Key, call.Argument);
         outgoing.Parent = open.Operation;
         outgoing.Route = outgoing.Route with { Kind = WriteKind.OfScript, Workload = Plan.Name };
         CreateAttempt((OpenScriptCall)open);

@@ -78,6 +78,9 @@ internal sealed class RequestTimeline(EventLoop loop)
     /// <summary>The time at which the request was invoked.</summary>
     public SimTime Start { get; private set; }
 
+    /// <summary>The operation's name in the history, such as <c>read</c>.</summary>
+    public string? Function { get; set; }
+
     /// <summary>The number of retries by the client's policy. It is set when the request ends.</summary>
     public int RetryCount { get; set; }
 
@@ -88,6 +91,7 @@ internal sealed class RequestTimeline(EventLoop loop)
         Client = client;
         ClientIncarnation = client.Incarnation;
         Start = loop.Now;
+        Function = null;
         RetryCount = 0;
         _count = 0;
     }

@@ -55,13 +55,7 @@ internal class KvClient(Workload workload, int number) : LoadClient<KvClient.Ope
         bool isCas = question.Function == KvFunction.Cas;
         Value expected = isCas ? _lastSeenByKey.GetValueOrDefault(question.Key) : Value.Nil;
         Value argument = isCas ? Value.Of(expected, asked) : asked;
-        open.Operation = Workload.Recorder.Invoke(
-            open.Process,
-            KvFunctions.NameOf(question.Function),
-            key,
-            argument,
-            World.Loop.Now
-        );
+        RecordInvocation(open, KvFunctions.NameOf(question.Function), key, argument);
         open.Key = question.Key;
         open.Request = new KvRequest(
             open.Operation,
@@ -93,13 +87,7 @@ internal class KvClient(Workload workload, int number) : LoadClient<KvClient.Ope
             ? Workload.KeyRange(question.Key, (int)question.Argument.AsNumber)
             : ("", "");
         Value argument = isScan ? Value.Of(Value.Of(first), Value.Of(last)) : question.Argument;
-        open.Operation = Workload.Recorder.Invoke(
-            open.Process,
-            KvFunctions.NameOf(question.Function),
-            null,
-            argument,
-            World.Loop.Now
-        );
+        RecordInvocation(open, KvFunctions.NameOf(question.Function), null, argument);
         open.Request = new KvRequest(
             open.Operation,
             open.Process,

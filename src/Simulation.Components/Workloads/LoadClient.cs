@@ -177,6 +177,13 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     protected virtual void OnEnded(TOpen open, Outcome outcome, Value result, string? error) =>
         ScheduleNextArrival();
 
+    /// <summary>Adds an operation to the history, and names it in its timeline.</summary>
+    private protected void RecordInvocation(TOpen open, string function, string? key, Value argument)
+    {
+        open.Operation = workload.Recorder.Invoke(open.Process, function, key, argument, World.Loop.Now);
+        open.Wait.Request.Timeline?.Function = function;
+    }
+
     /// <summary>Starts the think time of a closed-loop workload.</summary>
     protected void ScheduleNextArrival() => _arrivals.OnEnded();
 

@@ -55,13 +55,7 @@ internal sealed class TransactionClient(Workload workload, int number)
     {
         open.BeginProgram(planned.Question.Program!);
         Value argument = open.ToHistorySteps();
-        open.Operation = Workload.Recorder.Invoke(
-            open.Process,
-            Functions.Transaction,
-            key: null,
-            argument,
-            World.Loop.Now
-        );
+        RecordInvocation(open, Functions.Transaction, key: null, argument);
         open.Sequence++;
         open.Request = open.NextRequest(Plan.Shape);
         Trace(open.Operation, Outcome.Lost, "invoked", argument);

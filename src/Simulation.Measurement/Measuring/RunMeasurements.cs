@@ -113,6 +113,7 @@ internal sealed record FailureExample(string Description, SimTime? At)
 
     /// <summary>
     /// Returns the failures that overlap the fault with the most of them, or those outside all faults if they are more.
+    /// If faults overlap, only the failures under their most harmful combination remain.
     /// </summary>
     public static IEnumerable<Operation> OfWorstFault(
         IEnumerable<Operation> failures,
@@ -132,6 +133,10 @@ internal sealed record FailureExample(string Description, SimTime? At)
             .DefaultIfEmpty()
             .MaxBy(count => count.Value)
             .Key;
-        return failures.Where(one => FaultsDuring(one).Contains(worst, StringComparer.Ordinal));
+        return failures
+                .Where(one => FaultsDuring(one).Contains(worst, StringComparer.Ordinal))
+                .GroupBy(one => string.Join('\n', FaultsDuring(one)), StringComparer.Ordinal)
+                .MaxBy(same => same.Count())
+            ?? Enumerable.Empty<Operation>();
     }
 }

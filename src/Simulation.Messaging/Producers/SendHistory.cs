@@ -49,6 +49,7 @@ internal sealed class SendHistory
         int process = _idleProcesses.TryPop(out int idle) ? idle : _workload.BeginProcess(_producer);
         int operation = _workload.Recorder.Invoke(process, function, destination, value, at);
         RequestWaits waits = _workload.Waits?.Begin(_producer) ?? default;
+        waits.Timeline?.Function = function;
         _waitsByProcess.Add(process, waits.BeginCall(_producer, _workload.Replicas[0], partition));
         PendingCount++;
         _meters.Begin();

@@ -168,7 +168,7 @@ internal static class MechanismView
     public static string Summarize(MechanismOutcome mechanism) =>
         mechanism.Count <= 1 ? mechanism.Text
         : mechanism.Weight == 0 ? $"{mechanism.Text} ({Figures.Count(mechanism.Count)} times)"
-        : $"{mechanism.Text} (the largest of {Figures.Count(mechanism.Count)})";
+        : $"{mechanism.Text} (the largest of {Figures.Count(mechanism.Count)} such cases)";
 
     /// <summary>Returns a mechanism's line, with the time of its example and the number of occurrences.</summary>
     public static string Describe(MechanismOutcome mechanism)

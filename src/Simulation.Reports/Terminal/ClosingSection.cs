@@ -44,21 +44,47 @@ internal static class ClosingSection
         }
     }
 
-    /// <summary>Names the worst harm that a reader would not expect in a passing run, or returns null.</summary>
+    /// <summary>Names the worst harms that a reader would not expect in a passing run, or returns null.</summary>
     private static string? Tolerated(Report report)
     {
         bool Has(Func<RunResult, bool> harm) => report.Runs.Any(harm);
-        return Has(run => run.Expectations.Any(one => one.Judgement != Judgement.Held)) ? null
-            : Has(run => run.Headlines.Any(HeadlineRow.IsFailedCheck)) ? "failed checks"
-            : Has(run =>
-                run.Workloads.Any(one => one.LostWrites.Count > 0) || run.Writes.Any(one => one.Lost > 0)
-            )
-                ? "lost writes"
-            : Has(run => run.Writes.Any(one => one.Duplicates > 0)) ? "duplicates"
-            : Has(run => run.Models.Any(one => one.Judgement == Judgement.Failed))
-            || HeadlineRow.Of(report).Any(ResultsView.IsProblem)
-                ? "anomalies"
-            : Has(run => CausesView.ChainsOf(run).Any(chain => chain.HasManyFailed)) ? "failed requests"
-            : null;
+        if (Has(run => run.Expectations.Any(one => one.Judgement != Judgement.Held)))
+        {
+            return null;
+        }
+
+        (int Rank, string Name, bool IsPresent)[] harms =
+        [
+            (1, "failed checks", Has(run => run.Headlines.Any(HeadlineRow.IsFailedCheck))),
+            (
+                1,
+                "lost writes",
+                Has(run =>
+                    run.Workloads.Any(one => one.LostWrites.Count > 0) || run.Writes.Any(one => one.Lost > 0)
+                )
+            ),
+            (1, "duplicates", Has(run => run.Writes.Any(one => one.Duplicates > 0))),
+            (
+                2,
+                "anomalies",
+                Has(run => run.Models.Any(one => one.Judgement == Judgement.Failed))
+                    || HeadlineRow.Of(report).Any(ResultsView.IsProblem)
+            ),
+            (
+                3,
+                "stale reads",
+                Has(run =>
+                    run.Headlines.Any(one =>
+                        one is { IsExpected: true, Claim.MeasuresStaleness: true, Value: > 0 }
+                    )
+                )
+            ),
+            (3, "failed requests", Has(run => CausesView.ChainsOf(run).Any(chain => chain.HasManyFailed))),
+        ];
+        return harms
+            .Where(one => one.IsPresent)
+            .GroupBy(one => one.Rank, one => one.Name)
+            .Select(names => Prose.List(names))
+            .FirstOrDefault();
     }
 }

@@ -170,16 +170,18 @@ internal static class SetupSection
             return $"'{id}' ({runs[0].Fault.Kind}) did not take place";
         }
 
-        string[] texts =
-        [
-            .. applied.Select(one => DescribeFault(one.Run, one.Fault)).Distinct(StringComparer.Ordinal),
-        ];
+        (string When, string What)[] texts = [.. applied.Select(one => DescribeFault(one.Run, one.Fault))];
+        string when = texts.All(one => one.When == texts[0].When)
+            ? texts[0].When
+            : "at times that vary by run";
+        string what = texts.All(one => one.What == texts[0].What)
+            ? texts[0].What
+            : $"{runs[0].Fault.Kind}, whose target varies by run";
         Design[] designs =
         [
             .. report.Designs.Where(design => applied.Any(one => Design.Name(one.Run) == design.Label)),
         ];
-        return $"'{id}' {texts[0]}"
-            + (texts.Length > 1 ? $" (for {Design.RunLabel(applied[0].Run)}; other runs differ)" : "")
+        return $"'{id}' {when}: {what}"
             + (
                 designs.Length < report.Designs.Count
                     ? $"; only for {Prose.List(designs.Select(one => one.Title), NamesMax)}"
@@ -187,7 +189,7 @@ internal static class SetupSection
             );
     }
 
-    private static string DescribeFault(RunResult run, FaultOutcome fault)
+    private static (string When, string What) DescribeFault(RunResult run, FaultOutcome fault)
     {
         FaultPeriod first =
             FaultPeriod.Of(run).FirstOrDefault(one => one.Fault.Id == fault.Id)
@@ -197,6 +199,6 @@ internal static class SetupSection
                 ? $"{fault.Activations.Count} times, first at {CausesView.Time(first.Start)}"
                 : CausesView.When(run, first.Start, first.End ?? SimTime.MaxValue);
         TargetNames? names = run.Topology is null ? null : new(run.Topology);
-        return $"{when}: {FaultSentences.Of(fault.Kind, first.Hit, names, fault.Target).Start}";
+        return (when, FaultSentences.Of(fault.Kind, first.Hit, names, fault.Target).Start);
     }
 }

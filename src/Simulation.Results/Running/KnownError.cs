@@ -21,6 +21,9 @@ internal enum ErrorClass
 /// <param name="Label">The error in standard terms, or null if <paramref name="Text"/> is clear.</param>
 internal sealed record KnownError(ErrorClass Class, string Text, string? Label = null)
 {
+    /// <summary>Whether missing replicas explain the error, even if they are a minority.</summary>
+    public bool LacksReplicas { get; init; }
+
     public static IReadOnlyList<KnownError> All { get; } =
     [
         new(ErrorClass.Timeout, "", "still in flight when the run ended"),
@@ -55,7 +58,7 @@ internal sealed record KnownError(ErrorClass Class, string Text, string? Label =
         new(ErrorClass.Refusal, "the rate limit is reached", "rate limited"),
         new(ErrorClass.Refusal, "the sidecar is down", "sidecar down"),
         new(ErrorClass.Refusal, "the keys for tokens cannot be fetched", "token signing keys unavailable"),
-        new(ErrorClass.Refusal, "too few replicas are up", "quorum unavailable"),
+        new(ErrorClass.Refusal, "too few replicas are up", "quorum unavailable") { LacksReplicas = true },
         new(
             ErrorClass.Refusal,
             "the sink is behind what the client has written",
@@ -115,7 +118,7 @@ internal sealed record KnownError(ErrorClass Class, string Text, string? Label =
         new(ErrorClass.Other, "the connection timed out", "connect timeout"),
         new(ErrorClass.Other, "a defect of the service", "application error"),
         new(ErrorClass.Other, "the service is out of memory", "out of memory"),
-        new(ErrorClass.Other, "too few replicas answered", "quorum timeout"),
+        new(ErrorClass.Other, "too few replicas answered", "quorum timeout") { LacksReplicas = true },
         new(ErrorClass.Other, "the store is silent", "no response from its store"),
         new(ErrorClass.Other, "the store did not answer", "no response from its store"),
         new(ErrorClass.Other, "the database does not know", "commit outcome unknown"),

@@ -39,6 +39,11 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
     /// <summary>A queue that has stood for longer when a fault starts was not caused by that fault.</summary>
     private static readonly SimDuration StandingQueueMin = 250.Milliseconds;
 
+    private static readonly HashSet<string> QuorumErrors = KnownError
+        .All.Where(one => one.LacksReplicas)
+        .Select(one => one.Text)
+        .ToHashSet(StringComparer.Ordinal);
+
     private readonly CriticalPath _path = new(groups, history);
     private readonly ConditionFinder _conditions = new(groups, history, faults);
     private readonly List<(Diagnosis Diagnosis, SimDuration Weight)> _candidates = [];
@@ -65,7 +70,10 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
         }
 
         Diagnosis error = OfError(call);
-        if (error is not { Condition: null, Backlog: null } || faults.FirstStart is null)
+        if (
+            error is not { Condition: null or { PreventsReply: false }, Backlog: null }
+            || faults.FirstStart is null
+        )
         {
             return error;
         }
@@ -254,7 +262,7 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
             condition?.Fault ?? finding.Suspect
         )
         {
-            Condition = condition,
+            Condition = QuorumErrors.Contains(entry.Failure!) ? finding.Condition : condition,
             IsCertain = condition?.Fault is not null,
             Entry = index,
         };

@@ -17,6 +17,7 @@ internal sealed class LatencyLimit
     private readonly SimDuration _interval;
     private readonly string? _workload;
     private readonly string? _region;
+    private readonly string? _operation;
     private readonly List<Sample> _samples = [];
     private readonly Dictionary<string, Sample> _latestByWorkload = new(StringComparer.Ordinal);
 
@@ -25,7 +26,7 @@ internal sealed class LatencyLimit
         string? Filter(string key) => compare.Metric.Filters.FirstOrDefault(one => one.Key == key).Value;
         Expectation = expectation;
         (_limit, _interval) = (compare.Limit.ToDuration(), duration / SamplesMax);
-        (_workload, _region) = (Filter("workload"), Filter("region"));
+        (_workload, _region, _operation) = (Filter("workload"), Filter("region"), Filter("op"));
     }
 
     public PlannedExpectation Expectation { get; }
@@ -36,17 +37,23 @@ internal sealed class LatencyLimit
             .. from planned in cell.Expectations
             let compare = planned.Expectation as Expectation.Compare
             where compare is { Metric.Metric: "latency", IsUpperBound: true, Limit.Unit: MetricUnit.Duration }
-            // A timeline does not record its operation, and slow writes must not explain a limit on reads.
-            where compare.Metric.Filters.All(one => one.Key is "workload" or "region")
             select new LatencyLimit(planned, compare, cell.Options.Duration),
         ];
 
     /// <summary>Observes a request that has just succeeded.</summary>
-    public void Observe(string workload, RequestTimeline request, SimTime end, Diagnoser diagnoser)
+    /// <param name="ownName">The name that the workload gives its operation, or null.</param>
+    public void Observe(
+        string workload,
+        string? ownName,
+        RequestTimeline request,
+        SimTime end,
+        Diagnoser diagnoser
+    )
     {
         if (
             end - request.Start < _limit
             || (_workload is not null && _workload != workload)
+            || (_operation is not null && _operation != request.Function && _operation != ownName)
             || (_region is not null && _region != request.Client!.Node.Place.Region)
         )
         {

@@ -117,7 +117,7 @@ internal sealed class WorkloadCauses
             _firstSuccess ??= _loop.Now;
             foreach (LatencyLimit limit in Limits)
             {
-                limit.Observe(_options.Name, timeline, _loop.Now, _diagnoser);
+                limit.Observe(_options.Name, _options.Op, timeline, _loop.Now, _diagnoser);
             }
         }
 

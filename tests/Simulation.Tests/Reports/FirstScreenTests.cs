@@ -303,10 +303,10 @@ public sealed class FirstScreenTests
     public void Shorter_names_never_hide_a_difference_between_designs(string designs, string expected) =>
         Assert.Equal(expected, string.Join(" / ", ObservedConsistency.Shorten(ParseObserved(designs))));
 
-    private static Report Run(string scenario) =>
+    internal static Report Run(string scenario) =>
         new([.. TestScenario.Load(scenario).Select(TestScenario.Run)]);
 
-    private static string Brief(Report report) =>
+    internal static string Brief(Report report) =>
         TerminalReport.Plain(
             TerminalReport.Compose(
                 report,

@@ -49,9 +49,9 @@ internal sealed record DesignReason(IReadOnlyList<Design> Designs, string Text)
     private static string OfFailure(Finding failure, Explanation[] explanations)
     {
         (RunResult run, ExpectationOutcome check) = (failure.Run, failure.Expectation);
-        return check.Delay is { } delay ? RequestSentences.Of(delay, run)
-            : CausesView.ChainBehind(run, check) is { } chain
-                ? RequestSentences.Of(chain, isSlow: chain.Failed == 0)
+        CauseChain? chain = CausesView.ChainBehind(run, check);
+        return check.Delay is { } delay ? RequestSentences.Of(delay, run, chain)
+            : chain is not null ? RequestSentences.Of(chain, isSlow: chain.Failed == 0)
             : Array.Find(explanations, one => one.Concerns(check))?.Reason
                 ?? $"'{failure.Sentence}' failed. No cause was found beyond the details under Expectations.";
     }

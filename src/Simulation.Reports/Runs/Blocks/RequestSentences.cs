@@ -14,7 +14,10 @@ internal static class RequestSentences
     private const double StrayFraction = 0.1;
 
     /// <summary>Describes the slow or the failed requests of a chain.</summary>
-    public static string Of(CauseChain chain, bool isSlow)
+    public static string Of(CauseChain chain, bool isSlow) => string.Join(' ', Sentences(chain, isSlow));
+
+    /// <summary>Returns a sentence on the requests and their cause, and then those on its background.</summary>
+    private static IEnumerable<string> Sentences(CauseChain chain, bool isSlow)
     {
         double CountOf(IEnumerable<CauseOutcome> same) => same.Sum(one => isSlow ? one.Slow : one.Failed);
         CauseOutcome[] causes =
@@ -23,7 +26,7 @@ internal static class RequestSentences
         ];
         IGrouping<string, CauseOutcome>[] reasons =
         [
-            .. causes.GroupBy(Because, StringComparer.Ordinal).OrderByDescending(CountOf),
+            .. causes.GroupBy(one => Because(one, causes), StringComparer.Ordinal).OrderByDescending(CountOf),
         ];
         IGrouping<string, CauseOutcome> main = reasons[0];
         reasons = reasons[..(2 * CountOf(main) > CountOf(causes) ? 1 : 2)];
@@ -50,25 +53,33 @@ internal static class RequestSentences
                 + " because "
                 + string.Join(" or ", reasons.Select(same => same.Key))
         );
-        return string.Join(' ', Background(main.First(), chain.Mechanisms, chain.Inaction).Prepend(first));
+        return Background(main.First(), chain.Mechanisms, chain.Inaction).Prepend(first);
     }
 
     /// <summary>Describes the requests that exceeded the limit of a failed expectation.</summary>
-    public static string Of(DelayOutcome delay, RunResult run)
+    /// <param name="chain">The worst chain in the expectation's scope, whose failures a latency leaves out.</param>
+    public static string Of(DelayOutcome delay, RunResult run, CauseChain? chain = null)
     {
         CauseOutcome cause = delay.Cause;
 
         // A sample has only a suspect, which the count of all requests must confirm.
         bool isBlamed = cause.Fault is not null && run.Causes.Any(one => one.Fault == cause.Fault);
         string first =
-            $"Requests took over {Figures.Length(cause.SlowAfter)}{Extent(delay.Fraction)} because {Because(cause)}"
+            $"Requests took over {Figures.Length(cause.SlowAfter)}{Extent(delay.Fraction)} because "
+            + Because(cause, [cause])
             + (isBlamed ? $", during fault '{cause.Fault}'." : ".");
         MechanismOutcome[] mechanisms =
         [
             .. MechanismView.Of(run, cause, cause.First, cause.Last),
             .. MechanismView.TypicalPaths(run, cause).Take(1),
         ];
-        return string.Join(' ', Background(cause, mechanisms, inaction: null).Prepend(first));
+        IEnumerable<string> failures = chain is { Failed: > 0 }
+            ? Sentences(chain, isSlow: false).Take(1)
+            : [];
+        return string.Join(
+            ' ',
+            Background(cause, mechanisms, inaction: null).Prepend(first).Concat(failures)
+        );
     }
 
     private static string? Dominant(IEnumerable<(string Name, int Count)> counts)
@@ -122,11 +133,21 @@ internal static class RequestSentences
         };
 
     /// <summary>Returns the state behind a cause as a clause, or else what the requests met.</summary>
-    private static string Because(CauseOutcome outcome)
+    /// <param name="all">The causes of the sentence. Those that differ only in their error share a clause.</param>
+    private static string Because(CauseOutcome outcome, CauseOutcome[] all)
     {
         Cause cause = outcome.Description;
         string place = cause.Shard is null ? cause.Group : $"{cause.Group} {cause.Shard}";
-        string detail = (outcome.PoolState ?? cause.State ?? cause.Error?.Label) is { } known
+        IEnumerable<string> errors = all.Select(one => one.Description)
+            .Where(one =>
+                (one.Verb, one.Group, one.Shard, one.State)
+                == (cause.Verb, cause.Group, cause.Shard, cause.State)
+            )
+            .Select(one => one.Error?.Label)
+            .OfType<string>()
+            .Distinct(StringComparer.Ordinal);
+        string detail = (outcome.PoolState ?? cause.State ?? string.Join(" or ", errors))
+            is { Length: > 0 } known
             ? $" ({known})"
             : "";
         return cause.Verb switch
@@ -157,7 +178,8 @@ internal static class RequestSentences
         [
             cause.QueueOwner is not null && Load(cause.Overload) is { } load ? Prose.Sentence(load) : null,
             .. mechanisms.Select(one => MechanismView.Sentences([one])),
-            inaction is { IsBlocked: true } ? $"{inaction.Action}, because {inaction.Reason}."
+            inaction is { IsBlocked: true }
+                ? $"{inaction.Action} {CausesView.When(inaction.First, inaction.Last)}, because {inaction.Reason}."
             : cause.HealthCheck is { } check ? $"{check}."
             : null,
         ];

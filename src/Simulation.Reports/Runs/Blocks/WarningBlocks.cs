@@ -20,7 +20,7 @@ internal static class WarningBlocks
         IEnumerable<string> notes = workloads
             .SelectMany(workload => WorkloadNotes.Caveats(report, workload))
             .Concat(workloads.SelectMany(workload => NotesOf(report, workload)))
-            .Concat(report.Runs.SelectMany(run => run.Notes))
+            .Concat(RunNotes(report))
             .Concat(ScriptBlocks.Errors(report).Take(1))
             .Concat(WritesBlocks.UnknownReasons(report))
             .Concat(AssumptionView.InShort(report))
@@ -75,6 +75,13 @@ internal static class WarningBlocks
                 + (report.IsStored ? $"; all are in {ApplicationLogs.FileName}" : ""),
         };
     }
+
+    /// <summary>Returns the notes of the runs, each with its designs unless it applies to all.</summary>
+    private static IEnumerable<string> RunNotes(Report report) =>
+        from design in report.Designs
+        from note in design.Runs.SelectMany(run => run.Notes).Distinct(StringComparer.Ordinal)
+        group design by note into same
+        select same.Count() == report.Designs.Count ? same.Key : $"For {Design.Names([.. same])}: {same.Key}";
 
     private static IEnumerable<string> NotesOf(Report report, string workload)
     {
