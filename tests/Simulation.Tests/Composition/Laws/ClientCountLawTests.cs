@@ -14,14 +14,15 @@ public sealed class ClientCountLawTests
     ];
 
     [SlowFact]
-    public void An_open_load_has_the_same_error_rate_with_1_and_1000_clients() => Law.AssertHolds(Check);
+    public void An_open_load_has_the_same_error_rate_with_1_and_1000_clients() =>
+        Law.AssertHolds(seed => Check(seed, Backends[seed * 7919 % Backends.Length]));
 
-    private static LawCase? Check(int seed)
+    [SlowFact]
+    public void The_law_holds_for_a_class() => Law.AssertHolds(seed => Check(seed, QuorumRegister.Part));
+
+    private static LawCase? Check(int seed, ArchitecturePart backend)
     {
-        var graph = new ArchitectureBuilder(
-            new RandomStream((ulong)seed).Split("clients"),
-            [Backends[seed * 7919 % Backends.Length]]
-        );
+        var graph = new ArchitectureBuilder(new RandomStream((ulong)seed).Split("clients"), [backend]);
         (string target, string front) = FrontOf(seed, graph.AddTarget());
         string fault = graph.Pick("crash", "pause", "blackhole", "reject");
         string nodes = graph.Pick("f1", "f2", "f3", "f1, f3");
@@ -45,7 +46,9 @@ public sealed class ClientCountLawTests
                 workload:
                   - {name: w, target: {{target}}, clients: {lab: {{clients}} }, rate: 25/s, starts: 1s, timeout: 300ms,
                      mix: {write: 100%}, roam: 100%, {{client}} }
-                faults: [{id: f, at: 1s, inject: {{fault}}, nodes: [{{nodes}}]}]
+                faults: [{id: f, at: 1s, inject: {{fault}}, nodes: [{{nodes}}]}]{{QuorumRegister.ScriptFor(
+                    graph.Components
+                )}}
                 """;
 
         // A backend that serves nothing in time would make the law trivially true.

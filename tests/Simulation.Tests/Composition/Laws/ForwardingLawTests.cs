@@ -27,12 +27,16 @@ public sealed class ForwardingLawTests
     ];
 
     [SlowFact]
-    public void A_forwarding_service_shows_the_same_anomalies_as_direct_clients() => Law.AssertHolds(Check);
+    public void A_forwarding_service_shows_the_same_anomalies_as_direct_clients() =>
+        Law.AssertHolds(seed => Check(seed));
 
-    private static LawCase? Check(int seed)
+    [SlowFact]
+    public void The_law_holds_for_a_class() => Law.AssertHolds(seed => Check(seed, QuorumRegister.Store));
+
+    private static LawCase? Check(int seed, string? store = null)
     {
         ArchitectureBuilder choices = LawDesign.ChoicesOf(seed);
-        string store = LawDesign.Store(choices.Pick(Stores));
+        store ??= LawDesign.Store(choices.Pick(Stores));
         IReadOnlyList<FaultKind> kinds = LabCatalog.Kinds.Faults;
         FaultKind fault = seed % 5 == 0 ? ReplicationLag.Kind : kinds[seed * 7919 % kinds.Count];
         string load =

@@ -11,6 +11,8 @@ namespace Simulation.Tests.Composition.Laws;
 /// <param name="Load">The keys of the workload, which is named <c>w</c>.</param>
 internal sealed record LawDesign(IReadOnlyList<string> Components, string Load)
 {
+    public const string LightLoad = "clients: {lab: 2}, rate: 5/s, keys: {count: 4}, starts: 2s, timeout: 1s";
+
     /// <summary>The items of the <c>faults:</c> list.</summary>
     public string Faults { get; init; } = "";
 
@@ -29,7 +31,7 @@ internal sealed record LawDesign(IReadOnlyList<string> Components, string Load)
             components:
               {{string.Join("\n  ", Components)}}
             workload: [{name: w, {{Load}} }]
-            faults: [{{Faults}}]
+            faults: [{{Faults}}]{{QuorumRegister.ScriptFor(Components)}}
 
             """;
 
@@ -46,11 +48,11 @@ internal sealed record LawDesign(IReadOnlyList<string> Components, string Load)
         }
 
         string product = ArchitecturePart.Products[number / 3 % ArchitecturePart.Products.Count].Name;
-        return new(
-            [Store($"product: {product}"), "api: {kind: service, calls: [db], runs-on: [b1, b2, b3]}"],
-            "target: api, clients: {lab: 2}, rate: 5/s, keys: {count: 4}, starts: 2s, timeout: 1s"
-        );
+        return BehindService(Store($"product: {product}"));
     }
+
+    public static LawDesign BehindService(string store) =>
+        new([store, "api: {kind: service, calls: [db], runs-on: [b1, b2, b3]}"], $"target: api, {LightLoad}");
 
     public static LawDesign Of(RandomArchitecture architecture) =>
         new(

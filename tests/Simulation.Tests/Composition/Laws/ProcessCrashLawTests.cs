@@ -17,12 +17,15 @@ public sealed class ProcessCrashLawTests
 
     [SlowFact]
     public void Killing_a_component_causes_the_same_outage_as_killing_the_processes_of_its_node() =>
-        Law.AssertHolds(Check);
+        Law.AssertHolds(seed => Check(seed, LawDesign.Generate(seed)));
 
-    private static LawCase? Check(int seed)
+    [SlowFact]
+    public void The_law_holds_for_a_class() =>
+        Law.AssertHolds(seed => Check(seed, QuorumRegister.DesignOf(seed)));
+
+    private static LawCase? Check(int seed, LawDesign design)
     {
         ArchitectureBuilder choices = LawDesign.ChoicesOf(seed);
-        var design = LawDesign.Generate(seed);
         string victim = seed % 3 == 0 ? design.Components[0] : PickVictim(design, choices);
         int start = victim.IndexOf("runs-on:", StringComparison.Ordinal);
         IEnumerable<string> ownNodes = victim[start..].Split(',').Select((_, index) => $"c{index + 1}");

@@ -23,6 +23,9 @@ public sealed partial class RenamingLawTests
         "Zürich_",
     ];
 
+    /// <summary>In a scenario with a script, the name of each component must give an identifier.</summary>
+    private static readonly string[] ScriptPrefixes = ["eu.", "corporate-", "leader_"];
+
     /// <summary>The name of a workload also appears in expressions, where it is one word.</summary>
     private static readonly string[] WorkloadNames =
     [
@@ -39,12 +42,17 @@ public sealed partial class RenamingLawTests
     };
 
     [SlowFact]
-    public void Renaming_changes_no_verdict_tested_fault_cause_or_mechanism() => Law.AssertHolds(Check);
+    public void Renaming_changes_no_verdict_tested_fault_cause_or_mechanism() =>
+        Law.AssertHolds(seed => Check(seed, LawDesign.Generate(seed)));
 
-    private static LawCase? Check(int seed)
+    [SlowFact]
+    public void The_law_holds_for_a_class() =>
+        Law.AssertHolds(seed => Check(seed, QuorumRegister.DesignOf(seed)));
+
+    private static LawCase? Check(int seed, LawDesign design)
     {
         ArchitectureBuilder choices = LawDesign.ChoicesOf(seed);
-        LawDesign design = LawDesign.Generate(seed) with { Faults = PickFaults(choices) };
+        design = design with { Faults = PickFaults(choices) };
         string plain =
             design.Text + "expect: [{that: 'availability(workload=w) >= 99%'}, {that: lost_writes == 0}]\n";
         if (LawDesign.TryLoad(plain) is not { } cell)
@@ -52,10 +60,12 @@ public sealed partial class RenamingLawTests
             return null;
         }
 
+        string[] PrefixesOf(string name) =>
+            cell.Script is not null && cell.Components.Any(one => one.Name == name) ? ScriptPrefixes : Prefixes;
         var names = cell
             .Components.Select(one => one.Name)
             .Concat(["lab", "edge", "a1", "a2", "a3", "b1", "b2", "b3"])
-            .ToDictionary(name => name, name => choices.Pick(Prefixes) + name, StringComparer.Ordinal);
+            .ToDictionary(name => name, name => choices.Pick(PrefixesOf(name)) + name, StringComparer.Ordinal);
         names["w"] = choices.Pick(WorkloadNames);
         string renamed = Word().Replace(plain, word => names.GetValueOrDefault(word.Value, word.Value));
         return new LawCase(FindDifference(cell, TestScenario.Load(renamed)[0]), plain, renamed);
