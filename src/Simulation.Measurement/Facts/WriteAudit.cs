@@ -47,6 +47,7 @@ internal sealed class WriteAudit
                 && except?.Contains(store.Name, StringComparer.Ordinal) != true
             )
             .Select(store => store.UnknownBecause)
+            .Concat(Stores.Select(store => store.WhyClassWritesMayBeLost))
             .FirstOrDefault(reason => reason is not null);
 
     /// <summary>Returns one finding for each of a workload's writes that any component lost.</summary>
@@ -266,4 +267,7 @@ internal sealed record AuditedStore
 
     /// <summary>Why its findings may be incomplete, or null if they are complete.</summary>
     public string? UnknownBecause { get; init; }
+
+    /// <summary>Why it may have lost a write of a class, or null. Any workload may have caused that write.</summary>
+    public string? WhyClassWritesMayBeLost { get; init; }
 }

@@ -175,6 +175,7 @@ public static class RunJson
             .With("anomaly", model.Anomaly)
             .With("because", model.Because)
             .WithOnly(model.Blame is not null, "blame", CausesJson.Of(model.Blame))
+            .WithOnly(model.Explanation is not null, "explanation", ScriptJson.Of(model.Explanation))
             .With("judgement", Word(model.Judgement))
             .With("model", model.Model)
             .With("operations", ToJsonList(model.Operations, OperationJson))

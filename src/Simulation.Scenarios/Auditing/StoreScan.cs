@@ -1,5 +1,6 @@
 using Simulation.Checkers.Durability;
 using Simulation.Components;
+using Simulation.Components.Scripts;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
@@ -73,6 +74,13 @@ internal sealed class StoreScan
         {
             Count(default(Applied) with { Write = write }, isLate: true, bufferedPath);
         }
+
+        // A store can acknowledge a write that no replica ever shows.
+        HasUntracedScriptLosses |=
+            ActorGroup.Of(store.Deployed) is null
+            && lineage.ClassWrites.Any(one =>
+                one.Key.Store == store && (one.Value || !_entries[one.Key.Write].IsSeen)
+            );
     }
 
     /// <summary>Whether a write without a client operation did not survive.</summary>

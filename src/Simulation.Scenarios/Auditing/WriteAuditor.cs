@@ -12,6 +12,9 @@ internal sealed class WriteAuditor
     private readonly FlowGraph _graph;
     private readonly WriteLedger _ledger;
     private readonly int _ledgerCount;
+
+    /// <summary>The stores that the writes of classes can reach, each with the component that wrote.</summary>
+    private readonly ILookup<FlowNode, string> _classWriters;
     private readonly (int Route, int Parent)[] _runningSteps;
     private readonly (WorkloadRecord Record, FlowNode Target)[] _workloads;
     private readonly Dictionary<string, IReadOnlyList<FlowNode>> _reachByWorkload = new(
@@ -72,11 +75,13 @@ internal sealed class WriteAuditor
             );
         }
 
+        _classWriters = FindClassWriters();
         HashSet<FlowNode> ends = [.. graph.Relays.SelectMany(relay => relay.Ends)];
         Stores =
         [
             .. _reachByWorkload
                 .Values.SelectMany(reach => reach)
+                .Concat(_classWriters.Select(same => same.Key))
                 .Distinct()
                 .Where(node => node.IsStore || ends.Contains(node)),
         ];
@@ -143,6 +148,7 @@ internal sealed class WriteAuditor
                     whyIncomplete
                     ?? WhyUnobserved(store, lineage, unobserved, check)
                     ?? WhyUntraced(store, scan),
+                WhyClassWritesMayBeLost = WhyClassWritesMayBeLost(store, scan),
             };
         return new WriteAudit
         {
@@ -179,6 +185,17 @@ internal sealed class WriteAuditor
             .Routes.Where(route => route.Workload == record.History.Name)
             .Select(route => _graph.Find(route.Target)!)
             .Distinct();
+
+    private ILookup<FlowNode, string> FindClassWriters() =>
+        (
+            from route in _ledger.Routes
+            where route is { Kind: WriteKind.Untraced, Caller.Length: > 0 }
+            from store in _graph.ReachableFrom(_graph.Find(route.Target)!, _ledger.Routes)
+            where store.IsStore
+            select (Store: store, route.Caller)
+        )
+            .Distinct()
+            .ToLookup(one => one.Store, one => one.Caller);
 
     private static int CountDeadLetters(FlowNode queue, WriteSource[] sources, int operationCount) =>
         sources
@@ -308,6 +325,12 @@ internal sealed class WriteAuditor
             ? $"Results that a pipeline wrote to {store.Name} were lost. They cannot be traced to client writes."
         : null;
 
+    private string? WhyClassWritesMayBeLost(FlowNode store, StoreScan? scan) =>
+        !_classWriters.Contains(store) ? null
+        : ActorGroup.Of(store.Deployed) is { } actors ? WhyHidden(actors)
+        : scan is { HasUntracedScriptLosses: true } ? WhyUntraced(store, scan)
+        : null;
+
     private static string WhyHidden(ActorGroup actors) =>
         $"The write audit cannot follow writes into the class {actors.Options.Run}.";
 
@@ -317,14 +340,9 @@ internal sealed class WriteAuditor
     private string UntracedWriterOf(FlowNode store) =>
         string.Join(
             " or ",
-            _ledger
-                .Routes.Where(route =>
-                    route is { Kind: WriteKind.Untraced }
-                    && (route.Caller.Length == 0 || route.Target == store.Name)
-                )
-                .Select(route => route.Caller.Length == 0 ? "setup()" : route.Caller)
-                .Distinct(StringComparer.Ordinal)
-                .DefaultIfEmpty("a class")
+            _ledger.Routes.Any(route => route is { Kind: WriteKind.Untraced, Caller.Length: 0 })
+                ? _classWriters[store].Prepend("setup()")
+                : _classWriters[store]
         );
 
     private static WriteSource? SourceOf(WriteSource[] sources, string workload) =>

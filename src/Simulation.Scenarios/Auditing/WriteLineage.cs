@@ -78,6 +78,9 @@ internal sealed class WriteLineage
     /// <summary>The path of the clients' own writes, for each history.</summary>
     public Dictionary<WriteSource, WritePath> ClientPaths { get; } = [];
 
+    /// <summary>The writes that stores acknowledged to classes, and whether a broker then dropped each.</summary>
+    public Dictionary<(FlowNode Store, int Write), bool> ClassWrites { get; } = [];
+
     /// <summary>Whether a request made more than <see cref="ScriptWritesMax"/> writes.</summary>
     public bool HasTooManyScriptWrites { get; private set; }
 
@@ -186,6 +189,7 @@ internal sealed class WriteLineage
 
         if (Trace(entry.Write, route.ClientPath) is not ({ } path, int origin))
         {
+            ReadClassWrite(entry, route);
             return;
         }
 
@@ -219,6 +223,22 @@ internal sealed class WriteLineage
             case LedgerEvent.Compacted when path.Compensated is null:
                 path.Into(route.Target)[origin].Events |= HopEvents.Compacted;
                 break;
+        }
+    }
+
+    private void ReadClassWrite(in LedgerEntry entry, ResolvedRoute route)
+    {
+        (FlowNode, int) write = (route.Target, entry.Write);
+        if (
+            entry.Event == LedgerEvent.Acknowledged
+            && route.Route is { Kind: WriteKind.Untraced, Caller.Length: > 0 }
+        )
+        {
+            ClassWrites.TryAdd(write, false);
+        }
+        else if (entry.Event is LedgerEvent.Dropped or LedgerEvent.Resent && ClassWrites.ContainsKey(write))
+        {
+            ClassWrites[write] = entry.Event == LedgerEvent.Dropped;
         }
     }
 

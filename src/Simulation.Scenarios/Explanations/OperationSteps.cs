@@ -26,7 +26,7 @@ internal sealed class OperationSteps(World world, IReadOnlyList<Operation> opera
     private readonly SimTime _start = operations.Min(one => one.Invoked);
     private readonly SimTime _end = operations.Max(one => one.Completed ?? one.Invoked);
     private readonly List<ExplainedStep> _steps = [];
-    private readonly List<ExplainedAnomaly> _losses = [];
+    private readonly List<(int Step, ExplainedAnomaly Anomaly)> _losses = [];
     private readonly Dictionary<ScriptCall, (SimTime Start, string Lane)> _calls = [];
     private readonly HashSet<ActorOrigin> _answered = new(ReferenceEqualityComparer.Instance);
 
@@ -68,7 +68,7 @@ internal sealed class OperationSteps(World world, IReadOnlyList<Operation> opera
             select ranked.Index < BriefStepsMax ? step.Item : step.Item with { Role = StepRole.Detail };
         return new(
             _script.File,
-            [.. _losses.Take(1)],
+            [.. _losses.Where(one => one.Step < _lastReply).Select(one => one.Anomaly).Take(1)],
             [
                 .. _leaders.Values.OrderBy(one => one.End),
                 .. kept,
@@ -134,7 +134,13 @@ internal sealed class OperationSteps(World world, IReadOnlyList<Operation> opera
         };
 
         _answered.Add(task.Origin);
-        _lastReply = _steps.Count;
+
+        // A write that times out after the last definite result is not the step that shows the violation.
+        if (_lastReply < 0 || operations.Any(one => one.Outcome != Outcome.Lost && Now <= one.Completed))
+        {
+            _lastReply = _steps.Count;
+        }
+
         _steps.Add(
             StepOf(
                 task,
@@ -185,9 +191,12 @@ internal sealed class OperationSteps(World world, IReadOnlyList<Operation> opera
         if (role == StepRole.Evidence)
         {
             _losses.Add(
-                new(
-                    "Lost in a crash",
-                    $"{node} crashed before it had synced {step.Write} at {_script.Describe(step.Site)}."
+                (
+                    _steps.Count - 1,
+                    new(
+                        "Lost in a crash",
+                        $"{node} crashed before it had synced {step.Write} at {_script.Describe(step.Site)}."
+                    )
                 )
             );
         }

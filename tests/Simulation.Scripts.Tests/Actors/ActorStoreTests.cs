@@ -197,6 +197,39 @@ public sealed class ActorStoreTests
     }
 
     [Theory]
+    [InlineData("own", "db")]
+    [InlineData("own", "front")]
+    [InlineData("store", "db")]
+    public void A_lost_write_of_a_class_is_unknown_where_no_workload_writes(string target, string callee)
+    {
+        string text = WithWorker(callee).MustReplace("target: store", $"target: {target}");
+
+        ExpectationOutcome wiped = Run(
+            text + "\nfaults: [{id: f, at: 2s, for: 100ms, inject: wipe, nodes: [c]}]"
+        ).Expectations[0];
+
+        Assert.Equal("Held", Verdicts(Run(text)));
+        Assert.Equal(Judgement.Unknown, wiped.Judgement);
+        Assert.Contains("Writes that worker made to db were lost", wiped.Because, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_losses_of_a_class_in_another_class_are_unknown() =>
+        Assert.Equal("Unknown", Verdicts(Run(WithWorker("store"))));
+
+    [Fact]
+    public void A_model_has_the_same_steps_under_check_and_expect()
+    {
+        RunResult expected = Run(Of(Local, rest: "expect: [{that: history(load) is linearizable}]"));
+        RunResult listed = Run(Of(Local, rest: "check: [{history: load, models: [linearizable]}]"));
+
+        Assert.Equal(
+            expected.Expectations[0].Explanation!.Steps,
+            listed.Models[0].ToExpectation().Explanation!.Steps
+        );
+    }
+
+    [Theory]
     [InlineData("store", "duplicate-request, workload: load")]
     [InlineData("front", "duplicate")]
     public void A_copy_of_a_refused_write_causes_no_violation(string target, string fault)
@@ -309,4 +342,18 @@ public sealed class ActorStoreTests
 
         Assert.Equal("seen=[1] #life=2 disk[\"synced\"]=3000", state);
     }
+
+    private static string WithWorker(string callee) =>
+        Of(
+            Local
+                + $" }} export class Worker {{ async start() {{ await sleep(500); await {callee}.put('job', 1); }}",
+            rest: """
+              worker: {kind: actors, run: Worker, runs-on: [b]}
+              own: {kind: kv-store, protocol: multi-leader, runs-on: [a]}
+              db: {kind: kv-store, protocol: multi-leader, runs-on: [c]}
+              front: {kind: key-router, routes: [{keys: k1, to: own}, {to: db}]}
+            expect: [{that: lost_writes == 0}]
+            """,
+            replicas: 1
+        );
 }

@@ -75,6 +75,16 @@ public sealed class ProtocolTests
         Assert.Equal("return row.value;", found.Failure.Source);
     }
 
+    [SlowFact]
+    public void The_counterexample_of_a_missing_write_back_ends_with_the_read()
+    {
+        string text = File.ReadAllText(Repository.PathOf("scenarios", "quorum-register.yaml"));
+
+        ScriptExplanation found = Run(text, "design=no-write-back").Expectations[0].Explanation!;
+
+        Assert.Equal("return (await this.collect(key)).value;", found.Failure.Source);
+    }
+
     [SlowTheory]
     [InlineData("none", "read-index", "Held")]
     [InlineData("local-reads", "local", "Failed")]

@@ -25,12 +25,13 @@ internal static class WrongDataExplanations
 
     private static IEnumerable<Explanation> OfScriptChecks(Design design) =>
         from run in design.Runs
-        from check in run.Expectations
+        from check in run.Expectations.Concat(run.Models.Select(model => model.ToExpectation()))
         where check.Explanation is { IsOfReplicas: false } or { Anomalies.Count: > 0 }
         select new Explanation(Topic.WrongData, run, WrongDataSentences.Of(check.Explanation!))
         {
             Identity = check.Explanation!.Mechanism,
-            Concerns = other => other == check,
+            Concerns = other =>
+                other == check || (check.Explanation.IsOfReplicas && other.Explanation == check.Explanation),
         };
 
     private static Explanation OfTrace(WrongDataView view) =>

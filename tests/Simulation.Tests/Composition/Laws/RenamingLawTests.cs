@@ -61,11 +61,17 @@ public sealed partial class RenamingLawTests
         }
 
         string[] PrefixesOf(string name) =>
-            cell.Script is not null && cell.Components.Any(one => one.Name == name) ? ScriptPrefixes : Prefixes;
+            cell.Script is not null && cell.Components.Any(one => one.Name == name)
+                ? ScriptPrefixes
+                : Prefixes;
         var names = cell
             .Components.Select(one => one.Name)
             .Concat(["lab", "edge", "a1", "a2", "a3", "b1", "b2", "b3"])
-            .ToDictionary(name => name, name => choices.Pick(PrefixesOf(name)) + name, StringComparer.Ordinal);
+            .ToDictionary(
+                name => name,
+                name => choices.Pick(PrefixesOf(name)) + name,
+                StringComparer.Ordinal
+            );
         names["w"] = choices.Pick(WorkloadNames);
         string renamed = Word().Replace(plain, word => names.GetValueOrDefault(word.Value, word.Value));
         return new LawCase(FindDifference(cell, TestScenario.Load(renamed)[0]), plain, renamed);
