@@ -63,7 +63,7 @@ public sealed class DocumentTests
     [InlineData("> one", @"\> one")]
     [InlineData("- one", @"\- one")]
     [InlineData("---", @"\---")]
-    [InlineData("~~~", @"\~~~")]
+    [InlineData("~~~", @"\~\~\~")]
     [InlineData("12. one", @"12\. one")]
     [InlineData("    one", "one")]
     [InlineData("1.5 s", "1.5 s")]

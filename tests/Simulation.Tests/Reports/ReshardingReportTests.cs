@@ -59,11 +59,7 @@ public sealed class ReshardingReportTests
         Assert.Equal(default, At(3));
         Assert.InRange(At(6.5).CopiedBytes, 20e6, 30e6);
         Assert.Null(At(11).Phase);
-        Assert.Contains(
-            ReshardingSlice.Blocked,
-            HtmlReport.Write(new Report([Finished.Value])),
-            StringComparison.Ordinal
-        );
+        Assert.Matches(@"""blocked"":\[[^""]*,1\]", HtmlReport.Write(new Report([Finished.Value])));
     }
 
     [Theory]

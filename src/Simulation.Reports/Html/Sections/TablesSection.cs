@@ -3,7 +3,6 @@ using Simulation.Kernel.Metrics;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Html.Parts;
-using Simulation.Reports.Runs;
 
 namespace Simulation.Reports.Html.Sections;
 

@@ -109,7 +109,7 @@ function moveLane(run, { component, step, bytes, phases, blocked }) {
       plotStrip(blocked, step, scale, isBlocked => (isBlocked ? "bad" : "")),
     read: time => {
       const index = Math.floor(time / step);
-      const phase = valueIn(phases, index);
+      const phase = valueIn(blocked, index) ? "writes blocked" : valueIn(phases, index);
       return [phase, formatQuantity(valueIn(bytes, index - 1) ?? 0, "bytes")].filter(Boolean).join(" · ");
     },
   };

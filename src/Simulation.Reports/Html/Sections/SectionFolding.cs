@@ -2,7 +2,7 @@ using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Scenarios.Running;
 
-namespace Simulation.Reports.Runs;
+namespace Simulation.Reports.Html.Sections;
 
 /// <summary>Folds the sections of an HTML report that neither cover its subject nor explain a failure.</summary>
 internal static class SectionFolding
