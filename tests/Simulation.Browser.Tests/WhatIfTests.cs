@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
-using Simulation.Testing;
 using static Microsoft.Playwright.Assertions;
 
 namespace Simulation.Browser.Tests;

@@ -30,6 +30,12 @@ internal sealed class ActorDefinition : ComponentDefinition<ActorOptions>
 
     public override IReadOnlyList<string> Events => [ActorReplica.LeaderElected, ActorReplica.WritesLost];
 
+    public override IReadOnlyList<Headline> Headlines =>
+        [
+            Headline.Total("availability", "availability").Charted(),
+            Headline.EventCount("leader elections", ActorReplica.LeaderElected),
+        ];
+
     public override IReadOnlyList<ClientLanguage> PossibleApis =>
         [ClientLanguage.Keys, ClientLanguage.Transactions];
 

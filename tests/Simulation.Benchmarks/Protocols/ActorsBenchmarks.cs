@@ -1,6 +1,5 @@
 using BenchmarkDotNet.Attributes;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
 namespace Simulation.Benchmarks.Protocols;

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Simulation.Testing;
 
 namespace Simulation.Tests.Cli;
 

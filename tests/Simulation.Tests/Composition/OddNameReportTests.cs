@@ -1,4 +1,3 @@
-using Simulation.Testing;
 using Simulation.Tests.Cli;
 using Simulation.Tests.Composition.Laws;
 

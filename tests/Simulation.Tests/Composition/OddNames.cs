@@ -33,7 +33,7 @@ internal static class OddNames
     ];
 
     /// <summary>Renames the region, nodes, workload and fault of a text of <see cref="RandomArchitecture"/>.</summary>
-    /// <param name="components">The components to rename too.</param>
+    /// <remarks>It also renames the given components.</remarks>
     public static string Apply(string text, ArchitectureBuilder choices, IEnumerable<string> components)
     {
         string Odd(string name) => choices.Pick(Forms).Replace("%", name, StringComparison.Ordinal);

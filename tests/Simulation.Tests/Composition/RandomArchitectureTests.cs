@@ -1,7 +1,6 @@
 using System.Globalization;
 using Simulation.Histories;
 using Simulation.Scenarios.Running;
-using Simulation.Testing;
 using static Simulation.Tests.Composition.ArchitectureRunner;
 
 namespace Simulation.Tests.Composition;

@@ -3,6 +3,7 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using Simulation.Components;
 using Simulation.Components.Dissemination;
+using Simulation.Components.Scripts;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Causal;
 using Simulation.Components.Transactions.Shards;
@@ -34,7 +35,9 @@ internal sealed class CarriedValues : PacketRule
             .Where(type => typeof(ISized).IsAssignableFrom(type) && !type.IsAbstract && MayHold(type))
             .Where(type => type.Namespace != "Simulation.Components.Queues.State")
             // The rows of a move are charged to the slices that precede its step.
-            .Except([typeof(BaseImage), typeof(MoveStep)]);
+            .Except([typeof(BaseImage), typeof(MoveStep)])
+            // A class refuses a workload's 'value', so its messages carry no sized values.
+            .Except([typeof(ReplicaRequest), typeof(ReplicaReply)]);
 
     /// <inheritdoc/>
     public override PacketFate Decide(in Packet packet)

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Simulation.Testing;
 using static Simulation.Tests.Guards.GuardedScenarios;
 
 namespace Simulation.Tests.Guards;
@@ -165,6 +164,7 @@ public sealed class WhatIfWorkerTests : IDisposable
             new ProcessStartInfo("pgrep", ["-P", $"{_site.LatestProcessId}"])
             {
                 RedirectStandardOutput = true,
+                UseShellExecute = false,
             }
         )!;
         return int.Parse(pgrep.StandardOutput.ReadToEnd(), CultureInfo.InvariantCulture);

@@ -1,7 +1,6 @@
 using Simulation.Histories;
 using Simulation.Kernel.Randomness;
 using Simulation.Scenarios.Running;
-using Simulation.Testing;
 
 namespace Simulation.Tests.Composition.Laws;
 
