@@ -37,10 +37,7 @@ public static class ShiVizLog
                 continue;
             }
 
-            // The parser expression ends a host at white space.
-            host = string.Concat(
-                VisibleText.Of(host).Select(letter => char.IsWhiteSpace(letter) ? '\u2423' : letter)
-            );
+            host = VisibleText.Of(host.ReplaceLineEndings(" "));
             if (!clocks.TryGetValue(host, out SortedDictionary<string, int>? clock))
             {
                 clocks.Add(host, clock = new SortedDictionary<string, int>(StringComparer.Ordinal));
