@@ -172,7 +172,7 @@ public sealed class LossKindTests
 
     [Theory]
     [InlineData("cassandra-skew", @"destroyed writes +201\s+concurrent overwrites +27\n")]
-    [InlineData("cassandra-skew", @"(?s)201 writes destroyed.*27 writes overwritten")]
+    [InlineData("cassandra-skew", "Older writes replaced newer ones, because a clock that was ahead")]
     [InlineData("cassandra", "counts 36, but earlier releases counted 0")]
     [InlineData("aurora-storage-survives", @"lost writes +0\n")]
     public void The_terminal_names_the_kind_of_loss(string name, string pattern) =>

@@ -23,14 +23,29 @@ public sealed class ShadedWindowTests
     public void A_label_gives_the_direction_if_all_runs_share_it(Direction second, string label)
     {
         RunResult run = RunWithFault("cut", (20, 40));
+        FaultOutcome cut = run.Faults[0] with
+        {
+            Hits =
+            [
+                new(
+                    [],
+                    [
+                        ["eu"],
+                        ["us"],
+                    ],
+                    null,
+                    null
+                ),
+            ],
+        };
         Report report = new([
             run with
             {
-                Faults = [run.Faults[0] with { Direction = Direction.To }],
+                Faults = [cut with { Direction = Direction.To }],
             },
             run with
             {
-                Faults = [run.Faults[0] with { Direction = second }],
+                Faults = [cut with { Direction = second }],
             },
         ]);
 
