@@ -3,6 +3,7 @@ using Simulation.Components.Routing;
 using Simulation.Components.Scrapes;
 using Simulation.Components.Services.Jobs;
 using Simulation.Components.Services.Mesh.Sidecars;
+using Simulation.Components.Services.Policies;
 using Simulation.Components.Services.Rpc;
 using Simulation.Components.Services.Scaling;
 using Simulation.Components.Spans;

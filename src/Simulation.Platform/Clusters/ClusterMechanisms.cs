@@ -1,6 +1,6 @@
 using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Services;
+using Simulation.Components.Services.Policies;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;

@@ -1,4 +1,5 @@
 using Simulation.Components.Services.Jobs;
+using Simulation.Components.Services.Policies;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Metrics;
