@@ -253,8 +253,8 @@ public sealed partial class ChangedModelTests
         StoredProject project = new(release);
         foreach (string run in project.ReleasedRuns)
         {
-            // The model has changed since the other releases. For this one, another load stands in for a change.
-            if (release == "34a67d38")
+            // The model has changed since the other releases. For these, another load stands in for a change.
+            if (release is "34a67d38" or "a91a040b")
             {
                 project.Edit($"{run}/{Scenario}", "30/s", "41/s");
             }

@@ -201,7 +201,7 @@ public sealed class MechanismTests
         "crash-in-mid-checkpoint",
         "restarted from checkpoint .* the plain sink had already published"
     )]
-    [InlineData("poison-message", "the consumer skipped it .* retried in place, which blocked its partition")]
+    [InlineData("poison-message", "retried in place, which blocked its partition.* the consumer skipped it")]
     [InlineData("bounded-staleness-wrong-clock", "within the bound of 1s, because its clock was 5s behind")]
     [InlineData(
         "flash-sale",
@@ -235,7 +235,7 @@ public sealed class MechanismTests
     [InlineData("saga-or-two-phase", "slow requests were waiting for a lock at orders")]
     [InlineData("paused-lock-holder", @"granted the lock again 10\.\ds after")]
     [InlineData("grow-to-eight-shards", "a slot was still half moved")]
-    [InlineData("replace-members", @"caught up as a learner .* linearizable check +holds")]
+    [InlineData("replace-members", @"linearizable check +holds .* caught up as a learner")]
     [InlineData("resharding-under-load", "to change their owner.* db.misrouted == 0")]
     [InlineData("two-leaders", "fencing=true.* began with a conditional update")]
     [InlineData("swarm-of-services", "safeguards in seed 1: .*saga-atomic")]
