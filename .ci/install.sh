@@ -56,6 +56,8 @@ stage_prerequisites() {
     command -v cc >/dev/null || missing+=(gcc libc6-dev)
     command -v python3 >/dev/null || missing+=(python3)
     command -v npm >/dev/null || is_allowed_missing node || missing+=(nodejs npm)
+    compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || is_allowed_missing postgres || missing+=(postgresql)
+    command -v redis-server >/dev/null || is_allowed_missing redis || missing+=(redis-server)
     install_packages "${missing[@]}"
 }
 
@@ -67,9 +69,7 @@ stage_install() {
     install_other_server postgres postgres postgresql 18
     install_other_server redis valkey-server valkey-server 9
     command -v chromium >/dev/null || is_allowed_missing chromium || missing+=(chromium)
-    compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || is_allowed_missing postgres || missing+=(postgresql)
     command -v patroni >/dev/null || is_allowed_missing patroni || missing+=(patroni python3-etcd)
-    command -v redis-server >/dev/null || is_allowed_missing redis || missing+=(redis-server)
     command -v etcd >/dev/null || is_allowed_missing etcd || missing+=(etcd-server)
     command -v rabbitmq-server >/dev/null || is_allowed_missing rabbitmq || missing+=(rabbitmq-server)
     command -v promtool >/dev/null || is_allowed_missing prometheus || missing+=(prometheus)
