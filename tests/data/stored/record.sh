@@ -17,7 +17,7 @@ store() {
 }
 
 store full
-if has --store; then store lean --store lean; elif has --events; then store lean --events scenes; fi
+if has --store; then store lean --store lean --events scenes; elif has --events; then store lean --events scenes; fi
 failing replay results/full/* -o json >replay.json
 "$simlab" export results/full/* --to jepsen --file history.edn
 
