@@ -123,7 +123,8 @@ public sealed class ServerTests(Browser browser) : IClassFixture<Browser>
 
         await open.Page.GetByRole(AriaRole.Link, new() { NameString = "Report of" }).First.ClickAsync();
 
-        await Expect(open.Page.Locator(".chart canvas").First).ToBeVisibleAsync();
+        await open.Page.Locator("summary", new() { HasTextString = "Timeline" }).ClickAsync();
+        await Expect(open.Page.Locator(".chart canvas:visible").First).ToBeVisibleAsync();
         Assert.Equal("null", await open.Page.EvaluateAsync<string>("self.origin"));
         Assert.Empty(open.ConsoleErrors);
     }
