@@ -96,10 +96,9 @@ public sealed class StepWriteTests
             Scenario("{call: a, write: true, async: true, delay: 12s}")
             + "\nexpect: [{that: missed_writes == 0}, {that: history(users) is at-least-once}]";
 
-        Assert.Contains(
-            "0 failed, 2 unknown",
-            Simlab(scenario, "run", "-", "--no-report").Output,
-            StringComparison.Ordinal
+        Assert.Matches(
+            @"(?s)UNKNOWN +missed_writes == 0.*UNKNOWN +history\(users\) is at-least-once",
+            Simlab(scenario, "run", "-", "--no-report").Output
         );
     }
 
