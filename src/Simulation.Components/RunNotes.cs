@@ -14,7 +14,7 @@ internal sealed class RunNotes
     public IReadOnlyList<string> All => _notes;
 
     /// <summary>
-    /// What components assumed because the scenario does not say. An entry has a component if it matters only when a
+    /// What components assumed because the scenario omits it. An entry has a component if it matters only when a
     /// fault hits that component.
     /// </summary>
     public List<(string Id, string Reason, string? Component)> Assumptions { get; } = [];

@@ -23,7 +23,7 @@ public sealed record History(string Name, IReadOnlyList<Operation> Operations)
     public bool HasRealTime { get; init; } = true;
 
     /// <summary>
-    /// Why no consistency model can judge the history, or null. Every verdict on such a history is unknown. A file has
+    /// Why no consistency model applies to the history, or null. Every verdict on such a history is unknown. A file has
     /// the reason in the field <c>uncheckable</c> of its first event.
     /// </summary>
     public string? WhyUncheckable { get; init; }

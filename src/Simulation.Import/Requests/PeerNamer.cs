@@ -89,7 +89,7 @@ internal sealed class PeerNamer
         }
     }
 
-    /// <summary>The services that answer database calls with spans of their own.</summary>
+    /// <summary>The services that emit server spans for database calls.</summary>
     private HashSet<string> TracedDatabases =>
         field ??= [.. _answered.Where(call => call.Database is not null).Select(call => call.Key.Service)];
 

@@ -16,7 +16,7 @@ internal sealed class StageJson
     private readonly TopologyOutcome _topology;
     private readonly PlaybackClock _clock;
 
-    /// <summary>The nodes of the run that each node of the playback stands for.</summary>
+    /// <summary>The nodes of the run that each node of the playback represents.</summary>
     private readonly int[][] _nodes;
     private readonly Dictionary<int, int> _numbers;
 

@@ -21,11 +21,11 @@ internal enum StoryTone
 /// <summary>One sentence of a story, without a full stop.</summary>
 internal sealed record StoryLine(SimTime Time, StoryTone Tone, string Text)
 {
-    /// <summary>The number of later occurrences of the same kind that the sentence also stands for.</summary>
+    /// <summary>The number of later occurrences of the same kind that the sentence also covers.</summary>
     public int SimilarCount { get; init; }
 }
 
-/// <summary>Tells a run as sentences about its faults, its components' reactions and its clients' errors.</summary>
+/// <summary>Describes a run in sentences about its faults, its components' reactions and its clients' errors.</summary>
 internal static class Story
 {
     private const int LinesPerKindMax = 8;
@@ -218,7 +218,7 @@ internal static class Story
         List<StoryLine> lines = [];
         foreach (T item in items)
         {
-            // Changes of role are the plot of a story. Other events are told twice, and then only counted.
+            // Changes of role matter most. Other events are listed twice, and then only counted.
             if (
                 lines is [.., var last]
                 && (

@@ -11,7 +11,7 @@ internal static class FirstScreen
     private const int ReasonsMax = 10;
     private const int NamesMax = 4;
 
-    /// <summary>The longest label that stands beside its reason. Longer ones stand above.</summary>
+    /// <summary>The longest label that appears beside its reason. Longer ones appear above it.</summary>
     private const int LabelLengthMax = 20;
 
     /// <summary>Returns the lines between the heading and the warnings.</summary>

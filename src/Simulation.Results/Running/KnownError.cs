@@ -1,6 +1,6 @@
 namespace Simulation.Scenarios.Running;
 
-/// <summary>What an error says about the cause of a failure.</summary>
+/// <summary>What an error indicates about the cause of a failure.</summary>
 internal enum ErrorClass
 {
     /// <summary>Any other failure, such as a silent dependency, or an error of a script or an extension.</summary>

@@ -6,7 +6,7 @@ namespace Simulation.Scenarios.Running;
 /// <param name="IsHeavilyLoaded">Whether its clients send so much that a real server might not keep up.</param>
 internal sealed record UnlimitedComponent(string Name, string Remedy, bool IsHeavilyLoaded)
 {
-    /// <summary>The remedy for a component that has no setting of its own.</summary>
+    /// <summary>The remedy for a component that has no CPU setting.</summary>
     public const string SetMessageCost = "set 'topology.message-cost', such as 100us";
 
     /// <summary>Returns the warning about a result, without the remedy.</summary>

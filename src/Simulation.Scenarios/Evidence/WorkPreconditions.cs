@@ -79,7 +79,7 @@ internal static class WorkPreconditions
             select (job, $"Workload {job} had not finished when the run ended.", "extend 'duration'"),
         ];
 
-    /// <summary>A job may be meant to stop halfway if a check judges what it left behind.</summary>
+    /// <summary>A job may be meant to stop halfway if a check verifies what it left behind.</summary>
     private static bool VerifiesOutcome(ScenarioCell cell) =>
         cell.ScriptChecks.Any(check => check.ReachedFrom.Contains(ScriptPlan.Verify, StringComparer.Ordinal));
 

@@ -66,7 +66,7 @@ internal static class ScenarioVocabulary
         }
     }
 
-    /// <summary>Returns whether plain words name a design that only the script tells apart.</summary>
+    /// <summary>Returns whether plain words name a design that only the script distinguishes.</summary>
     private static bool IsChoiceOfScript(Parameter parameter, ScenarioCell cell, YamlMap written) =>
         cell.Script is not null
         && cell.Cell.Any(one => one.Key == parameter.Name)

@@ -146,7 +146,7 @@ internal sealed class FinalReader
 
     private void ReadRound(FinalReadClient client, HistoryRecorder recorder, FinalKey[] keys)
     {
-        // A replica that fails is not asked for further keys, because each would take several timeouts.
+        // A replica that fails gets no reads of further keys, because each would take several timeouts.
         Dictionary<ProcessRef, KvReply> failed = [];
         foreach (FinalKey key in keys)
         {

@@ -253,7 +253,7 @@ public sealed partial class ChangedModelTests
         StoredProject project = new(release);
         foreach (string run in project.ReleasedRuns)
         {
-            // The model has changed since the other releases. For these, another load stands in for a change.
+            // The model has changed since the other releases. For these, another load simulates a change.
             if (release is "34a67d38" or "a91a040b")
             {
                 project.Edit($"{run}/{Scenario}", "30/s", "41/s");

@@ -51,7 +51,7 @@ internal static class CausesBlocks
         return all with { Blocks = [BulletList.Of(reasons), new Details("All causes", all.Blocks)] };
     }
 
-    /// <summary>Omits what a component did if the explanation of another result already says it.</summary>
+    /// <summary>Omits what a component did if the explanation of another result already includes it.</summary>
     private static IEnumerable<Explanation> WithoutRepeats(Explanation[] explanations)
     {
         HashSet<(string, string)> known =

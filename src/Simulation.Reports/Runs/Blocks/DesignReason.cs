@@ -74,7 +74,7 @@ internal sealed record DesignReason(IReadOnlyList<Design> Designs, string Text)
             : main.Reason;
     }
 
-    /// <summary>Says that nothing went wrong, or returns null if that is not known.</summary>
+    /// <summary>Reports that nothing went wrong, or returns null if that is not known.</summary>
     private static string? OfUneventful(Design design)
     {
         WindowOutcome[] requests =

@@ -4,10 +4,10 @@ using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Runs.Blocks;
 
-/// <summary>Says in one or two sentences why requests failed or were slow. The counts are left to the table.</summary>
+/// <summary>Explains in one or two sentences why requests failed or were slow. The table has the counts.</summary>
 internal static class RequestSentences
 {
-    /// <summary>The fraction of the requests from which a cause, region or workload stands for all of them.</summary>
+    /// <summary>The fraction of the requests from which a cause, region or workload represents all of them.</summary>
     private const double DominantFraction = 0.8;
 
     /// <summary>The fraction of the largest cause below which another one does not extend the period.</summary>
@@ -98,7 +98,7 @@ internal static class RequestSentences
         : fraction > 0.5 ? ", mostly"
         : ", partly";
 
-    /// <summary>Counts the requests of a period. A null workload or region stands for all.</summary>
+    /// <summary>Counts the requests of a period. A null workload or region means all.</summary>
     private static long CountSent(
         RunResult run,
         string? workload,

@@ -5,7 +5,7 @@ using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Runs.Blocks;
 
-/// <summary>Says in one or two sentences how data went wrong. The counts are left to the table.</summary>
+/// <summary>Explains in one or two sentences how data went wrong. The counts are left to the table.</summary>
 internal static class WrongDataSentences
 {
     private const int AnomaliesMax = 2;

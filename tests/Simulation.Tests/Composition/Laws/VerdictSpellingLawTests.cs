@@ -22,7 +22,7 @@ public sealed class VerdictSpellingLawTests
     private static readonly string[] True = ["true", "True", "TRUE", "on", "ON", "yes", "1"];
     private static readonly string[] False = ["false", "False", "FALSE", "off", "OFF", "no", "0"];
 
-    /// <summary>The settings that decide whether a run meets a gap of the model. VALUE stands for a spelling.</summary>
+    /// <summary>The settings that decide whether a run meets a gap of the model. VALUE represents a spelling.</summary>
     private static readonly (string Store, string Load, string Fault, string[] Values)[] Gaps =
     [
         ("mongodb, w: 1, j: VALUE", "", Restart, True),
@@ -57,7 +57,7 @@ public sealed class VerdictSpellingLawTests
         select ($"{product.Name}, {setting.Name}: VALUE", "", Crash, spellings),
     ];
 
-    /// <summary>Rules that no run breaks, each with the names of its metric. METRIC stands for a name.</summary>
+    /// <summary>Rules that no run breaks, each with the names of its metric. METRIC represents a name.</summary>
     private static readonly (string Rule, string[] Names)[] Rules =
     [
         ("METRIC > 9999", ["lost_writes", "acknowledged_but_lost"]),
