@@ -459,7 +459,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         bool isRead = pending.Request.Function == KvFunction.Read;
         if (!isRead && reply?.Status is null or KvStatus.Done)
         {
-            _coherence.OnWritten(pending.Request.Key);
+            _coherence.OnWritten(pending.Request.Key, pending.Request.Operation);
         }
 
         reply ??= KvReply.Unknown(pending.Request.Operation, "the store is silent");

@@ -42,9 +42,9 @@ internal sealed class CacheCoherence(
     }
 
     /// <summary>Invalidates a key that was, or may have been, written to the store, if the pattern does that.</summary>
-    public void OnWritten(string key)
+    public void OnWritten(string key, int? operation = null)
     {
-        layout.Mechanisms.RecordWrite(world, key);
+        layout.Mechanisms.RecordWrite(world, key, operation);
         if (layout.Options.Pattern != CachePattern.WriteAround)
         {
             Publish(key);

@@ -11,10 +11,13 @@ internal sealed class CacheMechanisms(CacheOptions options)
     /// <summary>The number of keys whose last write is remembered. All are forgotten when it is reached.</summary>
     private const int KeysMax = 1 << 16;
 
-    private readonly Dictionary<string, SimTime> _lastWrites = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (SimTime Time, int? Operation)> _lastWrites = new(
+        StringComparer.Ordinal
+    );
 
     /// <summary>Records that an application has written a key to the store.</summary>
-    public void RecordWrite(World world, string key)
+    /// <param name="operation">The operation of the write, or null if it is unknown.</param>
+    public void RecordWrite(World world, string key, int? operation = null)
     {
         if (MechanismLog.In(world) is null)
         {
@@ -26,7 +29,7 @@ internal sealed class CacheMechanisms(CacheOptions options)
             _lastWrites.Clear();
         }
 
-        _lastWrites[key] = world.Loop.Now;
+        _lastWrites[key] = (world.Loop.Now, operation);
     }
 
     /// <summary>Records a hit on a cache node that applications fill.</summary>
@@ -39,12 +42,13 @@ internal sealed class CacheMechanisms(CacheOptions options)
 
         bool isStaleSet = afterLoad.Nanoseconds <= entry.LoadNanoseconds;
         string name = isStaleSet ? "stale-set" : "missed-invalidation";
+
         MechanismLog
             .Record(node, name, Explained.StaleCopies, since.Nanoseconds)
             ?.Text =
                 isStaleSet
-                    ? $"a slow reader loaded {entry.Key} before a write, and cached it after the write's invalidation "
-                        + "(a stale set)"
+                    ? $"a read got a value of {entry.Key} that a slow reader had loaded before a write ended, and "
+                        + "cached after its invalidation (a stale set)"
                 : options.Pattern == CachePattern.WriteAround
                     ? $"write-around invalidates nothing, so {entry.Key} stayed cached after a write"
                 : $"the invalidation of {entry.Key} had not reached {node.Node.Name} {Phrases.Format(since)} "
@@ -80,12 +84,16 @@ internal sealed class CacheMechanisms(CacheOptions options)
     /// <summary>Returns the times since a write that an entry may lack, and from its load to that write.</summary>
     private (SimDuration Since, SimDuration AfterLoad)? FindLaterWrite(ProcessRef holder, CacheEntry entry)
     {
-        if (!_lastWrites.TryGetValue(entry.Key, out SimTime written))
+        // A load that overlaps a write can return its value.
+        if (
+            !_lastWrites.TryGetValue(entry.Key, out (SimTime Time, int? Operation) written)
+            || (entry.Write is not null && entry.Write == written.Operation)
+        )
         {
             return null;
         }
 
-        SimDuration since = holder.World.Loop.Now - written;
+        SimDuration since = holder.World.Loop.Now - written.Time;
         SimDuration age = holder.Node.Clock.Now - entry.ValidFrom;
         return age > since ? (since, age - since) : null;
     }

@@ -19,7 +19,11 @@ internal sealed class CacheMetrics(MetricRegistry metrics, string component)
             MetricUnit.Count,
             "Cache lookups, counted by a step with 'on-miss' or else by the application: hits, misses and errors."
         ),
-        ComponentMetric.Count("hits", MetricUnit.Count, "Lookups that the cache answered."),
+        ComponentMetric.Count(
+            "hits",
+            MetricUnit.Count,
+            "Lookups that the cache answered, also after waiting for a lease."
+        ),
         ComponentMetric.Count("misses", MetricUnit.Count, "Lookups that found no usable entry."),
         ComponentMetric.Count("errors", MetricUnit.Count, "Lookups that no cache node answered in time."),
         ComponentMetric

@@ -26,6 +26,26 @@ public sealed class MechanismTests
     }
 
     [Fact]
+    public void A_load_that_overlaps_a_write_and_returns_its_value_is_no_stale_set()
+    {
+        RunResult run = Run(
+            """
+            duration: 60s
+            components:
+              db: {kind: database, runs-on: [a]}
+              cache: {kind: cache, of: db, runs-on: [w]}
+            workload: [{name: users, target: cache, rate: 50/s, keys: {count: 1}, mix: {read: 98%, write: 2%}}]
+            faults: [{id: far, at: 0s, inject: latency, nodes: [a], add: 100ms}]
+            expect: [{that: stale_reads == 0}]
+            """
+        );
+
+        // With a constant delay, an old value reaches the cache before the invalidation does.
+        TestScenario.AssertHeld(run);
+        Assert.DoesNotContain(run.Mechanisms, one => one.Name == "stale-set");
+    }
+
+    [Fact]
     public void A_mechanism_without_its_result_is_not_shown()
     {
         RunResult run = RunConsumer("commit: auto, into: db, once: true", Crash);
@@ -190,7 +210,7 @@ public sealed class MechanismTests
     [InlineData("expiring-lock", "Lost update: .* Expired key: ")]
     [InlineData("patroni-failover", "p1 demoted itself, because it could not renew its lease")]
     [InlineData("events-of-two-versions", "could not read an event .* in version 2")]
-    [InlineData("stale-set-race", "cached it after the write's invalidation")]
+    [InlineData("stale-set-race", "cached after its invalidation")]
     [InlineData("cache-invalidation", @"\[by=none\] .* nothing invalidates near caches")]
     [InlineData("queue-or-log", @"\[by=log\] .* one message took 2s .* 2 of 12 partitions had no consumer")]
     [InlineData("deadline-propagation", @"\[deadline=ignore\] .* after its client had given up")]
