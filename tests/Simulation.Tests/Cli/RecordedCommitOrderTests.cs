@@ -10,6 +10,10 @@ public sealed class RecordedCommitOrderTests
 {
     private const string TableRule = "|---|---|---|---|--:|--:|--:|--:|--:|--:|--:|\n";
 
+    /// <summary>The measured servers had no Sentinels, which would share their disks.</summary>
+    private const string Redis =
+        "redis-sentinel, appendfsync: always, primary-backup: {arbiter: {runs-on: [other]} }";
+
     private static readonly string Recorded = Repository.PathOf("tests", "Throughput", "commits");
 
     /// <summary>The settings of the product and of its writes for each level that was measured.</summary>
@@ -26,32 +30,31 @@ public sealed class RecordedCommitOrderTests
             [("mongodb", "acknowledged")] = ("mongodb, w: majority", ""),
             [("mongodb", "two")] = ("mongodb, w: 2", ""),
             [("mongodb", "all")] = ("mongodb, w: 3", ""),
-            [("redis", "default")] = ("redis-sentinel, appendfsync: always", ""),
-            [("redis", "acknowledged")] = ("redis-sentinel, appendfsync: always", "ack: 2"),
+            [("redis", "default")] = (Redis, ""),
+            [("redis", "acknowledged")] = (Redis, "ack: 2"),
             [("etcd", "default")] = ("etcd, serializable: true, raft: {forward: false}", ""),
         };
 
     /// <summary>Checks the measurements in the folder <c>SIMLAB_COMMITS</c>, or the recorded ones.</summary>
-    /// <remarks>The page explains the omitted rows, and the reads that race with the replica.</remarks>
+    /// <remarks>New measurements share the cores with other work. The page explains what that changes.</remarks>
     [SlowFact]
     public void Commits_are_within_20_percent_and_stale_reads_within_10_points_or_the_run_warns()
     {
-        Row[] rows = [.. RowsIn(Environment.GetEnvironmentVariable("SIMLAB_COMMITS") ?? Recorded)];
+        string? folder = Environment.GetEnvironmentVariable("SIMLAB_COMMITS");
+        bool isBusy = folder is not null;
+        Row[] rows = [.. RowsIn(folder ?? Recorded).Where(row => !IsKnownMiss(row, isBusy))];
 
         Assert.NotEmpty(rows);
         Assert.All(
-            rows.Where(row =>
-                row
-                    is not (
-                        { Server: not "postgres", Clients: 32 }
-                        or { Server: "mongodb", Level: "all", Clients: 1 }
-                    )
-            ),
+            rows,
             row =>
             {
                 (Figures simulated, bool warns) = Simulate(row, Levels[(row.Server, row.Level)].Product);
                 Assert.Equal(row is { Server: "etcd", Clients: not null }, warns);
-                Assert.True(warns || Agrees(row, simulated), simulated.ToString());
+                Assert.True(
+                    warns || Agrees(row, simulated, mayRace: isBusy || row.Server == "etcd"),
+                    simulated.ToString()
+                );
             }
         );
     }
@@ -81,12 +84,21 @@ public sealed class RecordedCommitOrderTests
         Assert.Equal(Golden.ExpectedAt(path, page), page);
     }
 
-    private static bool Agrees(Row row, Figures simulated) =>
+    private static bool IsKnownMiss(Row row, bool isBusy) =>
+        row switch
+        {
+            { Server: "redis", Level: "acknowledged", Clients: 32 } => true,
+            { Server: not "postgres", Clients: 32 } or { Server: "mongodb", Level: "all", Clients: 1 } =>
+                isBusy,
+            _ => false,
+        };
+
+    private static bool Agrees(Row row, Figures simulated, bool mayRace = true) =>
         Math.Abs(simulated.CommitMs / row.Real.CommitMs - 1) <= 0.2
         && !(Math.Abs(simulated.Later - row.Real.Later) > 10)
         && !(
             Math.Abs(simulated.Stale - row.Real.Stale) > 10
-            && (row.Real.Later > 10 || simulated.Stale > row.Real.Stale)
+            && (!mayRace || row.Real.Later > 10 || simulated.Stale > row.Real.Stale)
         );
 
     private static string Format(Row row)
@@ -137,8 +149,8 @@ public sealed class RecordedCommitOrderTests
             scenario: v1
             name: commits
             duration: {{3000 + syncs * row.SyncMs}}ms
-            topology: {regions: {dc: {nodes: 3} }, links: [{within: [dc], latency: 25us}]}
-            components: {db: {product: {{product}}, disk: {fsync: {{sync}} } } }
+            topology: {regions: {dc: {nodes: 3}, other: {nodes: 3} }, links: [{within: [dc], latency: 25us}]}
+            components: {db: {product: {{product}}, runs-on: [dc], disk: {fsync: {{sync}} } } }
             workload: [{name: users, target: db, run: user, clients: {dc: {{row.Clients
                 ?? 1}} }, think: 0s, starts: 3s, timeout: 9s}]
             expect: [{that: mean(script.commit) > 0ms}]
