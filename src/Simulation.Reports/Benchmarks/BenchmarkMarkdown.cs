@@ -96,7 +96,9 @@ public static class BenchmarkMarkdown
                 "\n## Tools measured elsewhere\n\nEach of these tools was measured once with the "
                     + "same workload,"
             )
-            .Append(" on a separate, idle machine of the same type.\n\n");
+            .Append(
+                " on two idle AMD EPYC cores. On another machine, the columns are only roughly comparable.\n\n"
+            );
         MarkdownTable table = new("benchmark", "work", "simlab", "other tool", "its result");
         foreach (BenchmarkAnchor anchor in anchors)
         {
