@@ -31,7 +31,8 @@ internal sealed record StorePlan(
         Settings.MultiLeader.Regional is not null && Protocol.Sections.Contains("multi-leader");
 
     /// <inheritdoc cref="IReplicatedOptions.GroupSettings"/>
-    public GroupSettings GroupSettings => new(Protocol.Name, Settings.PrimaryBackup, Settings.Quorum);
+    public GroupSettings GroupSettings =>
+        new(Protocol.Name, Settings.PrimaryBackup, Settings.Quorum, Settings.Raft);
 
     /// <summary>What one replica group can do.</summary>
     public StoreAbilities Abilities => Protocol.AbilitiesOf(Settings);

@@ -24,7 +24,7 @@ internal enum Circumstance
     /// <summary>A standby or follower served a read of a transaction.</summary>
     StandbyRead,
 
-    /// <summary>A standby served a read right after it had synced a write, which it applied in no time.</summary>
+    /// <summary>A replica served a read right after it had applied a write, which took no time.</summary>
     ReadDuringReplay,
 
     /// <summary>A replica that had restarted began to serve with an empty buffer pool.</summary>

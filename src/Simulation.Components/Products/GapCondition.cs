@@ -19,6 +19,9 @@ internal sealed record GapCondition(
 {
     /// <summary>Further events and metrics that the gap bears on, without the component's name.</summary>
     public IReadOnlyList<string> Names { get; init; } = [];
+
+    /// <summary>Returns whether a workload that reaches the component cannot notice the gap.</summary>
+    public Func<ComponentRun, WorkloadRun, bool>? Spares { get; init; }
 }
 
 /// <summary>A class of expectations that a gap can invalidate.</summary>
@@ -88,8 +91,16 @@ internal sealed record ComponentRun
 /// <param name="WriteAck">Its own acknowledgement level for writes, or null.</param>
 internal sealed record WorkloadRun(OperationLevel? ReadLevel, OperationLevel? WriteAck, bool HasWrites)
 {
-    /// <summary>Whether its reads ask for a standby or the nearest replica.</summary>
-    public bool ReadsReplicas { get; init; }
+    /// <summary>Its name, or null for the calls of a script.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>Whether it calls the component without a script or another component in between.</summary>
+    public bool IsDirect { get; init; }
+
+    /// <summary>The replicas that its reads ask for, or null for the component's default.</summary>
+    public ReadFrom? ReadSource { get; init; }
+
+    public bool ReadsReplicas => ReadSource is ReadFrom.Replica or ReadFrom.Nearest;
 
     public bool HasReads { get; init; }
 

@@ -42,7 +42,18 @@ internal static class KnownGaps
                 run ??= ComponentRuns.Of(cell, facts, component, product?.ValuesOf(keys));
                 if (condition.MetAt(run) is { } time)
                 {
-                    yield return new(cell, component.Name, condition, time);
+                    yield return new(cell, component.Name, condition, time)
+                    {
+                        SparedWorkloads = condition.Spares is { } spares
+                            ?
+                            [
+                                .. run
+                                    .Workloads.Where(one => spares(run, one))
+                                    .Select(one => one.Name)
+                                    .OfType<string>(),
+                            ]
+                            : [],
+                    };
                 }
             }
         }

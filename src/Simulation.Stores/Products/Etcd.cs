@@ -95,6 +95,7 @@ internal static class Etcd
                         + "That wait alone makes concurrent writes take three syncs instead of two.",
                     SlowDisk
                 ),
+                StoreGaps.EtcdReplay,
                 Approximation("Lease checkpoints, multi-key transactions, learners and the storage quota."),
             ],
             Offer = _ => new ConsistencyOffer

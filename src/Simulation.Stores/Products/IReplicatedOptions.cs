@@ -1,5 +1,6 @@
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Stores.Quorum;
+using Simulation.Components.Stores.Raft;
 
 namespace Simulation.Components.Stores.Products;
 
@@ -14,5 +15,6 @@ internal interface IReplicatedOptions
 internal sealed record GroupSettings(
     string Protocol,
     PrimaryBackupOptions PrimaryBackup,
-    QuorumOptions Quorum
+    QuorumOptions Quorum,
+    RaftOptions Raft
 );

@@ -2,6 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Stores.Quorum;
+using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
 
@@ -47,6 +48,24 @@ internal static class StoreGaps
                         ? null
                         : run.FirstTimeOf(Circumstance.ReadDuringReplay)
             )
+            {
+                Spares = AvoidsLocalReads,
+            }
+        );
+
+    public static ModelGap EtcdReplay { get; } =
+        ModelGap.Conditional(
+            "The time in which a follower applies a committed entry.",
+            new(
+                "An etcd follower applies a write after the leader has committed it, so a serializable read "
+                    + "right after the write can be stale. In the model, applying took no time.",
+                "Use linearizable reads",
+                GapClaims.Freshness,
+                run => run.FirstTimeOf(Circumstance.ReadDuringReplay)
+            )
+            {
+                Spares = AvoidsLocalReads,
+            }
         );
 
     public static ModelGap Connections { get; } =
@@ -218,6 +237,23 @@ internal static class StoreGaps
 
     private static GroupSettings SettingsOf(ComponentRun run) =>
         ((IReplicatedOptions)run.Options).GroupSettings;
+
+    /// <summary>Returns whether no standby or follower answers a workload's reads from its own state.</summary>
+    private static bool AvoidsLocalReads(ComponentRun run, WorkloadRun workload) =>
+        workload.IsDirect
+        && (workload, SettingsOf(run)) switch
+        {
+            ({ ReadSource: ReadFrom.Primary } or { ReadLevel.Kind: LevelKind.Linearizable }, _) => true,
+            (
+                { ReadSource: null },
+                { Protocol: PrimaryBackupStore.Name, PrimaryBackup.Reads: ReadSource.Primary }
+            ) => true,
+            (
+                { ReadLevel: null },
+                { Protocol: not PrimaryBackupStore.Name, Raft.Reads: not RaftReads.Local }
+            ) => true,
+            _ => false,
+        };
 
     private static bool HasWriteConcernOne(ComponentRun run)
     {

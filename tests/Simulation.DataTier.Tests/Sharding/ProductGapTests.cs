@@ -145,6 +145,7 @@ public sealed class ProductGapTests
     [InlineData("replay", "stale_reads == 0", "from: replica", "from: primary")]
     [InlineData("replay", "history(u) is read-your-writes", "from: replica", "from: primary")]
     [InlineData("replay", "max(staleness) == 0s", "from: replica", "from: primary")]
+    [InlineData("replay", "max(staleness) < 5ms", "from: replica", "from: primary")]
     [InlineData("keepalive", Serves, "60s", "5s")]
     [InlineData("client clock", "lost_writes < 100", "roles: [client]", "regions: [lab]")]
     [InlineData("max offset", Serves, "600ms", "300ms")]
@@ -169,12 +170,62 @@ public sealed class ProductGapTests
         TestScenario.AssertHeld(avoided);
     }
 
+    [SlowTheory]
+    [InlineData("etcd", "from: replica, level: serializable", "from: replica")]
+    [InlineData("etcd, serializable: true", "from: replica", "level: linearizable")]
+    [InlineData("etcd, kind: database", "from: replica, level: serializable", "")]
+    [InlineData("patroni, synchronous_mode: true, synchronous_node_count: 2", "from: replica", "")]
+    public void The_replay_time_bears_only_on_workloads_with_local_reads(
+        string product,
+        string local,
+        string fresh
+    )
+    {
+        RunResult run = Run(
+            $$"""
+            scenario: v1
+            name: replay
+            duration: 10s
+            topology: {regions: {dc: {nodes: 3} }, links: [{within: [dc], latency: 100us}]}
+            components: {db: {product: {{product}} } }
+            workload:
+              - {name: local, target: db, rate: 40/s, reads: { {{local}} } }
+              - {name: fresh, target: db, rate: 40/s, reads: { {{fresh}} } }
+            expect:
+              - {that: stale_reads(workload=local) == 0}
+              - {that: stale_reads(workload=fresh) == 0}
+              - {that: history(fresh) is read-your-writes}
+            """
+        );
+
+        Assert.True(run.Expectations[0].HeldOnlyInModel, $"{run.Expectations[0]}");
+        Assert.All(run.Expectations.Skip(1), one => Assert.Equal(Judgement.Held, one.Judgement));
+    }
+
     [SlowFact]
     public void A_failure_of_one_overloaded_range_names_the_gap()
     {
         RunResult run = Run(File.ReadAllText(Repository.PathOf("tests/data/gaps/cockroachdb-ranges.yaml")));
 
         Assert.Contains(run.Notes, note => note.Contains("splits a busy range", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("rate: 5/s", true)]
+    [InlineData("rate: 5/s, mix: {read: 100%}", false)]
+    public void A_wrong_clock_of_a_Cassandra_node_gives_a_warning_if_clients_write(string load, bool warns)
+    {
+        RunResult run = Run(
+            new MoveScenario("product: cassandra", load, "at: 1s, inject: clock-skew, offset: 1s, mode: one")
+            {
+                Seconds = 3,
+            }.ToYaml()
+        );
+
+        Assert.Equal(
+            warns,
+            run.Notes.Any(note => note.Contains("a wrong server clock", StringComparison.Ordinal))
+        );
     }
 
     [Theory]

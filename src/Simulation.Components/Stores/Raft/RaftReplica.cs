@@ -116,6 +116,7 @@ internal partial class RaftReplica(
         if (result.Replaced is { } replaced)
         {
             truth.OnApplied(request, replaced, LastApplied);
+            Reads.Replay?.OnApplied(Address);
             if (IsLeading && MayChangeLease(request))
             {
                 Lessor.Track(request.Key, _stateMachine.Read(request.Key));

@@ -1,4 +1,5 @@
 using Simulation.Components.Calls;
+using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Waits;
 using Simulation.Histories;
@@ -19,6 +20,9 @@ internal sealed class ReadServer(RaftReplica replica, IReadOnlyList<ProcessRef> 
 
     /// <summary>The state that reads with a staleness bound get, or null if they get the latest.</summary>
     public ClosedState? Closed { get; private set; }
+
+    /// <summary>Watches the local reads of a follower, or is null if followers lag by a heartbeat anyway.</summary>
+    public ReplayWatch? Replay { get; } = options.AnnouncesCommits ? new() : null;
 
     private IProcessContext Context => replica;
 
@@ -98,6 +102,11 @@ internal sealed class ReadServer(RaftReplica replica, IReadOnlyList<ProcessRef> 
         }
         else if (level == LevelKind.Count)
         {
+            if (!Core.IsLeader)
+            {
+                Replay?.OnRead(Context.Address);
+            }
+
             Answer(client, request, bound is null ? null : Closed?.Read(request.Key));
         }
         else

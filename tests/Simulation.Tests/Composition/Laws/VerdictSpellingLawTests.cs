@@ -95,6 +95,29 @@ public sealed class VerdictSpellingLawTests
     public void All_commands_agree_on_the_evidence_for_each_spelling_of_a_metric() =>
         Law.AssertHolds(CheckMetric);
 
+    [SlowTheory]
+    [InlineData("5ms", false)]
+    [InlineData("1s", true)]
+    public void No_command_passes_a_staleness_that_a_standby_can_exceed_while_it_replays(
+        string limit,
+        bool passes
+    )
+    {
+        string text = $$"""
+            scenario: v1
+            name: replay
+            duration: 20s
+            components: {db: {product: patroni, synchronous_mode: true, synchronous_node_count: 2} }
+            workload: [{name: w, target: db, rate: 40/s, reads: {from: replica} }]
+            expect: [{that: max(staleness) <= {{limit}} }]
+            """;
+
+        Assert.Equal(
+            [passes, passes, passes],
+            VerdictsOf(TestScenario.Load(text)[0], [$"max(staleness) > {limit}"]).Select(one => one.Passes)
+        );
+    }
+
     private static string[] SpellingsOf(string choice) =>
         choice switch
         {
