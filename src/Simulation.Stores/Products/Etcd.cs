@@ -92,7 +92,7 @@ internal static class Etcd
             [
                 Conditional(
                     "The backend's commit every 100 ms, and the wait of committed entries for the next batch's sync. "
-                        + "That wait alone makes concurrent writes take three syncs instead of two.",
+                        + "Concurrent writes take three syncs in etcd, and can take two in the model.",
                     SlowDisk
                 ),
                 StoreGaps.EtcdReplay,

@@ -37,7 +37,7 @@ internal static class StoreGaps
 
     public static ModelGap Replay { get; } =
         ModelGap.Conditional(
-            "The time in which a standby replays a write that it has synced.",
+            "The replay delay. A simulated standby serves a write as soon as it is on its disk.",
             new(
                 "A synchronous PostgreSQL standby acknowledges a write before it has replayed it, so a read "
                     + "right after the commit can be stale. In the model, replaying took no time.",
@@ -55,7 +55,7 @@ internal static class StoreGaps
 
     public static ModelGap EtcdReplay { get; } =
         ModelGap.Conditional(
-            "The time in which a follower applies a committed entry.",
+            "The apply delay. A simulated follower serves a write as soon as it learns of the commit.",
             new(
                 "An etcd follower applies a write after the leader has committed it, so a serializable read "
                     + "right after the write can be stale. In the model, applying took no time.",
