@@ -5,6 +5,7 @@ duration: 2s
 topology: {regions: {eu: {cloud: one, zones: [a, b], nodes: [n1, n2, n3]}, us: {cloud: two, nodes: [n4]}}}
 components:
   store: {kind: actors, run: Copies, replicas: 2, call-timeout: 200ms}
+  spread: {kind: actors, run: Copies, replicas: 3, placement: {rule: spread}}
 workload: [{name: load, target: store, rate: 20/s, keys: {count: 2}}]
 faults: [{id: cut, at: 1s, for: 500ms, inject: partition, groups: [[n1], [n2, n3, n4]]}]
 script: |

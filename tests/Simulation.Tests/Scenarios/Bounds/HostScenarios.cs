@@ -18,7 +18,7 @@ internal static class HostScenarios
 
     private static JsonObject[] Hosts =>
         field ??= [
-            .. CellsIn(Repository.PathOf("tests", "data", "bounds")).Select(ToHost),
+            .. CellsIn(Repository.PathOf("tests", "data", "bounds")).Select(ToHostWithScript),
             .. CellsIn(Repository.PathOf("scenarios")).Select(ToHost).Select(Lighten),
         ];
 
@@ -130,6 +130,17 @@ internal static class HostScenarios
         var copy = (JsonObject)host.DeepClone();
         copy["faults"] = new JsonArray(fault);
         return copy;
+    }
+
+    private static JsonObject ToHostWithScript(ScenarioCell cell)
+    {
+        JsonObject host = ToHost(cell);
+        if (cell.Script is { } plan)
+        {
+            host["script"] = plan.Script.Source.Text;
+        }
+
+        return host;
     }
 
     private static JsonObject Lighten(JsonObject scenario)
