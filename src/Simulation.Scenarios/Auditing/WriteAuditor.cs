@@ -335,7 +335,9 @@ internal sealed class WriteAuditor
         $"The write audit cannot follow writes into the class {actors.Options.Run}.";
 
     private bool HasAggregates(FlowNode store) =>
-        _graph.Nodes.SelectMany(node => node.Aggregates).Any(target => target.Behind().Contains(store));
+        _graph
+            .Nodes.SelectMany(node => node.Aggregates)
+            .Any(target => _graph.ReachableFrom(target, _ledger.Routes).Contains(store));
 
     private string UntracedWriterOf(FlowNode store) =>
         string.Join(

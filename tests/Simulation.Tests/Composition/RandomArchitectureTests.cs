@@ -61,6 +61,33 @@ public sealed class RandomArchitectureTests
             RandomArchitecture.GenerateWithClass
         );
 
+    [SlowFact]
+    public void Losses_are_unknown_if_an_outbox_carries_the_results_of_a_pipeline_to_a_class()
+    {
+        RunResult run = Run(
+            """
+            scenario: v1
+            name: relayed-results
+            duration: 20s
+            components:
+              topic: {kind: message-broker}
+              checkpoints: {kind: kv-store, protocol: raft}
+              db: {kind: database, isolation: serializable}
+              index: {kind: actors, run: Forgetful, replicas: 1}
+              both: {kind: derived-store, by: outbox, reads: source, source: db, sink: index}
+              job: {kind: pipeline, of: topic, into: both, window: off, sink: idempotent,
+                    checkpoint: {into: checkpoints, every: 3s}}
+            workload: [{name: w, target: topic, kind: messages, rate: 5/s, lasts: 10s}]
+            expect: [{that: lost_writes == 0}]
+            script: |
+              export class Forgetful { get(key) {} put(key, value) {} cas(key, old, value) { return true; } }
+            """
+        );
+
+        Assert.Equal(Judgement.Unknown, run.Expectations[0].Judgement);
+        Assert.Contains("class Forgetful", run.Expectations[0].Because, StringComparison.Ordinal);
+    }
+
     [ScaledFact]
     public void Two_copies_of_an_architecture_each_report_what_they_report_alone() =>
         CheckAll(
