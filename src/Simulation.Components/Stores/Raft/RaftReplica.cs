@@ -107,16 +107,11 @@ internal partial class RaftReplica(
         }
 
         var request = (KvRequest)command;
-        Reads.Closed?.BeforeWrite(
-            LastApplied,
-            request.Key,
-            (_stateMachine.Read(request.Key), _stateMachine.LastWriteOf(request.Key))
-        );
+        Reads.BeforeWrite(request.Key);
         ApplyResult result = _stateMachine.Apply(request);
         if (result.Replaced is { } replaced)
         {
             truth.OnApplied(request, replaced, LastApplied);
-            Reads.Replay?.OnApplied(Address);
             if (IsLeading && MayChangeLease(request))
             {
                 Lessor.Track(request.Key, _stateMachine.Read(request.Key));

@@ -15,14 +15,12 @@ namespace Simulation.Components.Stores.Raft;
 internal sealed class ReadServer(RaftReplica replica, IReadOnlyList<ProcessRef> replicas, RaftOptions options)
 {
     private readonly SessionReads _awaitingIndex = new();
+    private readonly ReplayWatch? _replay = options.AnnouncesCommits ? new() : null;
     private ReadIndexClient? _readIndexes;
     private ProcessRef[]? _nearestPeers;
 
     /// <summary>The state that reads with a staleness bound get, or null if they get the latest.</summary>
     public ClosedState? Closed { get; private set; }
-
-    /// <summary>Watches the local reads of a follower, or is null if followers lag by a heartbeat anyway.</summary>
-    public ReplayWatch? Replay { get; } = options.AnnouncesCommits ? new() : null;
 
     private IProcessContext Context => replica;
 
@@ -61,6 +59,17 @@ internal sealed class ReadServer(RaftReplica replica, IReadOnlyList<ProcessRef> 
             options.ClosedTimestampLag > SimDuration.Zero
                 ? new ClosedState(options.ClosedTimestampLag, isEmpty ? SimTime.Zero : null)
                 : null;
+
+    /// <summary>Records that the replica is about to apply a write.</summary>
+    public void BeforeWrite(string key)
+    {
+        Closed?.BeforeWrite(
+            replica.LastApplied,
+            key,
+            (replica.StateMachine.Read(key), replica.StateMachine.LastWriteOf(key))
+        );
+        _replay?.OnApplied(Context.Address);
+    }
 
     /// <summary>Handles a single-key read. Returns false if the leader must confirm and serve it.</summary>
     public bool TryServe(ProcessRef client, KvRequest request)
@@ -104,7 +113,7 @@ internal sealed class ReadServer(RaftReplica replica, IReadOnlyList<ProcessRef> 
         {
             if (!Core.IsLeader)
             {
-                Replay?.OnRead(Context.Address);
+                _replay?.OnRead(Context.Address);
             }
 
             Answer(client, request, bound is null ? null : Closed?.Read(request.Key));
