@@ -87,7 +87,9 @@ script: |
     [InlineData(
         "product: mongodb, replication: {factor: 3}, electionTimeoutMillis: 2000",
         "kind: counter, reads: {level: linearizable}",
-        "counter"
+        "counter",
+        // The balancer ignores differences below 384 MiB.
+        20
     )]
     [InlineData("product: spanner", Appends, "strict-serializable")]
     [InlineData(Serializable + ", replication: {factor: 2}", Appends, "serializable")]
@@ -95,7 +97,8 @@ script: |
     public void Move_survives_a_one_way_partition_or_crash_of_each_party(
         string database,
         string load,
-        string model
+        string model,
+        int scale = 1
     )
     {
         string[] parties =
@@ -108,9 +111,9 @@ script: |
         foreach (string fault in faults.SelectMany(_ => parties, (kind, party) => $"{kind}, {party}"))
         {
             new MoveScenario(
-                database + ", shards: 2, storage: {data: 90MB, memory: 1GB}",
+                $"{database}, shards: 2, storage: {{data: {90 * scale}MB, memory: {scale}GB}}",
                 $"{load}, {Retried}",
-                Grow + ", move: {rate: 10MB/s}",
+                $"{Grow}, move: {{rate: {10 * scale}MB/s}}",
                 $"at: 6s, for: 5s, inject: {fault}"
             )
             {
