@@ -371,7 +371,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         }
         else
         {
-            _coherence.PublishThrough(key);
+            _coherence.PublishThrough(pending.Request);
         }
     }
 
@@ -459,7 +459,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         bool isRead = pending.Request.Function == KvFunction.Read;
         if (!isRead && reply?.Status is null or KvStatus.Done)
         {
-            _coherence.OnWritten(pending.Request.Key, pending.Request.Operation);
+            _coherence.OnWritten(pending.Request.Key, pending.Request);
         }
 
         reply ??= KvReply.Unknown(pending.Request.Operation, "the store is silent");

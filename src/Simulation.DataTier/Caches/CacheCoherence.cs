@@ -42,9 +42,9 @@ internal sealed class CacheCoherence(
     }
 
     /// <summary>Invalidates a key that was, or may have been, written to the store, if the pattern does that.</summary>
-    public void OnWritten(string key, int? operation = null)
+    public void OnWritten(string key, KvRequest? write = null)
     {
-        layout.Mechanisms.RecordWrite(world, key, operation);
+        layout.Mechanisms.RecordWrite(world, key, write);
         if (layout.Options.Pattern != CachePattern.WriteAround)
         {
             Publish(key);
@@ -69,11 +69,11 @@ internal sealed class CacheCoherence(
     }
 
     /// <summary>Invalidates a key that its cache node wrote, or may have written, to the store.</summary>
-    public void PublishThrough(string key)
+    public void PublishThrough(KvRequest write)
     {
-        layout.Mechanisms.RecordWrite(world, key);
-        InvalidateLocal(key);
-        invalidations!.Publish(key, []);
+        layout.Mechanisms.RecordWrite(world, write.Key, write);
+        InvalidateLocal(write.Key);
+        invalidations!.Publish(write.Key, []);
     }
 
     /// <summary>Applies a received invalidation and acknowledges it if requested.</summary>

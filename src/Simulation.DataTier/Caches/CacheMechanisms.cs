@@ -1,4 +1,6 @@
+using Simulation.Components.Stores;
 using Simulation.Components.Waits;
+using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -11,13 +13,11 @@ internal sealed class CacheMechanisms(CacheOptions options)
     /// <summary>The number of keys whose last write is remembered. All are forgotten when it is reached.</summary>
     private const int KeysMax = 1 << 16;
 
-    private readonly Dictionary<string, (SimTime Time, int? Operation)> _lastWrites = new(
-        StringComparer.Ordinal
-    );
+    private readonly Dictionary<string, LastWrite> _lastWrites = new(StringComparer.Ordinal);
 
     /// <summary>Records that an application has written a key to the store.</summary>
-    /// <param name="operation">The operation of the write, or null if it is unknown.</param>
-    public void RecordWrite(World world, string key, int? operation = null)
+    /// <param name="write">The request of the write, or null if it is unknown.</param>
+    public void RecordWrite(World world, string key, KvRequest? write)
     {
         if (MechanismLog.In(world) is null)
         {
@@ -29,7 +29,10 @@ internal sealed class CacheMechanisms(CacheOptions options)
             _lastWrites.Clear();
         }
 
-        _lastWrites[key] = (world.Loop.Now, operation);
+        Value? value = write is { Function: KvFunction.Write or KvFunction.Cas }
+            ? write.Argument
+            : (Value?)null;
+        _lastWrites[key] = new LastWrite(world.Loop.Now, write?.Operation, value);
     }
 
     /// <summary>Records a hit on a cache node that applications fill.</summary>
@@ -85,10 +88,7 @@ internal sealed class CacheMechanisms(CacheOptions options)
     private (SimDuration Since, SimDuration AfterLoad)? FindLaterWrite(ProcessRef holder, CacheEntry entry)
     {
         // A load that overlaps a write can return its value.
-        if (
-            !_lastWrites.TryGetValue(entry.Key, out (SimTime Time, int? Operation) written)
-            || (entry.Write is not null && entry.Write == written.Operation)
-        )
+        if (!_lastWrites.TryGetValue(entry.Key, out LastWrite written) || written.IsIn(entry))
         {
             return null;
         }
@@ -96,5 +96,13 @@ internal sealed class CacheMechanisms(CacheOptions options)
         SimDuration since = holder.World.Loop.Now - written.Time;
         SimDuration age = holder.Node.Clock.Now - entry.ValidFrom;
         return age > since ? (since, age - since) : null;
+    }
+
+    /// <summary>The last write of a key, with its operation and its value if they are known.</summary>
+    private readonly record struct LastWrite(SimTime Time, int? Operation, Value? Value)
+    {
+        /// <summary>Returns whether an entry has this write. The entries of near caches have no operation.</summary>
+        public bool IsIn(CacheEntry entry) =>
+            (Operation is not null && Operation == entry.Write) || Value == entry.Value;
     }
 }

@@ -146,7 +146,7 @@ internal sealed class DirectCacheCalls(
         }
         else if (near is not null && reply.Status is KvStatus.Done or KvStatus.Unknown)
         {
-            coherence.PublishThrough(key);
+            coherence.PublishThrough(call.Request);
         }
         else
         {

@@ -45,6 +45,38 @@ public sealed class MechanismTests
         Assert.DoesNotContain(run.Mechanisms, one => one.Name == "stale-set");
     }
 
+    [Theory]
+    [InlineData("50ms", false)]
+    [InlineData("1s", true)]
+    public void A_near_cache_is_not_blamed_for_serving_the_latest_value(string ttl, bool isStale)
+    {
+        // A write ends 100 ms after the store has applied it. By then, an entry with a shorter TTL has its value.
+        RunResult run = TestScenario.Run(
+            TestScenario.Load(
+                $$"""
+                scenario: v1
+                name: near
+                duration: 10s
+                topology:
+                  regions: {dc: {nodes: [a, b]}, far: {nodes: [f]} }
+                  links: [{between: [dc, far], latency: 100ms}]
+                components:
+                  db: {kind: database, runs-on: [a]}
+                  cache: {kind: cache, of: db, runs-on: [b, f], ttl: 10ms, timeout: 1s,
+                          near: {ttl: {{ttl}} }, invalidate: {by: none} }
+                workload:
+                  - {name: r, target: cache, clients: {dc: 1}, rate: 100/s, keys: {count: 1}, mix: {read: 100%} }
+                  - {name: w, target: cache, clients: {far: 1}, rate: 1/s, arrival: constant, keys: {count: 1},
+                     mix: {write: 100%} }
+                expect: [{that: stale_reads {{(isStale ? ">" : "==")}} 0}]
+                """
+            )[0]
+        );
+
+        TestScenario.AssertHeld(run);
+        Assert.Equal(isStale, run.Mechanisms.Any(one => one.Name == "stale-near-cache"));
+    }
+
     [Fact]
     public void A_mechanism_without_its_result_is_not_shown()
     {
