@@ -2,9 +2,9 @@
 scenario: v1
 name: rare-faults
 duration: 6s
-topology: {regions: {lab: {nodes: [n1, n2, n3]}}}
+topology: {regions: {lab: {nodes: [n1, n2, n3, n4]}}}
 components:
-  db: {kind: database, shards: 2, replication: {factor: 2}}
+  db: {kind: database, shards: 2, replication: {factor: 3}}
   clocks: {kind: kv-store, protocol: multi-leader}
 workload:
   - {name: writers, target: clocks, rate: 30/s, roam: 50%, keys: {count: 2}}
