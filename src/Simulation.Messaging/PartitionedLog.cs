@@ -97,7 +97,7 @@ internal static class PartitionedLog
                 [.. state.Replicas.Select(broker => nodes[broker])],
                 layout.Options.MinInSync
             ));
-        PlacedReplicas.Record(deployment.World, deployment.Name, "partition", partitions);
+        PlacedReplicas.Record(deployment.World, deployment.Name, PlacedReplicas.Partition, partitions);
         PlacedReplicas.Record(
             deployment.World,
             deployment.Name,

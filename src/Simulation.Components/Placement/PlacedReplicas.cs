@@ -14,6 +14,9 @@ public sealed record PlacedReplicas(string Component, string Unit, IEnumerable<R
     /// <summary>The unit of a hash ring, in which neighbouring keys have the same replicas.</summary>
     internal const string KeyRange = "key range";
 
+    /// <summary>The unit of a topic, whose partitions are each on some of its brokers.</summary>
+    internal const string Partition = "partition";
+
     private const string PartName = "replica placement";
 
     /// <summary>Whether a group's index identifies it, as a shard number does. Key ranges have no numbers.</summary>

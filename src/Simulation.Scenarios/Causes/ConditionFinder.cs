@@ -197,7 +197,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         string word = LeaderWord(call);
 
         // The members include those that an autoscaler has not started, so their number would mislead.
-        bool isAlone = !call.Group.Members.Exists(member =>
+        bool isAlone = !call.Replicas.Exists(member =>
             !ReferenceEquals(member.Node, process.Node)
             && history.OutageOf(member, outage.Start, outage.Start) is not null
         );
@@ -243,7 +243,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
             return null;
         }
 
-        List<ProcessRef> members = call.Group.Members;
+        List<ProcessRef> members = call.Replicas;
         int reachable = members.Count(member => !cut.Cuts(call.Caller, member));
         string replicas = FormattableString.Invariant($"{reachable} of {members.Count} replicas");
         string word = LeaderWord(call);
@@ -277,7 +277,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
             return DescribeInnerCut(call, cut, one, other);
         }
 
-        bool isPartial = call.Group.Members.Exists(member => !cut.Cuts(one, member));
+        bool isPartial = call.Replicas.Exists(member => !cut.Cuts(one, member));
         return new(
             $"{(isPartial ? "replica " : "")}unreachable from {ShortSourceOf(one)}",
             $"{SourceOf(one)} could not reach {(isPartial ? "some replicas of " : "")}{call.Place}",
@@ -296,7 +296,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
             cut.Isolates(one, other) ? one
             : cut.Isolates(other, one) ? other
             : null;
-        if (isolated is null || !call.Group.Members.Exists(member => member.Node == isolated.Node))
+        if (isolated is null || !call.Replicas.Exists(member => member.Node == isolated.Node))
         {
             return new(
                 "nodes cut off from each other",
@@ -326,7 +326,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
     /// <summary>Finds a partition that leaves the serving replica without a majority.</summary>
     private Condition? FindMinority(GroupCall call, ProcessRef server, Leadership? leadership)
     {
-        List<ProcessRef> members = call.Group.Members;
+        List<ProcessRef> members = call.Replicas;
         int CountCut(FaultFootprint fault) => members.Count(member => fault.Cuts(server, member));
         if (
             !members.Exists(member => member.Node == server.Node)
@@ -364,7 +364,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         ProcessRef viewer = server ?? call.Caller;
         Condition? first = null;
         int count = 0;
-        foreach (ProcessRef member in call.Group.Members)
+        foreach (ProcessRef member in call.Replicas)
         {
             Outage? outage = history.OutageOf(member, time, time);
             FaultFootprint? cut = outage is null
@@ -392,7 +392,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
             return null;
         }
 
-        int size = call.Group.Members.Count;
+        int size = call.Replicas.Count;
         string detail =
             count == size ? $"all replicas {first.Detail}"
             : call.Group.HoldsData ? FormattableString.Invariant($"{count} of {size} replicas {first.Detail}")

@@ -27,6 +27,10 @@ internal readonly record struct GroupCall(
             ? FormattableString.Invariant($"{Group.Place} partition {partition}")
             : Group.Place;
 
+    /// <summary>The members that hold the called partition, or the whole group if there is no partition.</summary>
+    public List<ProcessRef> Replicas =>
+        Partition is { } partition ? Group.ReplicasOf(partition) : Group.Members;
+
     /// <summary>Returns a cause at the called group and partition.</summary>
     public Cause CauseOf(CauseVerb verb, string? state, FailureReason? error = null)
     {

@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
@@ -13,6 +14,8 @@ namespace Simulation.Scenarios.Causes;
 /// <param name="holdsData">Whether the members replicate data, so that each depends on the others.</param>
 internal sealed class ProcessGroup(string component, string title, string? shard, bool holdsData)
 {
+    private ReplicaGroup[]? _partitions;
+
     public string Component => component;
 
     /// <summary>The name in reports, such as <c>pg shard 0</c>.</summary>
@@ -24,6 +27,21 @@ internal sealed class ProcessGroup(string component, string title, string? shard
     public bool IsShard { get; init; }
 
     public List<ProcessRef> Members { get; } = [];
+
+    /// <summary>Returns the members that hold a partition, or all members if its placement is not recorded.</summary>
+    public List<ProcessRef> ReplicasOf(int partition)
+    {
+        _partitions ??=
+        [
+            .. PlacedReplicas
+                .In(Members[0].World)
+                .Where(placed => placed.Component == component && placed.Unit == PlacedReplicas.Partition)
+                .SelectMany(placed => placed.Groups),
+        ];
+        return _partitions.ElementAtOrDefault(partition) is { } holders
+            ? Members.FindAll(member => holders.Replicas.Contains(member.Node))
+            : Members;
+    }
 
     /// <summary>Returns a cause at this group.</summary>
     public Cause CauseOf(CauseVerb verb, string? state, FailureReason? error) =>

@@ -128,6 +128,32 @@ public sealed class ScreenWordingTests
         );
     }
 
+    [Theory]
+    [InlineData(2, "crash, nodes: [b2]", "partition 0 had 1 of 2 replicas down")]
+    [InlineData(3, "crash, nodes: [b2, b5]", "partition 0 had 1 of 3 replicas down")]
+    [InlineData(2, "partition, groups: [[b1], [b2]]", "partition 0 was cut off from all other replicas")]
+    public void The_replicas_of_a_partition_are_not_all_brokers(
+        int replicas,
+        string fault,
+        string expected
+    ) =>
+        Assert.Matches(
+            expected,
+            Brief(
+                Run(
+                    $$"""
+                    scenario: v1
+                    name: brokers
+                    duration: 12s
+                    topology: {regions: {lab: {nodes: [b1, b2, b3, b4, b5]} } }
+                    components: {log: {kind: message-broker, partitions: 1, replicas: {{replicas}}, min-in-sync: 2} }
+                    workload: [{name: writer, kind: messages, target: log, rate: 20/s, timeout: 1s}]
+                    faults: [{id: f, at: 4s, inject: {{fault}} }]
+                    """
+                )
+            )
+        );
+
     [SlowTheory]
     [InlineData("half-dead-region", @"stayed in rotation in eu-west from 6[\d.]+s to [67][\d.]+s, because")]
     [InlineData("bounded-staleness-wrong-clock", "They allow the stale reads")]
