@@ -21,9 +21,10 @@ internal static class LoneLeader
             "Kingsbury, \"Jepsen: Kafka\", 2013: either all records that the leader acknowledged alone are "
                 + "lost, or it acknowledges none",
             Measure,
+            // The leader restarts, because the last record stays above the high watermark with one in-sync replica.
             new NegativeControl(
                 "The follower catches up before the leader crashes.",
-                ("death, at: 90s", "death, at: 110s")
+                ("death, at: 90s", "death, at: 110s, for: 2s")
             ),
             new NegativeControl(
                 "The two settings are swapped.",
