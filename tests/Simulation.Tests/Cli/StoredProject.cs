@@ -35,7 +35,8 @@ internal sealed partial class StoredProject : IDisposable
         File.Copy(Repository.PathOf("tests", "data", "stored", "stale.yaml"), Site.PathOf("stale.yaml"));
     }
 
-    public static TheoryData<string> Releases => ["9ca0a2c", "bac3203", "f0f00816", "34a67d38", "a91a040b"];
+    public static TheoryData<string> Releases =>
+        ["9ca0a2c", "bac3203", "f0f00816", "34a67d38", "a91a040b", "7ebf9f9f"];
 
     /// <summary>The exports of the release. The workload is empty for all workloads.</summary>
     public static IEnumerable<(string Run, string Format, string Workload, string Hash)> Exports =>
