@@ -6,7 +6,7 @@ using Simulation.Testing;
 namespace Simulation.Campaigns.Tests;
 
 /// <summary>Tests resuming a campaign database written by an earlier release.</summary>
-[Landing(LandingStage.Promises)]
+[Landing]
 public sealed class StoreCompatibilityTests : IDisposable
 {
     private const string Campaign = "9a3132030d25";

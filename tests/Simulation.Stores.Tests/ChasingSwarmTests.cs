@@ -66,7 +66,7 @@ public sealed class ChasingSwarmTests
     [InlineData("2h")]
     public void Mutated_trials_are_valid_for_any_duration(string duration) =>
         Assert.All(
-            Enumerable.Range(1, TestScale.Iterations(100)),
+            TestScale.Seeds(100),
             seed =>
                 Assert.NotEmpty(Load(Text(Raft, "swarm: {version: 4}", duration), seed, [seed, 2, 3]).Cells)
         );

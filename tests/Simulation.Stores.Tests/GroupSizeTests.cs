@@ -26,6 +26,7 @@ public sealed class GroupSizeTests
         new(StoreProtocol.All.Select(protocol => protocol.Name), [1, 2, 3, 4, 5], [2, 3]);
 
     [SlowTheory]
+    [Generator]
     [MemberData(nameof(Groups))]
     public void A_group_of_any_size_recovers_and_keeps_its_guarantee(
         string protocol,
@@ -35,7 +36,7 @@ public sealed class GroupSizeTests
     {
         string swarm = version == 2 ? $"version: 2, {IntactDisks}" : "version: 3";
         string claims = protocol is "raft" or "chain" or "craq" ? $"{Recovers}, {IsSafe}" : Recovers;
-        for (int seed = 1; seed <= Seeds; seed++)
+        foreach (int seed in TestScale.MemberSeeds(Seeds))
         {
             RunResult run = Run(KeysOf(protocol, replicas), replicas, swarm, claims, seed);
             Assert.True(
@@ -47,6 +48,7 @@ public sealed class GroupSizeTests
     }
 
     [SlowTheory]
+    [Generator]
     [InlineData("kind: kv-store, protocol: primary-backup")]
     [InlineData(
         "kind: kv-store, protocol: primary-backup, primary-backup: {mode: sync, resumes-after: 0s, log-kept: 5}"
@@ -64,7 +66,7 @@ public sealed class GroupSizeTests
     [InlineData("product: redis-cluster, cluster-node-timeout: 1000, appendonly: yes")]
     public void The_invariants_hold_on_disks_that_lose_synced_data(string keys) =>
         Assert.All(
-            Enumerable.Range(1, Seeds * 3),
+            TestScale.Seeds(Seeds * 3),
             seed => Assert.Empty(Run(keys, replicas: 3 + (seed % 3), LyingDisks, "", seed).Offences)
         );
 

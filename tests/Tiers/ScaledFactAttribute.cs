@@ -4,8 +4,8 @@ using Xunit.v3;
 namespace Simulation.Tiers;
 
 /// <summary>
-/// A test that takes its iteration count from <see cref="TestScale"/>. It runs in both tiers, with a tenth of
-/// its iterations in the default tier and all of them in the slow tier.
+/// A test of the default tier that takes its seeds or its number of cases from <see cref="TestScale"/>, so that
+/// <c>.ci/run soak</c> runs it with all of them.
 /// </summary>
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class ScaledFactAttribute : FactAttribute, ITraitAttribute
@@ -17,5 +17,5 @@ internal sealed class ScaledFactAttribute : FactAttribute, ITraitAttribute
         : base(sourceFilePath, sourceLineNumber) { }
 
     public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() =>
-        TestScale.IsFull ? [TestScale.SlowTrait] : [];
+        MarkAttribute.TraitsOf(GeneratorAttribute.Name);
 }

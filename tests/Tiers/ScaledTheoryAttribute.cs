@@ -14,5 +14,5 @@ internal sealed class ScaledTheoryAttribute : TheoryAttribute, ITraitAttribute
         : base(sourceFilePath, sourceLineNumber) { }
 
     public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() =>
-        TestScale.IsFull ? [TestScale.SlowTrait] : [];
+        MarkAttribute.TraitsOf(GeneratorAttribute.Name);
 }

@@ -4,8 +4,8 @@ using Xunit.v3;
 namespace Simulation.Tiers;
 
 /// <summary>
-/// Discovers slow tests if <c>SIMLAB_TESTS=full</c> is set, and those with <see cref="LandingAttribute"/> also if it is
-/// <c>landing</c>. With xUnit's <c>Explicit</c> instead, each tier would count the other tier's tests as skipped.
+/// Discovers the slow tests of the check that <c>SIMLAB_TESTS</c> names. With xUnit's <c>Explicit</c> instead, each
+/// check would count the other checks' tests as skipped.
 /// </summary>
 internal sealed class SlowTestDiscoverer : IXunitTestCaseDiscoverer
 {
@@ -17,8 +17,23 @@ internal sealed class SlowTestDiscoverer : IXunitTestCaseDiscoverer
     {
         IXunitTestCaseDiscoverer discoverer =
             factAttribute is ITheoryAttribute ? new TheoryDiscoverer() : new FactDiscoverer();
-        return TestScale.IsFull || (TestScale.IsLanding && testMethod.Traits.ContainsKey("landing"))
+        return IsInCheck(testMethod)
             ? discoverer.Discover(discoveryOptions, testMethod, factAttribute)
             : new([]);
+    }
+
+    private static bool IsInCheck(IXunitTestMethod method)
+    {
+        if (MarkAttribute.IsOn(method, OutsideAttribute.Name))
+        {
+            return TestScale.IsOutside;
+        }
+
+        if (MarkAttribute.IsOn(method, LandingSampleAttribute.Name))
+        {
+            return TestScale.IsLanding;
+        }
+
+        return TestScale.IsFull || (TestScale.IsLanding && MarkAttribute.IsOn(method, LandingAttribute.Name));
     }
 }

@@ -1,13 +1,10 @@
-using System.Globalization;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Checkers.Tests.Exhaustive;
 
 /// <summary>
-/// Compares the checkers with brute-force oracles that apply the model definitions to tiny histories. Set
-/// <c>SIMLAB_TINY_HISTORIES</c> to change the number of histories of each kind, and <c>SIMLAB_TINY_SEED</c>
-/// to change the first seed.
+/// Compares the checkers with brute-force oracles that apply the model definitions to tiny histories.
 /// </summary>
 public sealed class DefinitionTests
 {
@@ -17,8 +14,6 @@ public sealed class DefinitionTests
     [
         .. ConsistencyModels.All.Where(model => model.Checker == "transactions").Select(model => model.Name),
     ];
-
-    private static readonly ulong FirstSeed = (ulong)Setting("SIMLAB_TINY_SEED", 0);
 
     [ScaledTheory]
     [InlineData("register", FailedCas.DidNotHappen)]
@@ -34,10 +29,10 @@ public sealed class DefinitionTests
     [InlineData("priority-queue", FailedCas.DidNotHappen)]
     public void Object_checkers_agree_with_the_model_definitions(string kind, FailedCas failedCas) =>
         Compare(
-            defaultCount: TestScale.Iterations(700),
+            count: TestScale.Iterations(700),
             seed => TinyOperations.Generate(kind, seed, failedCas),
             history => Expected(kind, history),
-            minCases: TestScale.Iterations(20)
+            minCases: TestScale.Iterations(700) / 35
         );
 
     /// <summary>Writes of odd values become deletes, which the oracles see as writes of nil.</summary>
@@ -72,10 +67,10 @@ public sealed class DefinitionTests
             };
 
         Compare(
-            defaultCount: TestScale.Iterations(700),
+            count: TestScale.Iterations(700),
             seed => Rewrite(TinyOperations.Generate(kind, seed), "delete"),
             history => Expected(kind, Rewrite(history, "write")),
-            minCases: TestScale.Iterations(20)
+            minCases: TestScale.Iterations(700) / 35
         );
     }
 
@@ -84,14 +79,14 @@ public sealed class DefinitionTests
     [InlineData(true)]
     public void Transaction_checkers_agree_with_the_model_definitions(bool holdsLists) =>
         Compare(
-            defaultCount: TestScale.Iterations(700),
+            count: TestScale.Iterations(700),
             seed => TinyTransactions.Generate(holdsLists, seed),
             history =>
                 ByTransactions.Zip(
                     TransactionOracle.Check(history, holdsLists, ByTransactions),
                     (model, holds) => (model, (bool?)holds)
                 ),
-            minCases: TestScale.Iterations(20)
+            minCases: TestScale.Iterations(700) / 35
         );
 
     /// <summary>
@@ -128,7 +123,7 @@ public sealed class DefinitionTests
     }
 
     private static void Compare(
-        int defaultCount,
+        int count,
         Func<ulong, History> draw,
         Func<History, IEnumerable<(string Model, bool? Holds)>> judge,
         int minCases
@@ -136,8 +131,8 @@ public sealed class DefinitionTests
     {
         List<string> differences = [];
         SortedDictionary<(string Model, bool? Holds), int> seen = [];
-        ulong end = FirstSeed + (ulong)Setting("SIMLAB_TINY_HISTORIES", defaultCount);
-        for (ulong seed = FirstSeed; seed < end && differences.Count < DifferencesShown; seed++)
+        ulong first = (ulong)TestScale.FirstSeed - 1;
+        for (ulong seed = first; seed < first + (ulong)count && differences.Count < DifferencesShown; seed++)
         {
             History history = draw(seed);
             foreach ((string model, bool? expected) in judge(history))
@@ -172,11 +167,6 @@ public sealed class DefinitionTests
         );
         Assert.True(seen.Where(key => key.Key.Holds == false).Sum(key => key.Value) >= minCases);
     }
-
-    private static long Setting(string name, long defaultCount) =>
-        Environment.GetEnvironmentVariable(name) is { } told
-            ? long.Parse(told, CultureInfo.InvariantCulture)
-            : defaultCount;
 
     private static string Show(History history) =>
         string.Join(

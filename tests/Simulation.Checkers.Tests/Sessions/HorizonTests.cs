@@ -59,7 +59,7 @@ public sealed class HorizonTests
     private static IEnumerable<SessionLog> RandomLogs()
     {
         Random random = new(1);
-        for (int seed = 0; seed < TestScale.Iterations(3_000); seed++)
+        foreach (int seed in TestScale.Seeds(3_000).Select(seed => seed - 1))
         {
             History history = new LaggingReplicas(
                 random.Next(20, 128),

@@ -8,7 +8,7 @@ using static Simulation.DataTier.Tests.Selection.StoreDesign;
 namespace Simulation.DataTier.Tests.Selection;
 
 /// <summary>Records which engine each combination of keys selects, and what each store fault does to it.</summary>
-[Landing(LandingStage.Contracts)]
+[Landing]
 public sealed class StoreSelectionTests
 {
     private static readonly string[] Features = [Serializable, Primary, "shards: 2", "index"];

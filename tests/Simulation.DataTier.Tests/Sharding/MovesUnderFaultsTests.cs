@@ -1,13 +1,9 @@
-using System.Globalization;
 using Simulation.Scenarios.Running;
 using static Simulation.DataTier.Tests.Sharding.MoveScenario;
 
 namespace Simulation.DataTier.Tests.Sharding;
 
-/// <summary>
-/// Adds, splits and removes shards under random faults. Set <c>SIMLAB_MOVE_SEEDS</c> to a range such as <c>1-20</c>
-/// to choose the seeds.
-/// </summary>
+/// <summary>Adds, splits and removes shards under random faults.</summary>
 public sealed class MovesUnderFaultsTests
 {
     private const string Generic = "kind: database, replication: {factor: 3}";
@@ -18,6 +14,7 @@ public sealed class MovesUnderFaultsTests
         "product: mongodb, kind: database, replication: {factor: 3}, electionTimeoutMillis: 2000";
 
     [SlowTheory]
+    [Generator]
     [InlineData(MongoDb, Counter + ", reads: {level: linearizable}", "counter")]
     [InlineData(
         "product: vitess, durability-policy: semi_sync, transaction_mode: twopc, twopc_abandon_age: 3, "
@@ -36,6 +33,7 @@ public sealed class MovesUnderFaultsTests
         Run(database, load, model, seeds: 200);
 
     [SlowTheory]
+    [Generator]
     [InlineData(Generic, Counter, "counter")]
     [InlineData(
         Generic + ", routing: client, partition: {by: range, split-at: [k2]}",
@@ -67,11 +65,6 @@ public sealed class MovesUnderFaultsTests
 
     private static void Run(string database, string load, string model, int seeds)
     {
-        int[] range = Array.ConvertAll(
-            (Environment.GetEnvironmentVariable("SIMLAB_MOVE_SEEDS") ?? $"1-{seeds}").Split('-'),
-            bound => int.Parse(bound, CultureInfo.InvariantCulture)
-        );
-
         // A range has no split key if the crashed servers have forgotten its load.
         string move =
             "component: db, move: {rate: 4KB/s}"
@@ -81,7 +74,7 @@ public sealed class MovesUnderFaultsTests
         (int seconds, int recoverySeconds) = database.Contains("citus", StringComparison.Ordinal)
             ? (130, 40)
             : (45, 28);
-        for (int seed = range[0]; seed <= range[^1]; seed++)
+        foreach (int seed in TestScale.Seeds(seeds))
         {
             RunResult run = new MoveScenario(
                 $"shards: 2, {database}",

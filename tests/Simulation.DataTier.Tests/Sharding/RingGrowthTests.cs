@@ -193,6 +193,7 @@ public sealed class RingGrowthTests
         );
 
     [SlowTheory]
+    [Generator]
     [InlineData(Cassandra + NoRepair, Plain, "stale_reads == 0")]
     [InlineData(Database, Plain, "stale_reads == 0")]
     [InlineData(Generic + ", quorum: {versions: last-writer-wins, asks: quorum}", Plain, "stale_reads == 0")]
@@ -201,7 +202,8 @@ public sealed class RingGrowthTests
     public void Guarantee_holds_in_moves_under_random_faults(string store, string mix, string guarantee)
     {
         int done = 0;
-        for (int seed = 1; seed <= 200; seed++)
+        int[] seeds = TestScale.Seeds(200);
+        foreach (int seed in seeds)
         {
             var random = new RandomStream((ulong)seed);
             string[] kinds = ["crash", "pause", "partition", "partition, direction: from"];
@@ -229,7 +231,7 @@ public sealed class RingGrowthTests
             );
         }
 
-        Assert.InRange(done, 300, 600);
+        Assert.InRange(done, seeds.Length * 3 / 2, seeds.Length * 3);
     }
 
     private static double SecondsOf(RunResult run) =>

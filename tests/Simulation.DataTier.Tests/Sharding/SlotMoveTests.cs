@@ -190,10 +190,11 @@ public sealed class SlotMoveTests
     /// a restart. Replicas converge in any case.
     /// </summary>
     [SlowFact]
+    [Generator]
     public void Under_random_faults_only_a_failover_loses_writes()
     {
         List<(bool IsSafe, bool HasFailover, bool IsFinished)> runs = [];
-        for (int seed = 1; seed <= 200; seed++)
+        foreach (int seed in TestScale.Seeds(200))
         {
             string yaml = (
                 ThereAndBack(
@@ -221,9 +222,9 @@ public sealed class SlotMoveTests
         }
 
         TestContext.Current.TestOutputHelper!.WriteLine(string.Join('\n', runs.CountBy(run => run)));
-        Assert.Contains((true, false, true), runs);
-        Assert.Contains((true, false, false), runs);
-        Assert.Contains((false, true, false), runs);
+        TestScale.AssertEnoughCases(runs.Contains((true, false, true)));
+        TestScale.AssertEnoughCases(runs.Contains((true, false, false)));
+        TestScale.AssertEnoughCases(runs.Contains((false, true, false)));
     }
 
     private static MoveScenario ThereAndBack(string keys, string load)

@@ -42,7 +42,7 @@ public sealed class DatabaseFaultsTests
             var runs = new TheoryData<string, int>();
             foreach (string name in (string[])[.. PrefixReadVariants, .. WeakReadVariants])
             {
-                for (int seed = 1; seed <= TestScale.Iterations(3); seed++)
+                foreach (int seed in TestScale.Seeds(3))
                 {
                     runs.Add(name, seed);
                 }

@@ -7,7 +7,7 @@ using Simulation.Testing.Schedules;
 namespace Simulation.DataTier.Tests.Transactions;
 
 /// <summary>Generates the published table of isolation levels. <c>GOLDEN=update</c> rewrites it.</summary>
-[Landing(LandingStage.Contracts)]
+[Landing]
 public sealed class IsolationTableTests
 {
     private const string Introduction = """

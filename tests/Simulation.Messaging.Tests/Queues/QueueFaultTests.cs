@@ -18,7 +18,7 @@ public sealed class QueueFaultTests
         get
         {
             var cases = new TheoryData<BrokerMode, ulong>();
-            for (ulong seed = 1; seed <= (ulong)TestScale.Iterations(8); seed++)
+            foreach (ulong seed in TestScale.Seeds(8).Select(seed => (ulong)seed))
             {
                 cases.Add(BrokerMode.QuorumQueue, seed);
                 cases.Add(BrokerMode.ClassicQueue, seed);

@@ -8,7 +8,7 @@ using Simulation.Testing;
 namespace Simulation.Scripts.Tests.Targets;
 
 /// <summary>Runs one script on every store and cache. Its answers are those of a dictionary.</summary>
-[Landing(LandingStage.Contracts)]
+[Landing]
 public sealed class KeyCallTests
 {
     private const string Cache = "kind: cache, of: origin";

@@ -1,7 +1,7 @@
 namespace Simulation.Scripts.Tests.Targets;
 
 /// <summary>Tests that a script's values pass through brokers, consumers and derived stores unchanged.</summary>
-[Landing(LandingStage.Contracts)]
+[Landing]
 public sealed class MessageTests
 {
     /// <summary>A handler that fails each first delivery, and keeps the bodies of each key in order.</summary>

@@ -3,7 +3,7 @@ using Simulation.Testing;
 namespace Simulation.Scripts.Tests.Targets;
 
 /// <summary>Tests the statements, locks and outcomes of a script's transactions.</summary>
-[Landing(LandingStage.Contracts)]
+[Landing]
 public sealed class TransactionTests
 {
     private const string Postgres = "db: {product: patroni}";

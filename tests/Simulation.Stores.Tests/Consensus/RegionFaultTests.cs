@@ -43,7 +43,7 @@ public sealed class RegionFaultTests
     [InlineData(Dynamo, "", "max(staleness) < 1s @ 50s..58s")]
     public void A_guarantee_holds_under_random_faults(string store, string load, string guarantee)
     {
-        for (int seed = 1; seed <= TestScale.Iterations(10); seed++)
+        foreach (int seed in TestScale.Seeds(10))
         {
             var random = new RandomStream((ulong)seed);
             IEnumerable<string> faults = Enumerable

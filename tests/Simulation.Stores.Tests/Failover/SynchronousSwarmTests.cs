@@ -5,7 +5,6 @@ namespace Simulation.Stores.Tests.Failover;
 /// <summary>No mix of faults that keeps the disks may cost a synchronous mode an acknowledged write.</summary>
 public sealed class SynchronousSwarmTests
 {
-    private const int Seeds = 6;
     private const string Fast =
         "election-timeout: 500ms, election-spread: 10%, resumes-after: 0s, log-kept: 30, "
         + "handover: {on-stop: transfer}, ";
@@ -31,6 +30,7 @@ public sealed class SynchronousSwarmTests
     ];
 
     [SlowTheory]
+    [Generator]
     [InlineData(FastLease + "mode: sync", 2)]
     [InlineData(FastLease + "mode: semi-sync, go-alone-after: 300ms, promotion: {from: in-sync}", 3)]
     [InlineData(FastMonitors + "mode: semi-sync, promotion: {from: in-sync, catch-up: true}", 3)]
@@ -48,7 +48,8 @@ public sealed class SynchronousSwarmTests
     public void No_acknowledged_write_is_lost_and_service_returns(string settings, int nodes)
     {
         int promotions = 0;
-        for (int seed = 1; seed <= Seeds; seed++)
+        int[] seeds = TestScale.MemberSeeds(6);
+        foreach (int seed in seeds)
         {
             var random = new RandomStream((ulong)seed);
             IEnumerable<string> faults = Enumerable
@@ -68,6 +69,6 @@ public sealed class SynchronousSwarmTests
                 .Happened.Count(one => one.Name == "failover");
         }
 
-        Assert.True(promotions >= Seeds, $"only {promotions} failovers");
+        Assert.True(promotions >= seeds.Length, $"only {promotions} failovers");
     }
 }

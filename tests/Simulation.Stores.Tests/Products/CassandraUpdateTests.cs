@@ -250,7 +250,7 @@ public sealed class CassandraUpdateTests
             .MustReplace("rate: 20/s, arrival: constant", "rate: 80/s");
         string faults =
             "crash, pause, partition, one-way-slow, packet-loss, reorder, clock-skew" + moreFaults;
-        for (int seed = 1; seed <= TestScale.Iterations(30); seed++)
+        foreach (int seed in TestScale.Seeds(30))
         {
             string swarm = $"\nseed: {seed}\nswarm: {{version: 2, chance: 70%, faults: [{faults}]}}";
             TestScenario.AssertHeld(

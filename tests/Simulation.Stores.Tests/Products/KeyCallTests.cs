@@ -71,8 +71,8 @@ public sealed class KeyCallTests
         ];
         KeyCall[][] random =
         [
-            .. Enumerable
-                .Range(1, TestScale.Iterations(10))
+            .. TestScale
+                .Seeds(10)
                 .Select(seed => KeyCall.Generate(seed, 60, hasAdds: !IsCassandra(keys)).ToArray()),
         ];
         store.Play([.. basic, .. random.SelectMany(calls => calls[..30])]);

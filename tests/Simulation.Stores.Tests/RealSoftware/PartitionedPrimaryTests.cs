@@ -8,7 +8,7 @@ namespace Simulation.Stores.Tests.RealSoftware;
 /// <summary>
 /// Compares with measurements of a partitioned Redis primary that has clients on both sides.
 /// </summary>
-[Landing(LandingStage.Recorded)]
+[Landing]
 public sealed class PartitionedPrimaryTests
 {
     private const string Scenario = """

@@ -4,7 +4,7 @@ using Simulation.Scenarios.Running;
 namespace Simulation.Stores.Tests.RealSoftware;
 
 /// <summary>Compares with Redis and Patroni when the primary restarts before a failover.</summary>
-[Landing(LandingStage.Recorded)]
+[Landing]
 public sealed class ReturningPrimaryTests
 {
     private const string Store = """

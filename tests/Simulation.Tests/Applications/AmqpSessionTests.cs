@@ -70,7 +70,7 @@ public sealed class AmqpSessionTests
     [ScaledFact]
     public void Corrupted_input_gets_the_same_valid_frames_however_it_is_split()
     {
-        for (int seed = 0; seed < TestScale.Iterations(3_000); seed++)
+        foreach (int seed in TestScale.Seeds(3_000).Select(seed => seed - 1))
         {
             var random = new Random(seed);
             byte[] input = [.. Handshake, .. Enumerable.Range(0, 20).SelectMany(_ => RandomRequest(random))];
@@ -97,7 +97,7 @@ public sealed class AmqpSessionTests
     public void Random_sessions_leave_exactly_the_stored_messages_in_their_queues()
     {
         int deliveries = 0;
-        for (int seed = 0; seed < TestScale.Iterations(500); seed++)
+        foreach (int seed in TestScale.Seeds(500).Select(seed => seed - 1))
         {
             var random = new Random(seed);
             var node = new Node();

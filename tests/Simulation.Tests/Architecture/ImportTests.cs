@@ -201,7 +201,7 @@ public sealed class ImportTests
         );
 
     [SlowFact]
-    [Landing(LandingStage.Contracts)]
+    [Landing]
     public void Folders_form_no_new_dependency_cycles() =>
         Violations.AssertNoneButKnown(KnownViolations.Cycles, new FolderGraph(SourceTrees.All).FindCycles());
 

@@ -7,7 +7,7 @@ using static Simulation.Tests.Surveys.SurveyScenarios;
 namespace Simulation.Tests.Availability;
 
 /// <summary>Outages are measured by the runs of a workload's function.</summary>
-[Landing(LandingStage.Contracts)]
+[Landing]
 public sealed class ScriptedRequestTests
 {
     private const string Write = "await orders.put(`order/${id}`, id);";

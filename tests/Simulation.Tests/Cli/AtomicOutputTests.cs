@@ -2,7 +2,7 @@ using Simulation.Reports.Files;
 
 namespace Simulation.Tests.Cli;
 
-[Landing(LandingStage.Guards)]
+[Landing]
 public sealed class AtomicOutputTests : IDisposable
 {
     private const int PageBytes = 4096;

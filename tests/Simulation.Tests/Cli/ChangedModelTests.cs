@@ -9,7 +9,7 @@ using static Simulation.Tests.Cli.StoredProject;
 namespace Simulation.Tests.Cli;
 
 /// <summary>Runs every reader on the results of every release, which today's model does not repeat.</summary>
-[Landing(LandingStage.Promises)]
+[Landing]
 public sealed partial class ChangedModelTests
 {
     private const string Scenario = "scenario.resolved.yaml";

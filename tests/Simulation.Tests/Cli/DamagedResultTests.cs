@@ -7,7 +7,7 @@ using Simulation.Tests.Server;
 namespace Simulation.Tests.Cli;
 
 /// <summary>Damages each file of a result in several ways, and runs every reader on it.</summary>
-[Landing(LandingStage.Guards)]
+[Landing]
 public sealed class DamagedResultTests : IDisposable
 {
     /// <summary>Each command, with the files whose damage it must report.</summary>

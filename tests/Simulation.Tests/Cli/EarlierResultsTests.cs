@@ -3,7 +3,7 @@ using Simulation.Tests.Guards;
 namespace Simulation.Tests.Cli;
 
 /// <summary>Tests that a command keeps the complete results of earlier commands.</summary>
-[Landing(LandingStage.Guards)]
+[Landing]
 public sealed class EarlierResultsTests : IDisposable
 {
     private const string FirstDesign = "run - --set work=40ms --out @";

@@ -3,7 +3,7 @@ using Simulation.Testing;
 namespace Simulation.Tests.Cli;
 
 /// <summary>Checks that results from an earlier version still open and that newer formats are rejected.</summary>
-[Landing(LandingStage.Promises)]
+[Landing]
 public sealed class OlderResultsTests : IDisposable
 {
     private const string Report = "6dfed5";

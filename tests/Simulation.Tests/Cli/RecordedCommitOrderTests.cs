@@ -5,7 +5,7 @@ using Simulation.Testing;
 namespace Simulation.Tests.Cli;
 
 /// <summary>Compares commits with those of the real servers in <c>results/validation/commit-order.md</c>.</summary>
-[Landing(LandingStage.Recorded)]
+[Landing]
 public sealed class RecordedCommitOrderTests
 {
     private const string TableRule = "|---|---|---|---|--:|--:|--:|--:|--:|--:|--:|\n";

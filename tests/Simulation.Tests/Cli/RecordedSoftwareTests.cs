@@ -13,7 +13,7 @@ namespace Simulation.Tests.Cli;
 /// Judges today's models by the rules of <c>validate-real</c>, without any server. The real values are those that
 /// the command published in <c>results/validation/real-software.md</c>.
 /// </summary>
-[Landing(LandingStage.Recorded)]
+[Landing]
 public sealed class RecordedSoftwareTests
 {
     /// <summary>The table only counts the matches of this comparison, so a file has its answers.</summary>

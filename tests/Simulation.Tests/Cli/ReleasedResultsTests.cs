@@ -5,7 +5,7 @@ using Simulation.Tests.Server;
 namespace Simulation.Tests.Cli;
 
 /// <summary>Opens results that the released simlab wrote, which record no version.</summary>
-[Landing(LandingStage.Promises)]
+[Landing]
 public sealed class ReleasedResultsTests : IDisposable
 {
     private const string Differs = "this is not the run that was stored";

@@ -89,7 +89,7 @@ public sealed class ScriptCommandTests : IDisposable
     }
 
     [SlowFact]
-    [Landing(LandingStage.Contracts)]
+    [Landing]
     public void A_race_is_found_and_then_replayed_and_shrunk_without_the_script_file()
     {
         Edit("seats.yaml", "handler: claim", "handler: readThenWrite");
@@ -174,7 +174,7 @@ public sealed class ScriptCommandTests : IDisposable
         Assert.Contains("only in the simulation", Simlab(65, "real seats.yaml"), StringComparison.Ordinal);
 
     [SlowFact]
-    [Landing(LandingStage.Contracts)]
+    [Landing]
     public void Only_a_scenario_with_a_script_loads_the_engine()
     {
         using Process simlab = Start("try");

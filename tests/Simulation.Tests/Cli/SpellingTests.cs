@@ -3,7 +3,7 @@ using Simulation.Testing;
 namespace Simulation.Tests.Cli;
 
 /// <summary>The commands decide from parsed values, whatever the text looks like.</summary>
-[Landing(LandingStage.Contracts)]
+[Landing]
 public sealed class SpellingTests
 {
     [SlowTheory]

@@ -5,7 +5,7 @@ using static Simulation.Tests.Cli.StoredProject;
 namespace Simulation.Tests.Cli;
 
 /// <summary>Opens the files that each release wrote with <c>tests/data/stored/record.sh</c>.</summary>
-[Landing(LandingStage.Promises)]
+[Landing]
 public sealed class StoredFixtureTests
 {
     [Theory]

@@ -5,7 +5,7 @@ using static Simulation.Tests.Cli.StoredProject;
 namespace Simulation.Tests.Cli;
 
 /// <summary>Runs every command on the results of release f0f00816, before and after a model changes.</summary>
-[Landing(LandingStage.Promises)]
+[Landing]
 public sealed partial class UpgradedResultsTests : IDisposable
 {
     private const string BuildCommand =

@@ -5,7 +5,7 @@ using Simulation.Testing;
 namespace Simulation.Tests.Cli;
 
 /// <summary>Runs the commands on files whose names, log lines and values resemble simlab's own.</summary>
-[Landing(LandingStage.Contracts)]
+[Landing]
 public sealed class UserTextTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("simlab-text-").FullName;

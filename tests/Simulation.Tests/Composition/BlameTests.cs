@@ -158,6 +158,7 @@ public sealed class BlameTests
     }
 
     [SlowFact]
+    [Generator]
     public void Of_100_generated_scenarios_95_name_the_harmful_fault_and_none_the_harmless_one()
     {
         string[] stores =
@@ -189,7 +190,8 @@ public sealed class BlameTests
             "slow-service, service: db, add: 50us",
         ];
         List<string> missed = [];
-        for (int seed = 1; seed <= 100; seed++)
+        int[] seeds = TestScale.Seeds(100);
+        foreach (int seed in seeds)
         {
             RandomStream random = new((ulong)seed);
             string Pick(params string[] values) => values[random.NextBelow(values.Length)];
@@ -215,7 +217,7 @@ public sealed class BlameTests
 
         string summary = $"{missed.Count} missed\n{string.Join('\n', missed)}";
         TestContext.Current.TestOutputHelper?.WriteLine(summary);
-        Assert.True(missed.Count <= 5, summary);
+        Assert.True(missed.Count <= (seeds.Length + 19) / 20, summary);
     }
 
     [Theory]

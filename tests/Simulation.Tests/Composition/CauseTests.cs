@@ -1,9 +1,8 @@
-using System.Globalization;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Composition;
 
-/// <summary>Checks the causes of failures. <c>SIMLAB_CAUSE_SEEDS</c> sets the number of architectures.</summary>
+/// <summary>Checks the causes of failures.</summary>
 public sealed class CauseTests
 {
     /// <summary>The single faults. <c>NAME</c> is the component, and <c>NODES</c> are its own nodes.</summary>
@@ -19,16 +18,8 @@ public sealed class CauseTests
     /// <summary>The components that work only after a request has been answered.</summary>
     private static readonly string[] Asynchronous = ["consumers", "pipeline", "checkpoints", "dlq"];
 
-    private static int Seeds =>
-        int.TryParse(
-            Environment.GetEnvironmentVariable("SIMLAB_CAUSE_SEEDS"),
-            CultureInfo.InvariantCulture,
-            out int count
-        )
-            ? count
-            : 30;
-
     [SlowFact]
+    [Generator]
     public void The_faulted_component_of_a_random_architecture_is_named_and_never_an_unrelated_one()
     {
         int runCount = 0;
@@ -36,8 +27,8 @@ public sealed class CauseTests
         List<string> wrong = [];
         List<string> unrelated = [];
         foreach (
-            (RandomArchitecture architecture, string faulted) in Enumerable
-                .Range(1, Seeds)
+            (RandomArchitecture architecture, string faulted) in TestScale
+                .MemberSeeds(30)
                 .Select(RandomArchitecture.Generate)
                 .Where(one => !one.Graph.Has("polly"))
                 .SelectMany(one => one.Graph.Names, (one, name) => (one, name))

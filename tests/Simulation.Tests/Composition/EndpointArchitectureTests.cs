@@ -47,9 +47,10 @@ public sealed partial class EndpointArchitectureTests
     }
 
     [SlowFact]
+    [Generator]
     public void Durable_components_keep_their_writes_when_each_crashes_hangs_and_slows_down() =>
         Assert.All(
-            Enumerable.Range(1, FaultSeedCount).Select(RandomArchitecture.Generate),
+            TestScale.Seeds(FaultSeedCount).Select(RandomArchitecture.Generate),
             architecture =>
             {
                 string[] kinds = ["crash", "crash, replicas: 1", "pause", "slow-service, add: 300ms"];

@@ -7,7 +7,7 @@ namespace Simulation.Tests.Composition;
 public sealed class HostChoiceTests
 {
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
+    [Landing]
     [InlineData("dead-node")]
     [InlineData("cache-stall")]
     [InlineData("hung-workers")]

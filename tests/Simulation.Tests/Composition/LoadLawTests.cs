@@ -27,19 +27,19 @@ public sealed class LoadLawTests
         IReadOnlyList<LoadMeasurement>
     > Runs = [];
 
-    [ScaledFact]
+    [Fact]
     public void Without_retries_the_work_done_is_at_most_the_requests_sent() =>
         CheckAll(isPaused: false, run => run.FindExtraWork());
 
-    [ScaledFact]
+    [Fact]
     public void Goodput_stays_at_capacity_while_callers_wait() =>
         CheckAll(isPaused: false, run => run.FindWrongGoodput());
 
-    [ScaledFact]
+    [Fact]
     public void Throughput_latency_and_queue_length_obey_Littles_law() =>
         CheckAll(isPaused: false, run => run.FindLittlesLawViolation());
 
-    [ScaledFact]
+    [Fact]
     public void A_callee_at_80_percent_load_recovers_from_a_pause_of_half_a_second() =>
         CheckAll(isPaused: true, run => run.FindWrongGoodput() ?? run.FindExtraWork());
 
@@ -119,6 +119,6 @@ public sealed class LoadLawTests
                 )
             )
             : Enumerable
-                .Range(1, TestScale.Iterations(Connections.Length))
+                .Range(1, TestScale.Members(Connections.Length))
                 .Select(index => Connections[index * 7919 % Connections.Length]);
 }

@@ -4,7 +4,7 @@ using Simulation.Tests.Composition.Laws;
 namespace Simulation.Tests.Composition;
 
 /// <summary>Writes all files of generated scenarios with log lines, colliding names and unusual names.</summary>
-[Landing(LandingStage.Contracts)]
+[Landing]
 public sealed class OddNameReportTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("simlab-names-").FullName;
@@ -18,7 +18,7 @@ public sealed class OddNameReportTests : IDisposable
                 .Range(1, 200)
                 .Select(seed => (Seed: seed, Text: Generate(seed)))
                 .Where(one => one.Text is not null)
-                .Take(TestScale.Iterations(40)),
+                .Take(TestScale.Members(40)),
             one =>
             {
                 string file = Path.Combine(_folder, $"{one.Seed}.yaml");

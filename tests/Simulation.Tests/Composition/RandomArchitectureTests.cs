@@ -1,4 +1,3 @@
-using System.Globalization;
 using Simulation.Histories;
 using Simulation.Scenarios.Running;
 using static Simulation.Tests.Composition.ArchitectureRunner;
@@ -6,12 +5,10 @@ using static Simulation.Tests.Composition.ArchitectureRunner;
 namespace Simulation.Tests.Composition;
 
 /// <summary>
-/// Runs random architectures. Set <c>SIMLAB_ARCHITECTURE_SEEDS</c> to a range such as <c>1-2000</c> to choose the
-/// seeds. A failure prints its scenario, which <c>simlab run</c> and <c>simlab shrink</c> accept.
+/// Runs random architectures. A failure prints its scenario, which <c>simlab run</c> and <c>simlab shrink</c> accept.
 /// </summary>
 public sealed class RandomArchitectureTests
 {
-    private const string SeedsVariable = "SIMLAB_ARCHITECTURE_SEEDS";
     private const int CopiedCount = 20;
     private const int LockedCount = 12;
     private const int ScriptedCount = 60;
@@ -39,7 +36,7 @@ public sealed class RandomArchitectureTests
         CheckAll(
             architecture => architecture.Faulty,
             architecture => FindProblemWithoutFaults(architecture) ?? FindProblemWithFaults(architecture),
-            RandomArchitecture.TenantPairs.Count,
+            TestScale.MemberSeeds(RandomArchitecture.TenantPairs.Count),
             RandomArchitecture.GenerateWithTenants
         );
 
@@ -48,7 +45,7 @@ public sealed class RandomArchitectureTests
         CheckAll(
             architecture => architecture.Faulty,
             architecture => FindProblemWithoutFaults(architecture) ?? FindProblemWithFaults(architecture),
-            ScriptedCount,
+            TestScale.Seeds(ScriptedCount),
             RandomArchitecture.GenerateWithScript
         );
 
@@ -57,7 +54,7 @@ public sealed class RandomArchitectureTests
         CheckAll(
             architecture => architecture.Faulty,
             FindProblemWithClass,
-            ScriptedCount,
+            TestScale.MemberSeeds(ScriptedCount),
             RandomArchitecture.GenerateWithClass
         );
 
@@ -93,7 +90,7 @@ public sealed class RandomArchitectureTests
         CheckAll(
             architecture => TwoCopies.Of(architecture).Together,
             architecture => TwoCopies.Of(architecture).FindDifference(),
-            CopiedCount
+            TestScale.Seeds(CopiedCount)
         );
 
     [ScaledFact]
@@ -101,7 +98,7 @@ public sealed class RandomArchitectureTests
         CheckAll(
             architecture => architecture.WithPausedHolder,
             architecture => FindProblemWithoutFaults(architecture) ?? FindStaleWrite(architecture),
-            LockedCount,
+            TestScale.Seeds(LockedCount),
             RandomArchitecture.GenerateWithLock
         );
 
@@ -213,12 +210,12 @@ public sealed class RandomArchitectureTests
     private static void CheckAll(
         Func<RandomArchitecture, string> textOf,
         Func<RandomArchitecture, string?> findProblem,
-        int? fullCount = null,
+        int[]? seeds = null,
         Func<int, RandomArchitecture>? generate = null
     )
     {
         List<string> failures = [];
-        int[] seeds = Seeds(fullCount ?? RandomArchitecture.Pairs.Count);
+        seeds ??= TestScale.MemberSeeds(RandomArchitecture.Pairs.Count);
         foreach (int seed in seeds)
         {
             RandomArchitecture? architecture = null;
@@ -246,16 +243,5 @@ public sealed class RandomArchitectureTests
             failures.Count == 0,
             $"{failures.Count} of {seeds.Length} failed.\n{string.Join('\n', failures)}"
         );
-    }
-
-    private static int[] Seeds(int fullCount)
-    {
-        if (Environment.GetEnvironmentVariable(SeedsVariable) is not { } range)
-        {
-            return [.. Enumerable.Range(1, TestScale.Iterations(fullCount))];
-        }
-
-        int[] ends = [.. range.Split('-').Select(end => int.Parse(end, CultureInfo.InvariantCulture))];
-        return [.. Enumerable.Range(ends[0], ends[^1] - ends[0] + 1)];
     }
 }

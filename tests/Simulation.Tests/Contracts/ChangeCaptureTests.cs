@@ -4,7 +4,7 @@ using static Simulation.Tests.Contracts.FeatureScenarios;
 namespace Simulation.Tests.Contracts;
 
 /// <summary>Checks what a derived store gets from a change log when the database fails over.</summary>
-[Landing(LandingStage.Contracts)]
+[Landing]
 public sealed class ChangeCaptureTests
 {
     private const string ManyKeys = "keys: {count: 1000000}";

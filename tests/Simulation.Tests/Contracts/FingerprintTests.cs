@@ -87,7 +87,7 @@ public sealed class FingerprintTests
     }
 
     [SlowTheory]
-    [Landing(LandingStage.Fingerprints)]
+    [Landing]
     [MemberData(nameof(SelectedScenarios))]
     public void The_shortest_run_of_each_scenario_has_its_recorded_fingerprint(string scenario)
     {

@@ -11,7 +11,7 @@ using static Simulation.Tests.Surveys.SurveyScenarios;
 namespace Simulation.Tests.Contracts;
 
 /// <summary>Checks that destroyed writes and concurrent overwrites mean the same in every store.</summary>
-[Landing(LandingStage.Contracts)]
+[Landing]
 public sealed class LossKindTests
 {
     private const string Wipe = "{id: f, at: 5s, for: 1s, inject: wipe, nodes: [u1, e1]}";

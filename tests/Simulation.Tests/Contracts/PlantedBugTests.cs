@@ -24,7 +24,7 @@ public sealed partial class PlantedBugTests
         ];
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
+    [Landing]
     [MemberData(nameof(Planted))]
     public void A_planted_bug_is_caught(string file)
     {
@@ -35,7 +35,7 @@ public sealed partial class PlantedBugTests
     }
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
+    [Landing]
     [MemberData(nameof(PlantedAgainstLinearizability))]
     public void A_linearizability_violation_has_an_explanation(string file)
     {
@@ -51,7 +51,7 @@ public sealed partial class PlantedBugTests
     }
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
+    [Landing]
     [MemberData(nameof(Planted))]
     public void The_scenario_passes_without_the_planted_bug(string file)
     {

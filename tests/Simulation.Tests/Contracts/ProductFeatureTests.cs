@@ -9,7 +9,7 @@ using static Simulation.Tests.Contracts.FeatureScenarios;
 namespace Simulation.Tests.Contracts;
 
 /// <summary>Visits every cell of the table of products by features, and requires an effect or the refusal.</summary>
-[Landing(LandingStage.Contracts)]
+[Landing]
 public sealed class ProductFeatureTests
 {
     private const string Local = "index: {kind: local}";

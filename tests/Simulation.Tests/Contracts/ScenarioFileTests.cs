@@ -77,7 +77,7 @@ public sealed class ScenarioFileTests
         Assert.All(TestScenario.LoadFile("clock-skew-breaks-leases.yaml"), cell => AssertHolds(cell));
 
     [SlowFact]
-    [Landing(LandingStage.Contracts)]
+    [Landing]
     public void Consensus_survives_swarm_faults_and_recovers() =>
         Assert.All(TestScenario.LoadFile("swarm.yaml"), cell => AssertHolds(cell));
 

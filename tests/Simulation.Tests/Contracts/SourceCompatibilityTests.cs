@@ -9,7 +9,7 @@ using Simulation.Tests.Architecture;
 namespace Simulation.Tests.Contracts;
 
 /// <summary>Compiles and runs programs that were written for the release 9ca0a2c.</summary>
-[Landing(LandingStage.Promises)]
+[Landing]
 public sealed class SourceCompatibilityTests
 {
     private const string ImplicitUsings =

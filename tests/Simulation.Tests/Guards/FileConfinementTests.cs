@@ -6,7 +6,7 @@ using static Simulation.Tests.Guards.GuardedScenarios;
 namespace Simulation.Tests.Guards;
 
 /// <summary>Tries every key that names a file with paths that leave the folder or are not regular files.</summary>
-[Landing(LandingStage.Guards)]
+[Landing]
 public sealed class FileConfinementTests : IDisposable
 {
     private const string Outside = "is outside the folder";

@@ -6,7 +6,7 @@ using static Simulation.Tests.Guards.GuardedScenarios;
 
 namespace Simulation.Tests.Guards;
 
-[Landing(LandingStage.Guards)]
+[Landing]
 public sealed class ServerInputTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -3,7 +3,7 @@ using static Simulation.Tests.Guards.GuardedScenarios;
 
 namespace Simulation.Tests.Guards;
 
-[Landing(LandingStage.Guards)]
+[Landing]
 public sealed class StuckUserCodeTests : IDisposable
 {
     private readonly Site _site = new();

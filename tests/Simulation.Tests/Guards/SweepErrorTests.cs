@@ -7,7 +7,7 @@ using static Simulation.Tests.Guards.GuardedScenarios;
 
 namespace Simulation.Tests.Guards;
 
-[Landing(LandingStage.Guards)]
+[Landing]
 public sealed class SweepErrorTests : IDisposable
 {
     private readonly Site _site = new();

@@ -16,7 +16,7 @@ using static Simulation.Tests.Guards.GuardedScenarios;
 namespace Simulation.Tests.Guards;
 
 /// <summary>Tries every key that names an assembly or a program in every place that must not run user code.</summary>
-[Landing(LandingStage.Guards)]
+[Landing]
 public sealed partial class UserCodeGateTests : IDisposable
 {
     private const string Refused = "extensions are refused here";

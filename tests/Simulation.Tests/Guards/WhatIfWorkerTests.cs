@@ -25,7 +25,7 @@ public sealed class WhatIfWorkerTests : IDisposable
     }
 
     [SlowFact]
-    [Landing(LandingStage.Guards)]
+    [Landing]
     public async Task Bad_input_is_refused_and_the_next_rerun_works()
     {
         await StoreAndServeAsync(Plain);

@@ -9,7 +9,7 @@ using Site = Simulation.Tests.Guards.Site;
 namespace Simulation.Tests.Releases;
 
 /// <summary>Inputs for release f0f00816 give the results that its executable gave.</summary>
-[Landing(LandingStage.Promises)]
+[Landing]
 public sealed class ReleasedBehaviourTests
 {
     private static readonly string Folder = Path.Combine(Release.Folder, "of-f0f00816");

@@ -7,7 +7,7 @@ using Site = Simulation.Tests.Guards.Site;
 namespace Simulation.Tests.Releases;
 
 /// <summary>The names and ids that each release listed or generated still select something.</summary>
-[Landing(LandingStage.Promises)]
+[Landing]
 public sealed class ReleasedNameTests : IDisposable
 {
     private readonly Site _site = new();

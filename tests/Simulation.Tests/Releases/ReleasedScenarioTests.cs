@@ -7,7 +7,7 @@ using Simulation.Testing;
 namespace Simulation.Tests.Releases;
 
 /// <summary>The bundled scenarios of each release still load, and their keys and parameters have an effect.</summary>
-[Landing(LandingStage.Promises)]
+[Landing]
 public sealed class ReleasedScenarioTests
 {
     private static readonly string[] RefusedByRelease = File.ReadAllLines(
@@ -74,6 +74,7 @@ public sealed class ReleasedScenarioTests
     }
 
     [SlowTheory]
+    [LandingSample]
     [InlineData("hello-partition")]
     [InlineData("orders-outbox-kafka")]
     [InlineData("swarm-of-queues")]

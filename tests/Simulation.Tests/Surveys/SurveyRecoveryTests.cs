@@ -6,7 +6,7 @@ using static Simulation.Tests.Surveys.SurveyScenarios;
 
 namespace Simulation.Tests.Surveys;
 
-[Landing(LandingStage.Contracts)]
+[Landing]
 public sealed class SurveyRecoveryTests
 {
     private const string Patroni = """

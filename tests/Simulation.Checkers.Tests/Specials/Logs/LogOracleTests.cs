@@ -20,7 +20,7 @@ public sealed class LogOracleTests
     {
         Dictionary<LogAnomalyKind, int> found = Faults.ToDictionary(fault => fault, _ => 0);
         int faultless = 0;
-        for (ulong seed = 0; seed < (ulong)Samples; seed++)
+        foreach (ulong seed in TestScale.Seeds(10_000).Select(seed => (ulong)seed - 1))
         {
             string text = new RandomLog(seed).Generate();
             History history = LogLanguage.Parse(text);

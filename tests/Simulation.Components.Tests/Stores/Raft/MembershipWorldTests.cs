@@ -61,7 +61,7 @@ public sealed class MembershipWorldTests
     [ScaledFact]
     public void Membership_changes_stay_linearizable_under_crashes_partitions_and_loss()
     {
-        for (ulong seed = 1; seed <= (ulong)TestScale.Iterations(12); seed++)
+        foreach (ulong seed in TestScale.Seeds(12).Select(seed => (ulong)seed))
         {
             using var world = new RaftWorld(seed, Small, size: 7, isLossy: true, initialMembers: 3);
             var random = new RandomStream(seed);

@@ -152,7 +152,7 @@ public sealed class RaftWorldTests
         bool batching
     )
     {
-        for (ulong seed = 1; seed <= (ulong)TestScale.Iterations(6); seed++)
+        foreach (ulong seed in TestScale.Seeds(6).Select(seed => (ulong)seed))
         {
             RaftOptions options = Small with { Reads = reads, Batching = batching };
             using var world = new RaftWorld(seed, options, isLossy: true);

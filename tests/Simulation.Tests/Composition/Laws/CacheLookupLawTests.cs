@@ -8,7 +8,7 @@ namespace Simulation.Tests.Composition.Laws;
 /// No fault strikes between the clients and the process that looks up the cache, so each read in the history is one
 /// lookup.
 /// </summary>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed class CacheLookupLawTests
 {
     private const string Step = "step";
@@ -34,6 +34,7 @@ public sealed class CacheLookupLawTests
     ];
 
     [SlowFact]
+    [Generator]
     public void Hits_misses_and_errors_add_up_to_the_lookups_of_the_callers() => Law.AssertHolds(Check);
 
     private static LawCase? Check(int seed)

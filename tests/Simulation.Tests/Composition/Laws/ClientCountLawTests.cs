@@ -4,7 +4,7 @@ using Simulation.Kernel.Randomness;
 namespace Simulation.Tests.Composition.Laws;
 
 /// <summary>A client behind a virtual address cannot choose a replica, so it learns nothing from a failure.</summary>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed class ClientCountLawTests
 {
     private static readonly ArchitecturePart[] Backends =
@@ -14,10 +14,12 @@ public sealed class ClientCountLawTests
     ];
 
     [SlowFact]
+    [Generator]
     public void An_open_load_has_the_same_error_rate_with_1_and_1000_clients() =>
         Law.AssertHolds(seed => Check(seed, Backends[seed * 7919 % Backends.Length]));
 
     [SlowFact]
+    [Generator]
     public void The_law_holds_for_a_class() => Law.AssertHolds(seed => Check(seed, QuorumRegister.Part));
 
     private static LawCase? Check(int seed, ArchitecturePart backend)

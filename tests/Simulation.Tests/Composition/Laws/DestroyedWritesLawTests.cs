@@ -7,7 +7,7 @@ using Simulation.Testing;
 namespace Simulation.Tests.Composition.Laws;
 
 /// <summary>Without a fault, clock error, failover, eviction or expiry, no write is destroyed.</summary>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed class DestroyedWritesLawTests
 {
     private const int AttemptsMax = 500;
@@ -45,6 +45,7 @@ public sealed class DestroyedWritesLawTests
     ];
 
     [SlowFact]
+    [Generator]
     public void No_write_is_destroyed_in_a_healthy_system() => Law.AssertHolds(Check);
 
     private static ArchitecturePart Store(string options) => new("db", builder => builder.Add("db", options));

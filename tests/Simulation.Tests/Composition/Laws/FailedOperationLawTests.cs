@@ -7,7 +7,7 @@ using Simulation.Testing;
 namespace Simulation.Tests.Composition.Laws;
 
 /// <summary>The law that a store operation that is recorded as <c>fail</c> never takes effect.</summary>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed class FailedOperationLawTests
 {
     private static readonly ArchitecturePart[] Stores =
@@ -41,6 +41,7 @@ public sealed class FailedOperationLawTests
     ];
 
     [SlowFact]
+    [Generator]
     public void A_failed_operation_never_takes_effect() => Law.AssertHolds(Check);
 
     [SlowTheory]

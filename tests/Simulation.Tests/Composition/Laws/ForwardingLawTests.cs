@@ -9,7 +9,7 @@ using Simulation.Tests.Scenarios.FaultEffects;
 namespace Simulation.Tests.Composition.Laws;
 
 /// <summary>A service that only forwards neither hides nor adds anomalies, under any fault of the store.</summary>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed class ForwardingLawTests
 {
     /// <summary>The service has a replica for each client, in the clients' region.</summary>
@@ -27,10 +27,12 @@ public sealed class ForwardingLawTests
     ];
 
     [SlowFact]
+    [Generator]
     public void A_forwarding_service_shows_the_same_anomalies_as_direct_clients() =>
         Law.AssertHolds(seed => Check(seed));
 
     [SlowFact]
+    [Generator]
     public void The_law_holds_for_a_class() => Law.AssertHolds(seed => Check(seed, QuorumRegister.Store));
 
     private static LawCase? Check(int seed, string? store = null)

@@ -1,14 +1,11 @@
-using System.Globalization;
-
 namespace Simulation.Tests.Composition.Laws;
 
 /// <summary>
-/// Checks a law on generated scenarios. Set <c>SIMLAB_LAW_SEEDS</c> to a range such as <c>1-40</c> to choose the
-/// seeds. A failure prints its scenarios, which <c>simlab run</c> accepts.
+/// Checks a law on generated scenarios. A failure prints its scenarios, which <c>simlab run</c> accepts.
 /// </summary>
 internal static class Law
 {
-    private const int FullCount = 500;
+    private const int SoakCount = 500;
     private const int LandingCount = 10;
     private const int SeedsPerCaseMax = 3;
     private const int PrintedMax = 5;
@@ -17,11 +14,11 @@ internal static class Law
     /// <param name="check">Generates and runs the scenarios of a seed. Returns null if they miss the condition.</param>
     public static void AssertHolds(Func<int, LawCase?> check)
     {
-        int[]? chosen = ChosenSeeds();
-        int wanted = chosen?.Length ?? (TestScale.IsFull ? FullCount : LandingCount);
+        int wanted = TestScale.IsLanding ? LandingCount : TestScale.Iterations(SoakCount);
         (int Seed, LawCase Case)[] cases =
         [
-            .. (chosen ?? Enumerable.Range(1, wanted * SeedsPerCaseMax))
+            .. Enumerable
+                .Range(TestScale.FirstSeed, wanted * SeedsPerCaseMax)
                 .Select(seed => (Seed: seed, Case: CheckSeed(check, seed)))
                 .Where(one => one.Case is not null)
                 .Select(one => (one.Seed, one.Case!))
@@ -42,10 +39,7 @@ internal static class Law
             violations.Length == 0,
             $"{violations.Length} of {cases.Length} break the law.\n{string.Join('\n', violations)}"
         );
-        Assert.True(
-            cases.Length >= (chosen is null ? wanted : 1),
-            $"only {cases.Length} scenarios met the law's condition"
-        );
+        Assert.True(cases.Length == wanted, $"only {cases.Length} scenarios met the law's condition");
     }
 
     private static LawCase? CheckSeed(Func<int, LawCase?> check, int seed)
@@ -58,17 +52,6 @@ internal static class Law
         {
             return new LawCase($"crash: {crash}");
         }
-    }
-
-    private static int[]? ChosenSeeds()
-    {
-        if (Environment.GetEnvironmentVariable("SIMLAB_LAW_SEEDS") is not { } range)
-        {
-            return null;
-        }
-
-        int[] ends = [.. range.Split('-').Select(end => int.Parse(end, CultureInfo.InvariantCulture))];
-        return [.. Enumerable.Range(ends[0], ends[^1] - ends[0] + 1)];
     }
 }
 

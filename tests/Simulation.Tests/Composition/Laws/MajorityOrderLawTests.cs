@@ -8,7 +8,7 @@ namespace Simulation.Tests.Composition.Laws;
 /// With majority quorums and true clocks, if no two writes of a key overlap, none is a concurrent overwrite. That holds
 /// under any other fault, and whether or not the key is read. A write lasts until its client stops waiting.
 /// </summary>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed class MajorityOrderLawTests
 {
     /// <summary>The number of writers, which take turns. A turn includes the timeout of its last write.</summary>
@@ -18,6 +18,7 @@ public sealed class MajorityOrderLawTests
     private static readonly string[] Regions = ["a", "b", "c"];
 
     [SlowFact]
+    [Generator]
     public void Writes_that_do_not_overlap_are_never_concurrent_overwrites() => Law.AssertHolds(Check);
 
     private static LawCase? Check(int seed)

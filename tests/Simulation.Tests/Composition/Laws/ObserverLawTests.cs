@@ -5,7 +5,7 @@ using Simulation.Tests.Scenarios.FaultEffects;
 namespace Simulation.Tests.Composition.Laws;
 
 /// <summary>No check, audit or report uses simulated resources or changes what happens.</summary>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed class ObserverLawTests
 {
     private static readonly FaultHost[] Kinds = [.. FaultHost.Models];
@@ -25,6 +25,7 @@ public sealed class ObserverLawTests
     };
 
     [SlowFact]
+    [Generator]
     public void Switching_off_checks_audits_and_reports_changes_no_request_or_metric() =>
         Law.AssertHolds(Check);
 

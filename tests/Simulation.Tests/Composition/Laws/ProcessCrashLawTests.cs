@@ -4,7 +4,7 @@ using Simulation.Scenarios.Running;
 namespace Simulation.Tests.Composition.Laws;
 
 /// <summary>Killing a node's only component is the same as killing the node's processes.</summary>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed class ProcessCrashLawTests
 {
     /// <summary>The kinds with processes that <c>service</c> selects only together with their role.</summary>
@@ -16,10 +16,12 @@ public sealed class ProcessCrashLawTests
     ];
 
     [SlowFact]
+    [Generator]
     public void Killing_a_component_causes_the_same_outage_as_killing_the_processes_of_its_node() =>
         Law.AssertHolds(seed => Check(seed, LawDesign.Generate(seed)));
 
     [SlowFact]
+    [Generator]
     public void The_law_holds_for_a_class() =>
         Law.AssertHolds(seed => Check(seed, QuorumRegister.DesignOf(seed)));
 

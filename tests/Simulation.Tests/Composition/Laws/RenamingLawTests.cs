@@ -6,7 +6,7 @@ using Simulation.Testing;
 namespace Simulation.Tests.Composition.Laws;
 
 /// <summary>The names of regions, nodes, components and workloads change no verdict or explanation.</summary>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed partial class RenamingLawTests
 {
     /// <summary>Chance alone puts a finding into all runs of one side and none of the other once in 4^10.</summary>
@@ -42,10 +42,12 @@ public sealed partial class RenamingLawTests
     };
 
     [SlowFact]
+    [Generator]
     public void Renaming_changes_no_verdict_tested_fault_cause_or_mechanism() =>
         Law.AssertHolds(seed => Check(seed, LawDesign.Generate(seed)));
 
     [SlowFact]
+    [Generator]
     public void The_law_holds_for_a_class() =>
         Law.AssertHolds(seed => Check(seed, QuorumRegister.DesignOf(seed)));
 

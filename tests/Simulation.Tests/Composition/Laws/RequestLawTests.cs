@@ -11,7 +11,7 @@ namespace Simulation.Tests.Composition.Laws;
 /// A request is one run of a workload's function. So an earlier call that succeeds, a failed call with a successful
 /// fallback, or a caught error changes no measure of an outage.
 /// </summary>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed class RequestLawTests
 {
     private static readonly (string Options, string Call)[] Targets =
@@ -35,6 +35,7 @@ public sealed class RequestLawTests
     ];
 
     [SlowFact]
+    [Generator]
     public void Calls_that_do_not_decide_a_request_change_no_measure_of_an_outage() => Law.AssertHolds(Check);
 
     private static LawCase Check(int seed)

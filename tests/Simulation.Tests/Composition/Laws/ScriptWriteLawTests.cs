@@ -7,10 +7,11 @@ namespace Simulation.Tests.Composition.Laws;
 /// The audit counts as lost exactly the acknowledged writes that a script cannot read back, and a call that
 /// definitely failed has written nothing. The script uses only the store's replies, and the audit its ground truth.
 /// </summary>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed class ScriptWriteLawTests
 {
     [SlowFact]
+    [Generator]
     public void A_script_and_the_audit_agree_on_every_write() => Law.AssertHolds(Check);
 
     private static LawCase? Check(int seed)

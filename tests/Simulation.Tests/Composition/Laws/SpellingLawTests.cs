@@ -12,7 +12,7 @@ using Simulation.Tests.Scenarios.FaultEffects;
 namespace Simulation.Tests.Composition.Laws;
 
 /// <summary>Two spellings of one design give the same requests, with the same results at the same times.</summary>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed class SpellingLawTests
 {
     private const string Crash = "{id: f, at: 3s, for: 4s, inject: crash, nodes: [a1]}";
@@ -93,6 +93,7 @@ public sealed class SpellingLawTests
     ];
 
     [SlowFact]
+    [Generator]
     public void Two_spellings_of_a_design_give_the_same_result() => Law.AssertHolds(Check);
 
     private static LawCase? Check(int seed)

@@ -13,7 +13,7 @@ using Simulation.Testing;
 namespace Simulation.Tests.Composition.Laws;
 
 /// <summary>The spelling of a setting or a metric changes no verdict, in any command.</summary>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed class VerdictSpellingLawTests
 {
     private const string Restart = "for: 1s, inject: crash, roles: [primary], mode: one";
@@ -89,9 +89,11 @@ public sealed class VerdictSpellingLawTests
     ];
 
     [SlowFact]
+    [Generator]
     public void Two_spellings_of_a_setting_give_the_same_verdicts() => Law.AssertHolds(CheckSetting);
 
     [SlowFact]
+    [Generator]
     public void All_commands_agree_on_the_evidence_for_each_spelling_of_a_metric() =>
         Law.AssertHolds(CheckMetric);
 

@@ -10,7 +10,7 @@ namespace Simulation.Tests.Composition.Laws;
 /// Every request takes the step once. The clients' history gives the number of requests, and the store's row of the
 /// audit the number of writes that arrived. A request that failed may have written too.
 /// </remarks>
-[Landing(LandingStage.Laws)]
+[Landing]
 public sealed class WriteStepLawTests
 {
     private static readonly ArchitecturePart[] Stores =
@@ -20,6 +20,7 @@ public sealed class WriteStepLawTests
     ];
 
     [SlowFact]
+    [Generator]
     public void A_write_step_takes_effect_or_is_missed() => Law.AssertHolds(Check);
 
     private static LawCase? Check(int seed)

@@ -8,7 +8,7 @@ using Simulation.Tests.Cli;
 namespace Simulation.Tests.Scenarios.Bounds;
 
 /// <summary>Tests that stored histories grow with the operations, and not with the tenants that share them.</summary>
-[Landing(LandingStage.Guards)]
+[Landing]
 public sealed class HistoryGrowthTests : IDisposable
 {
     private const int Seconds = 5;

@@ -6,7 +6,7 @@ using Simulation.Testing;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 
-[Landing(LandingStage.Guards)]
+[Landing]
 public sealed class ScenarioLimitTests
 {
     [Theory]

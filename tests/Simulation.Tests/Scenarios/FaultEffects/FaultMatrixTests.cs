@@ -22,7 +22,7 @@ public sealed class FaultMatrixTests
     private static IReadOnlyList<FaultKind> Faults => LabCatalog.Kinds.Faults;
 
     [SlowFact]
-    [Landing(LandingStage.Contracts)]
+    [Landing]
     public void A_sample_of_faults_reports_what_happened_to_each_model()
     {
         foreach ((int row, FaultHost host) in FaultHost.Models.Index())
@@ -50,7 +50,7 @@ public sealed class FaultMatrixTests
     }
 
     [SlowFact]
-    [Landing(LandingStage.Contracts)]
+    [Landing]
     public void Every_fault_reports_what_happened_to_a_class()
     {
         Check(FaultHost.OfKind("actors")[0], Faults);

@@ -18,7 +18,7 @@ public sealed class BundledScenarioTests
     }
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
+    [Landing]
     [MemberData(nameof(Files))]
     public void A_resolved_scenario_resolves_to_itself(string file)
     {

@@ -155,8 +155,8 @@ public sealed class DataStackTests
     /// <summary>Checks a relation on consecutive seeds, and reports every stack that violates it.</summary>
     private static void ForStacks(int firstSeed, Action<DataStack> check) =>
         Assert.All(
-            Enumerable.Range(firstSeed, TestScale.Iterations(2 * StorageEngine.All.Count)),
-            seed => check(DataStack.Generate(seed))
+            TestScale.MemberSeeds(2 * StorageEngine.All.Count),
+            seed => check(DataStack.Generate(firstSeed + seed - 1))
         );
 
     private static string Others(DataStack stack) =>

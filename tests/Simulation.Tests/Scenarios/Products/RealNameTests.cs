@@ -20,7 +20,7 @@ public sealed class RealNameTests
         new(LabCatalog.Kinds.Products.Select(product => product.Name));
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
+    [Landing]
     [MemberData(nameof(Products))]
     public void A_product_example_runs(string name)
     {

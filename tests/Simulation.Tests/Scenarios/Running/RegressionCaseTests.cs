@@ -20,7 +20,7 @@ public sealed class RegressionCaseTests
         ];
 
     [SlowTheory]
-    [Landing(LandingStage.Contracts)]
+    [Landing]
     [MemberData(nameof(Cases))]
     public void Every_expectation_holds(string file)
     {

@@ -1,0 +1,2 @@
+// Real servers fail over, and answer, in real time.
+[assembly: RealTime]
