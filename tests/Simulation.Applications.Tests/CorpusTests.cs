@@ -25,6 +25,7 @@ public sealed class CorpusTests
         Compare(DotnetInstallation.Current, Build(project, "Release"), countMin, Rounds);
 
     [SlowFact]
+    [Outside]
     public void Programs_behave_as_real_processes_do_on_the_newest_runtime()
     {
         Requirement.Linux("its runtime pack");

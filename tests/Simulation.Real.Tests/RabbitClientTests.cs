@@ -4,6 +4,7 @@ using static Simulation.Testing.RabbitClients;
 namespace Simulation.Real.Tests;
 
 /// <summary>Checks that the outcomes that <c>kind: rabbitmq</c> must give are those of a real server.</summary>
+[Outside]
 public sealed class RabbitClientTests
 {
     [SlowFact]

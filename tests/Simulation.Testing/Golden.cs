@@ -12,12 +12,17 @@ public static class Golden
     /// <summary>Does the same as <see cref="Expected"/> for a file at any path.</summary>
     public static string ExpectedAt(string path, string actual)
     {
+        Update(path, actual);
+        return File.Exists(path) ? File.ReadAllText(path) : $"no golden file {path}";
+    }
+
+    /// <summary>Overwrites a file in update mode, and otherwise does nothing.</summary>
+    public static void Update(string path, string actual)
+    {
         if (Environment.GetEnvironmentVariable("GOLDEN") == "update")
         {
             Directory.CreateDirectory(Path.GetDirectoryName(path)!);
             File.WriteAllText(path, actual);
         }
-
-        return File.Exists(path) ? File.ReadAllText(path) : $"no golden file {path}";
     }
 }

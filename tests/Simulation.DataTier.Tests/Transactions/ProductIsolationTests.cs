@@ -4,9 +4,12 @@ using Simulation.Testing.Schedules;
 namespace Simulation.DataTier.Tests.Transactions;
 
 /// <summary>Compares the products' isolation levels with recordings of real servers and with documents.</summary>
-public sealed class ProductIsolationTests
+public sealed class ProductIsolationTests(ITestOutputHelper output)
 {
     internal const string TwoShards = ", shards: 2, partition: {by: range, split-at: [y]}";
+
+    /// <summary>Keeps the generated schedules apart from the recorded ones.</summary>
+    private const int SeedOffset = 9_999;
     private const string Ssi = "product: patroni, isolation: serializable";
     private const string Cockroach = "product: cockroachdb, shards: 3";
     private const string Lists =
@@ -18,6 +21,9 @@ public sealed class ProductIsolationTests
 
     public static TheoryData<string, string> Documented =>
         new(RecordedSchedules.Models.Where(model => RecordedSchedules.Documented(model.Like).Count > 0));
+
+    public static TheoryData<string, string> MeasuredLevels =>
+        new(MeasuredLevel.All.Select(one => (one.Server, one.Level)));
 
     public static MatrixTheoryData<string, string> Faults =>
         new(
@@ -62,6 +68,18 @@ public sealed class ProductIsolationTests
         );
     }
 
+    /// <summary><c>RandomScheduleTests</c> records the outcomes on real servers.</summary>
+    [SlowTheory]
+    [MemberData(nameof(MeasuredLevels))]
+    public void A_level_has_the_recorded_effects_of_random_schedules(string server, string level)
+    {
+        MeasuredLevel measured = MeasuredLevel.Of(server, level);
+        IReadOnlyList<RealSchedule> recorded = measured.ReadRecording();
+
+        Assert.Equal(MeasuredLevel.ScheduleCount, recorded.Count);
+        measured.AssertModelAgrees(recorded, output.WriteLine);
+    }
+
     [Theory]
     [MemberData(nameof(Documented))]
     public void A_level_has_its_documented_anomalies(string keys, string like)
@@ -85,10 +103,10 @@ public sealed class ProductIsolationTests
     public void Random_schedules_are_serializable_at_a_serializable_level(string keys)
     {
         using var player = new ModelPlayer(keys);
-        foreach (int seed in Enumerable.Range(10_000, TestScale.Iterations(1000)))
+        foreach (int seed in TestScale.Seeds(1000))
         {
             PlayedSchedule played = player.Play([
-                .. RandomSchedules.Create(seed),
+                .. RandomSchedules.Create(SeedOffset + seed),
                 .. ScheduleStep.Parse("wait 0.2; wait 0.2"),
             ]);
             Assert.True(played.IsSerializable, $"{string.Join("; ", played.Steps)}\n{played}");

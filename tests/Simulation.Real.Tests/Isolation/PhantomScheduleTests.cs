@@ -5,6 +5,7 @@ using Simulation.Testing.Schedules;
 namespace Simulation.Real.Tests.Isolation;
 
 /// <summary>Confirms the recorded outcomes to which <c>PhantomTests</c> holds the scans of scripts.</summary>
+[Outside]
 public sealed class PhantomScheduleTests
 {
     public static TheoryData<string> Levels =>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using MongoDB.Driver;
 using Simulation.Real.Failovers;
 using Simulation.Scenarios.Format;
@@ -7,17 +6,19 @@ using Simulation.Testing.Schedules;
 namespace Simulation.Real.Tests.Isolation;
 
 /// <summary>
-/// Plays 500 random schedules per level on a real server and on its model. <c>SIMLAB_FIRST_SCHEDULE</c> selects others.
-/// The number in each row is how many must have the real commits, reads and final state without any allowance.
+/// Plays 500 random schedules per level on a real server and on its model, from <see cref="TestScale.FirstSeed"/>.
+/// <c>GOLDEN=update</c> rewrites the recordings that <c>ProductIsolationTests</c> reads. They share one list of
+/// schedules, so record all levels with the same first seed.
 /// </summary>
+[Outside]
 public sealed class RandomScheduleTests(ITestOutputHelper output)
 {
     [SlowTheory]
-    [InlineData("read uncommitted", 485)]
-    [InlineData("read committed", 485)]
-    [InlineData("repeatable read", 485)]
-    [InlineData("serializable", 475)]
-    public async Task PostgreSQL_and_its_model_agree(string level, int sameMin)
+    [InlineData("read uncommitted")]
+    [InlineData("read committed")]
+    [InlineData("repeatable read")]
+    [InlineData("serializable")]
+    public async Task PostgreSQL_and_its_model_agree(string level)
     {
         using var folder = new TestFolder();
 
@@ -31,30 +32,26 @@ public sealed class RandomScheduleTests(ITestOutputHelper output)
             "fsync=off"
         );
         using var real = new SqlPlayer(SqlDialect.PostgreSql, server.Port, level);
-        Compare(
-            real,
-            $"product: patroni, default_transaction_isolation: {level}, deadlock_timeout: 1ms",
-            sameMin
-        );
+        Compare(real, MeasuredLevel.Of("postgres", level));
     }
 
     [SlowTheory]
-    [InlineData("read uncommitted", 475)]
-    [InlineData("read committed", 475)]
-    [InlineData("repeatable read", 460)]
-    [InlineData("serializable", 415)]
-    public async Task MySQL_and_its_model_agree(string level, int sameMin)
+    [InlineData("read uncommitted")]
+    [InlineData("read committed")]
+    [InlineData("repeatable read")]
+    [InlineData("serializable")]
+    public async Task MySQL_and_its_model_agree(string level)
     {
         using var folder = new TestFolder();
         await using Server server = await Server.Start("mysql", "mysqld", new MySqlProgram(), folder);
         using var real = new SqlPlayer(SqlDialect.MySql, server.Port, level);
-        Compare(real, $"product: mysql-orchestrator, isolation: {level.Replace(' ', '-')}", sameMin);
+        Compare(real, MeasuredLevel.Of("mysql", level));
     }
 
     [SlowTheory]
-    [InlineData(null, 500)]
-    [InlineData(ReadConcernLevel.Snapshot, 500)]
-    public async Task MongoDB_and_its_model_agree(ReadConcernLevel? level, int sameMin)
+    [InlineData(null)]
+    [InlineData(ReadConcernLevel.Snapshot)]
+    public async Task MongoDB_and_its_model_agree(ReadConcernLevel? level)
     {
         using var folder = new TestFolder();
         await using Server server = await Server.Start(
@@ -64,35 +61,19 @@ public sealed class RandomScheduleTests(ITestOutputHelper output)
             folder
         );
         using var real = new MongoPlayer(server.Port, new ReadConcern(level));
-        Compare(real, "product: mongodb, isolation: snapshot-isolation", sameMin);
+        Compare(real, MeasuredLevel.Of("mongodb", level is null ? "default" : "snapshot"));
     }
 
-    private void Compare(SchedulePlayer real, string keys, int sameMin)
+    private void Compare(SchedulePlayer real, MeasuredLevel level)
     {
-        using var model = new ModelPlayer(keys);
-        int firstSeed = int.Parse(
-            Environment.GetEnvironmentVariable("SIMLAB_FIRST_SCHEDULE") ?? "1",
-            CultureInfo.InvariantCulture
-        );
-        List<Agreement> agreements = [];
-        foreach (int seed in Enumerable.Range(firstSeed, 500))
+        List<RealSchedule> schedules = [];
+        foreach (int seed in Enumerable.Range(TestScale.FirstSeed, MeasuredLevel.ScheduleCount))
         {
-            IReadOnlyList<ScheduleStep> steps = RandomSchedules.Create(seed);
-            var comparison = new ScheduleComparison(
-                real.Play(steps),
-                model.Play(steps),
-                (real as SqlPlayer)?.Waits ?? [],
-                isInnoDb: keys.Contains("mysql", StringComparison.Ordinal)
-            );
-            agreements.Add(comparison.Classify());
-            if (agreements[^1] > Agreement.SameEffects)
-            {
-                output.WriteLine($"{agreements[^1]}, seed {seed}: {comparison}");
-            }
+            PlayedSchedule played = real.Play(RandomSchedules.Create(seed));
+            schedules.Add(new(played, new HashSet<LockWait>((real as SqlPlayer)?.Waits ?? [])));
         }
 
-        output.WriteLine($"{keys}: {string.Join(" ", agreements.Order().CountBy(one => one))}");
-        Assert.DoesNotContain(Agreement.Unexplained, agreements);
-        Assert.InRange(agreements.Count(one => one <= Agreement.SameEffects), sameMin, agreements.Count);
+        level.UpdateRecording(schedules);
+        level.AssertModelAgrees(schedules, output.WriteLine);
     }
 }

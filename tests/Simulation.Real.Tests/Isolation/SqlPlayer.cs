@@ -206,6 +206,3 @@ internal sealed class SqlPlayer : SchedulePlayer, IDisposable
         public Task<string>? Running { get; set; }
     }
 }
-
-/// <summary>A statement that was blocked at a position of its schedule.</summary>
-internal sealed record LockWait(ScheduleStep Step, int Position, bool IsForGap, bool IsDuringDeadlock);

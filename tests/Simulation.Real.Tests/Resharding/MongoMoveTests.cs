@@ -7,6 +7,7 @@ using Simulation.Testing;
 namespace Simulation.Real.Tests.Resharding;
 
 /// <summary>Kills a primary of a real sharded MongoDB while the balancer moves a chunk.</summary>
+[Outside]
 public sealed class MongoMoveTests : IAsyncDisposable
 {
     /// <summary>Stops the target after it has cloned the documents (migration_destination_manager.cpp).</summary>

@@ -10,6 +10,7 @@ using Simulation.Testing;
 namespace Simulation.Real.Tests.Resharding;
 
 /// <summary>Moves half of a slot's keys in a real Redis Cluster, and then kills one of the two masters.</summary>
+[Outside]
 public sealed class RedisMoveTests : IAsyncDisposable
 {
     private const int Bystander = 0;

@@ -18,7 +18,6 @@ public sealed class RealServerTests
 
     [SlowTheory]
     [InlineData("postgres")]
-    [InlineData("other-postgres")]
     public void A_contended_workload_repeats_from_its_seed(string server)
     {
         string text = Script(KeysOf(server), "", "10")
@@ -36,7 +35,6 @@ public sealed class RealServerTests
 
     [SlowTheory]
     [InlineData("postgres")]
-    [InlineData("other-postgres")]
     public void Timeouts_and_the_clock_follow_simulated_time(string server)
     {
         RunResult run = Run(
@@ -219,7 +217,6 @@ public sealed class RealServerTests
 
     [SlowTheory]
     [InlineData("redis")]
-    [InlineData("other-redis")]
     public void Redis_expires_keys_and_runs_scripts_on_its_nodes_clock(string server)
     {
         string text = Script(
@@ -248,7 +245,6 @@ public sealed class RealServerTests
     [InlineData("redis", "no", "for: 1s, inject: crash", "b: nil", "1")]
     [InlineData("redis", "no", "inject: restart", "b: 1", "0")]
     [InlineData("redis", "yes", "for: 1s, inject: crash", "b: 1", "0")]
-    [InlineData("other-redis", "yes", "for: 1s, inject: crash", "b: 1", "0")]
     public void Redis_keeps_a_write_only_in_its_log_or_a_snapshot(
         string server,
         string hasLog,

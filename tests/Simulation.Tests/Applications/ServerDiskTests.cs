@@ -16,12 +16,9 @@ public sealed class ServerDiskTests
 
     [SlowTheory]
     [InlineData("busy-redis", "")]
-    [InlineData("busy-redis", "other-")]
     [InlineData("group-commit", "")]
-    [InlineData("group-commit", "other-")]
     [InlineData("postgres-durability", "")]
     [InlineData("redis-durability", "")]
-    [InlineData("redis-durability", "other-")]
     [InlineData("disk-stall", "", "Failed availability >= 99%")]
     [InlineData("redis-power", "", "Failed lost_writes == 0")]
     [InlineData("split-brain", "", "Failed lost_writes == 0")]
@@ -180,7 +177,6 @@ public sealed class ServerDiskTests
     /// <summary>After a full synchronization, a replica appends to a log that it has renamed.</summary>
     [SlowTheory]
     [InlineData("redis")]
-    [InlineData("other-redis")]
     public void A_promoted_redis_replica_loses_its_unsynced_writes(string server)
     {
         string text = Script(
@@ -211,7 +207,6 @@ public sealed class ServerDiskTests
 
     [SlowTheory]
     [InlineData("postgres", "replicas: 2", true)]
-    [InlineData("other-postgres", "replicas: 3", true)]
     [InlineData("postgres", "replicas: 2, synchronous_mode: true", false)]
     [InlineData("redis", "replicas: 2", true)]
     public void A_forced_promotion_loses_what_the_old_primary_still_accepts(

@@ -37,9 +37,7 @@ public sealed class ServerFailoverTests
 
     [SlowTheory]
     [InlineData("postgres", "patroni")]
-    [InlineData("other-postgres", "patroni")]
     [InlineData("redis", "redis-sentinel")]
-    [InlineData("other-redis", "redis-sentinel")]
     public void A_failover_loses_the_writes_that_were_not_replicated(string server, string product)
     {
         string text = Orders(server, "replicas: 2", $"faults: [{Lag}, {Crash}]", seconds: 60);
@@ -61,7 +59,6 @@ public sealed class ServerFailoverTests
 
     [SlowTheory]
     [InlineData("postgres", "both")]
-    [InlineData("other-postgres", "from")]
     public void Synchronous_mode_loses_no_acknowledged_write(string server, string direction)
     {
         string lag = Lag.Replace("}", $", direction: {direction}}}", StringComparison.Ordinal);

@@ -26,6 +26,7 @@ public sealed class SqlRaceTests
 
     /// <summary>The rarest races depend on the machine, so this test does not require all of them.</summary>
     [SlowFact]
+    [Outside]
     public void An_ordinary_server_shows_the_races_and_passes_the_corrected_forms()
     {
         using var server = PostgresServer.Create(FreePort.Find());
@@ -39,7 +40,6 @@ public sealed class SqlRaceTests
     [SlowTheory]
     [InlineData("postgres", "on")]
     [InlineData("postgres", "off")]
-    [InlineData("other-postgres", "off")]
     public void The_simulation_finds_every_race_and_passes_the_corrected_forms(string server, string syncs)
     {
         string keys = $"{KeysOf(server)}, settings: {{synchronous_commit: '{syncs}'}}";

@@ -1,6 +1,4 @@
-using Simulation.Testing.Schedules;
-
-namespace Simulation.Real.Tests.Isolation;
+namespace Simulation.Testing.Schedules;
 
 /// <summary>How a model's outcome relates to a real server's.</summary>
 internal enum Agreement
