@@ -43,35 +43,49 @@ internal static class ActorScenario
     public static string Verdicts(RunResult run) =>
         string.Join(' ', run.Expectations.Select(one => one.Judgement));
 
-    /// <summary>Returns the cells of a swarm, from seed 1.</summary>
-    public static IEnumerable<ScenarioCell> Swarm(string text, int count, params string[] sets) =>
-        SwarmFrom(firstSeed: 1, text, count, sets);
+    /// <summary>Returns the trial that a swarm draws for a seed.</summary>
+    public static ScenarioCell SwarmTrial(string text, int seed, params string[] sets) =>
+        ScenarioLoader
+            .Load(
+                "test.yaml",
+                text,
+                new LoadOptions
+                {
+                    Kinds = LabCatalog.Kinds,
+                    ReadFile = _ => null,
+                    Sets = sets,
+                    Seed = (ulong)seed,
+                    IsSwarm = true,
+                    SwarmVersion = 4,
+                }
+            )
+            .Cells.Single();
 
-    public static IEnumerable<ScenarioCell> SwarmFrom(
-        int firstSeed,
+    /// <summary>
+    /// Returns a failing trial among the seeds, and fails the test if there is none. Tries the recorded
+    /// <paramref name="witness"/> first, and searches the other seeds only if it no longer fails.
+    /// </summary>
+    public static ScenarioCell FindFailure(
         string text,
-        int count,
+        IEnumerable<int> seeds,
+        int witness,
         params string[] sets
-    ) =>
-        Enumerable
-            .Range(firstSeed, count)
-            .Select(seed =>
-                ScenarioLoader
-                    .Load(
-                        "test.yaml",
-                        text,
-                        new LoadOptions
-                        {
-                            Kinds = LabCatalog.Kinds,
-                            ReadFile = _ => null,
-                            Sets = sets,
-                            Seed = (ulong)seed,
-                            IsSwarm = true,
-                            SwarmVersion = 4,
-                        }
-                    )
-                    .Cells.Single()
+    )
+    {
+        ScenarioCell? found = seeds
+            .OrderBy(seed => seed != witness)
+            .Select(seed => SwarmTrial(text, seed, sets))
+            .FirstOrDefault(Fails);
+        Assert.NotNull(found);
+        if (found.Seed != (ulong)witness)
+        {
+            TestContext.Current.AddWarning(
+                $"replace the witness {witness} with {found.Seed} to avoid the search"
             );
+        }
+
+        return found;
+    }
 
     public static bool Fails(ScenarioCell cell) =>
         TestScenario.RunWithNamedModels(cell).Expectations[0].Judgement == Judgement.Failed;
@@ -81,7 +95,9 @@ internal static class ActorScenario
     {
         (ulong Seed, ExpectationOutcome Check)[] trials =
         [
-            .. Swarm(text, 200)
+            .. TestScale
+                .Seeds(200)
+                .Select(seed => SwarmTrial(text, seed))
                 .Select(cell => (cell.Seed, TestScenario.RunWithNamedModels(cell).Expectations[0])),
         ];
         Assert.Empty(

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using static Simulation.Scripts.Tests.Actors.ActorScenario;
@@ -9,6 +10,7 @@ namespace Simulation.Scripts.Tests.Actors;
 public sealed class ProtocolTests
 {
     [SlowTheory]
+    [Generator]
     [InlineData("abd")]
     [InlineData("lease")]
     [InlineData("caspaxos")]
@@ -17,31 +19,38 @@ public sealed class ProtocolTests
     public void A_correct_protocol_passes_a_swarm(string name) => AssertSwarmHolds(Read(name));
 
     [SlowTheory]
-    [InlineData("abd", "overwrite-newer")]
-    [InlineData("abd", "local-timestamp")]
-    [InlineData("abd", "no-write-back")]
-    [InlineData("abd", "reply-before-sync")]
-    [InlineData("abd", "tie-by-replica")]
-    [InlineData("lease", "no-expiry")]
-    [InlineData("lease", "async-backups")]
-    [InlineData("caspaxos", "breaks-promise")]
-    [InlineData("caspaxos", "first-reply")]
-    [InlineData("raft", "local-reads")]
-    [InlineData("counter", "one-slot")]
-    public void A_swarm_finds_a_planted_bug_within_100_trials(string name, string bug) =>
-        Assert.NotNull(Swarm(Read(name), 100, $"bug={bug}").FirstOrDefault(Fails));
+    [InlineData("abd", "overwrite-newer", 1)]
+    [InlineData("abd", "local-timestamp", 16)]
+    [InlineData("abd", "no-write-back", 10)]
+    [InlineData("abd", "reply-before-sync", 3)]
+    [InlineData("abd", "tie-by-replica", 5)]
+    [InlineData("lease", "no-expiry", 2)]
+    [InlineData("lease", "async-backups", 10)]
+    [InlineData("caspaxos", "breaks-promise", 1)]
+    [InlineData("caspaxos", "first-reply", 1)]
+    [InlineData("raft", "local-reads", 10)]
+    [InlineData("counter", "one-slot", 1)]
+    public void A_swarm_finds_a_planted_bug_within_100_trials(string name, string bug, int witness) =>
+        FindFailure(Read(name), Enumerable.Range(1, 100), witness, $"bug={bug}");
 
     [SlowTheory]
-    [InlineData(1)]
-    [InlineData(101)]
-    [InlineData(201)]
-    [InlineData(301)]
-    [InlineData(401)]
-    public void A_swarm_finds_a_forgotten_lease_within_100_trials(int firstSeed)
+    [InlineData(1, 6)]
+    [InlineData(101, 102)]
+    [InlineData(201, 253)]
+    [InlineData(301, 320)]
+    [InlineData(401, 412)]
+    public void A_swarm_finds_a_forgotten_lease_within_100_trials(int firstSeed, int witness)
     {
-        int found = (int)SwarmFrom(firstSeed, Read("lease"), 100, "bug=forgets-lease").First(Fails).Seed;
+        string text = Read("lease");
 
-        Assert.False(Fails(SwarmFrom(found, Read("lease"), 1).Single()));
+        ScenarioCell found = FindFailure(
+            text,
+            Enumerable.Range(firstSeed, 100),
+            witness,
+            "bug=forgets-lease"
+        );
+
+        Assert.False(Fails(SwarmTrial(text, (int)found.Seed)));
     }
 
     [Theory]
@@ -74,7 +83,7 @@ public sealed class ProtocolTests
         string text = Read("abd");
 
         ScriptExplanation found = TestScenario
-            .Run(Swarm(text, 100, "bug=reply-before-sync").First(Fails))
+            .Run(FindFailure(text, Enumerable.Range(1, 100), witness: 3, "bug=reply-before-sync"))
             .Expectations[0]
             .Explanation!;
 
@@ -148,6 +157,7 @@ public sealed class ProtocolTests
     }
 
     [SlowFact]
+    [Generator]
     public void Each_step_of_the_guide_has_its_stated_verdict()
     {
         string[] blocks = File.ReadAllText(Repository.PathOf("src", "docs", "protocols.md"))
@@ -173,7 +183,7 @@ public sealed class ProtocolTests
         Assert.Equal("Held", Verdicts(Run(Step(yaml[0], code[1]))));
         Assert.Equal("Failed", Verdicts(Run(Step(outage, code[1]))));
         Assert.Equal("Held", Verdicts(Run(Step(outage, code[1], code[2]))));
-        Assert.NotNull(Swarm(Step(outage, code[1], code[2]), 200).FirstOrDefault(Fails));
+        FindFailure(Step(outage, code[1], code[2]), Enumerable.Range(1, 200), witness: 2);
         AssertSwarmHolds(Step(outage, code[1], code[2] + code[3]));
     }
 
