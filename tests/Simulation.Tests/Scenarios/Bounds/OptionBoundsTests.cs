@@ -69,7 +69,7 @@ public sealed class OptionBoundsTests
         );
 
     [SlowFact]
-    [Landing]
+    [LandingSample]
     public void A_sample_of_options_runs_at_its_bounds() =>
         Assert.All(Numeric.Where((_, index) => index % SampleStride == 0), site => TryBounds(site));
 

@@ -35,7 +35,7 @@ public sealed class OptionEffectTests
     ];
 
     [SlowFact]
-    [Landing]
+    [LandingSample]
     public void A_sample_of_options_has_an_effect() =>
         Assert.Empty(FindWithoutEffect(Sites.Where((_, index) => index % SampleStride == 0)));
 

@@ -76,7 +76,7 @@ public sealed class OptionValueTests
     }
 
     [SlowFact]
-    [Landing]
+    [LandingSample]
     public void A_sample_of_options_distinguishes_its_values() =>
         AssertNone(
             Options

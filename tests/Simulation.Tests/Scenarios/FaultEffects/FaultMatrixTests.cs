@@ -22,7 +22,7 @@ public sealed class FaultMatrixTests
     private static IReadOnlyList<FaultKind> Faults => LabCatalog.Kinds.Faults;
 
     [SlowFact]
-    [Landing]
+    [LandingSample]
     public void A_sample_of_faults_reports_what_happened_to_each_model()
     {
         foreach ((int row, FaultHost host) in FaultHost.Models.Index())
