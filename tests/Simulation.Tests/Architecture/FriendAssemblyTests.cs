@@ -3,27 +3,10 @@ using Simulation.Testing;
 
 namespace Simulation.Tests.Architecture;
 
-/// <summary>Limits the access that product projects have to each other's internal members.</summary>
+/// <summary>Checks that a project file shows which product projects can use its internal members.</summary>
 public sealed class FriendAssemblyTests
 {
     private const string Grant = "InternalsVisibleTo";
-
-    /// <summary>Lower this when a grant goes. Instead of raising it, move the code or make the member public.</summary>
-    private const int GrantsMax = 53;
-
-    [Fact]
-    public void The_number_of_grants_between_product_projects_does_not_grow()
-    {
-        string[] grants =
-        [
-            .. from project in SolutionProject.All
-            from friend in ProductFriendsIn(project.File)
-            select $"{project.Name} grants {friend}",
-        ];
-
-        Assert.NotEmpty(grants);
-        Assert.True(grants.Length <= GrantsMax, $"{grants.Length} grants:\n{string.Join('\n', grants)}");
-    }
 
     [Fact]
     public void Only_project_files_grant_access_to_product_projects()

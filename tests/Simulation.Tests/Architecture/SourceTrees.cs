@@ -17,22 +17,6 @@ internal static class SourceTrees
             .Select(file => (file, CSharpSyntaxTree.ParseText(Repository.Source(file)).GetRoot())),
     ];
 
-    /// <summary>
-    /// Returns the number of a node's lines that contain code. Comments and blank lines do not count.
-    /// </summary>
-    public static int CodeLinesOf(SyntaxNode node) =>
-        node.DescendantTokens()
-            .Where(token => token.Span.Length > 0)
-            .Select(token => node.SyntaxTree.GetLineSpan(token.Span))
-            .SelectMany(span =>
-                Enumerable.Range(
-                    span.StartLinePosition.Line,
-                    span.EndLinePosition.Line - span.StartLinePosition.Line + 1
-                )
-            )
-            .Distinct()
-            .Count();
-
     /// <summary>Returns the 1-based line on which a node starts.</summary>
     public static int LineOf(SyntaxNode node) =>
         node.SyntaxTree.GetLineSpan(node.Span).StartLinePosition.Line + 1;

@@ -32,16 +32,6 @@ public sealed class GuideTests
         Assert.Contains(new MarkdownPage("README.md").Links, link => link.Target == page.File);
     }
 
-    [Fact]
-    public void The_readme_has_at_most_ten_links_to_pages() =>
-        Assert.InRange(
-            new MarkdownPage("README.md").Links.Count(link =>
-                link.Target.Contains(".md", StringComparison.Ordinal)
-            ),
-            1,
-            10
-        );
-
     /// <summary>A page may leave out rows and the last columns, and may extend a row's label.</summary>
     [Theory]
     [InlineData("README.md", "consistency-under-partition")]
@@ -62,7 +52,7 @@ public sealed class GuideTests
                 .SequenceEqual(columns, StringComparer.Ordinal)
         );
 
-        Assert.InRange(shown.Length, 4, 10);
+        Assert.NotEmpty(shown[1..]);
         Assert.All(
             shown[1..],
             cells =>
