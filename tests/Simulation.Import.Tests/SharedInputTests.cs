@@ -4,11 +4,9 @@ using Simulation.Testing;
 
 namespace Simulation.Import.Tests;
 
-/// <summary>Checks the facts that MANIFEST.tsv lists for the traces and manifests of public applications.</summary>
+/// <summary>Checks known facts about the traces and manifests of public applications.</summary>
 public sealed class SharedInputTests : ImportTestBase
 {
-    public SharedInputTests() => Assert.SkipWhen(SharedImports.Root is null, SharedImports.SkipReason);
-
     [Fact]
     public void Online_Boutique_has_its_candidate_edges_and_a_load_generator()
     {
@@ -80,8 +78,8 @@ public sealed class SharedInputTests : ImportTestBase
         ImportedSystem system = Importer.Import(
             new()
             {
-                Paths = [PathOf("hotel-reservation/jaeger-load25.json")],
-                AgainstPaths = [PathOf("hotel-reservation/jaeger-load100.json")],
+                Paths = [SharedImports.Require("hotel-reservation/jaeger-load25.json")],
+                AgainstPaths = [SharedImports.Require("hotel-reservation/jaeger-load100.json")],
             }
         );
 
@@ -174,11 +172,13 @@ public sealed class SharedInputTests : ImportTestBase
     [Theory]
     [InlineData("aspire-shop", "Aspire")]
     [InlineData("hotel-reservation/docker-compose.yml", "Docker Compose")]
-    public void Compose_and_Aspire_files_are_refused_with_advice(string path, string format) =>
-        Assert.Matches(format + ".*OTLP", ErrorOf(() => Read(path)));
+    public void Compose_and_Aspire_files_are_refused_with_advice(string path, string format)
+    {
+        string input = SharedImports.Require(path);
 
-    private static string PathOf(string path) => Path.Combine(SharedImports.Root!, path);
+        Assert.Matches(format + ".*OTLP", ErrorOf(() => Importer.Import(new() { Paths = [input] })));
+    }
 
     private static ImportedSystem Read(string path, double? rate = null) =>
-        Importer.Import(new() { Paths = [PathOf(path)], Rate = rate });
+        Importer.Import(new() { Paths = [SharedImports.Require(path)], Rate = rate });
 }

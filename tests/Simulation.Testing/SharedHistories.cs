@@ -1,36 +1,32 @@
 namespace Simulation.Testing;
 
 /// <summary>
-/// Third-party histories with known verdicts. They are read in place, never copied, from
-/// <c>SIMLAB_SHARED_HISTORIES</c> if it is set and otherwise from <c>../shared/histories</c>.
+/// Histories with known verdicts. simlab's own are in <c>tests/data/histories</c>. Third-party ones are read in
+/// place, from <c>SIMLAB_SHARED_HISTORIES</c> if it is set and otherwise from <c>../shared/histories</c>.
 /// </summary>
 public static class SharedHistories
 {
-    /// <summary>The folder, or null if it does not exist.</summary>
-    public static string? Root { get; } = Find();
+    private static readonly string[] OwnFolders = ["canonical", "small-exact", "synthetic"];
 
-    /// <summary>The skip message for tests that need the folder.</summary>
-    public const string SkipReason =
-        "the folder ../shared/histories is absent and SIMLAB_SHARED_HISTORIES is not set";
+    /// <summary>
+    /// Returns the rows of <c>tests/data/known-verdicts.tsv</c>. <c>file#id</c> names one line of a file, and that
+    /// line contains its own verdicts.
+    /// </summary>
+    public static IReadOnlyList<(string File, string Model, string Verdict)> Manifest() =>
+        [
+            .. File.ReadLines(Repository.PathOf("tests", "data", "known-verdicts.tsv"))
+                .Skip(1)
+                .Select(line => line.Split('\t'))
+                .Select(cells => (cells[0], cells[2], cells[3])),
+        ];
 
-    /// <summary>The rows of the manifest: file, model and expected verdict.</summary>
-    public static IReadOnlyList<(string File, string Model, string Verdict)> Manifest()
-    {
-        List<(string, string, string)> rows = [];
-        foreach (string line in File.ReadLines(Path.Combine(Root!, "MANIFEST.tsv")).Skip(1))
-        {
-            string[] cells = line.Split('\t');
-            rows.Add((cells[1], cells[5], cells[6]));
-        }
+    /// <summary>Returns the path of a third-party file or folder, which may not exist.</summary>
+    public static string PathOf(string file) =>
+        Path.Combine(OutsideInput.Folder("SIMLAB_SHARED_HISTORIES", "histories"), file);
 
-        return rows;
-    }
-
-    private static string? Find()
-    {
-        string folder =
-            Environment.GetEnvironmentVariable("SIMLAB_SHARED_HISTORIES")
-            ?? Path.Combine(Repository.Root, "..", "shared", "histories");
-        return File.Exists(Path.Combine(folder, "MANIFEST.tsv")) ? folder : null;
-    }
+    /// <summary>Returns the path of a history, and skips the calling test if a third-party one is missing.</summary>
+    public static string Require(string file) =>
+        OwnFolders.Contains(file.Split('/')[0], StringComparer.Ordinal)
+            ? Repository.PathOf("tests", "data", "histories", file)
+            : OutsideInput.Require(PathOf(file), "A known verdict");
 }

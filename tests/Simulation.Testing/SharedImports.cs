@@ -6,18 +6,10 @@ namespace Simulation.Testing;
 /// </summary>
 public static class SharedImports
 {
-    /// <summary>The skip message for tests that need the folder.</summary>
-    public const string SkipReason =
-        "the folder ../shared/imports is absent and SIMLAB_SHARED_IMPORTS is not set";
-
-    /// <summary>The folder, or null if it does not exist.</summary>
-    public static string? Root { get; } = Find();
-
-    private static string? Find()
-    {
-        string folder =
-            Environment.GetEnvironmentVariable("SIMLAB_SHARED_IMPORTS")
-            ?? Path.Combine(Repository.Root, "..", "shared", "imports");
-        return File.Exists(Path.Combine(folder, "MANIFEST.tsv")) ? folder : null;
-    }
+    /// <summary>Returns the path of a file or folder, and skips the calling test if it is missing.</summary>
+    public static string Require(string input) =>
+        OutsideInput.Require(
+            Path.Combine(OutsideInput.Folder("SIMLAB_SHARED_IMPORTS", "imports"), input),
+            "The import of a public application"
+        );
 }

@@ -63,12 +63,12 @@ internal static class LinearizabilityRow
 
     private static Func<string> Log(string file)
     {
-        if (SharedHistories.Root is not { } root)
+        string path = SharedHistories.PathOf("porcupine-kv/" + file);
+        if (!File.Exists(path))
         {
-            return () => "skipped: the shared histories are not available";
+            return Skipped;
         }
 
-        string path = Path.Combine(root, "porcupine-kv", file);
         History history = HistoryReader.Read(path, File.ReadAllText(path)).Histories[0];
         return () => NameOf(Judge.Check(history, "linearizable", JudgeOptions.Default));
     }
@@ -89,20 +89,24 @@ internal static class LinearizabilityRow
         return () => NameOf(Judge.Check(wrong, "linearizable", JudgeOptions.Default));
     }
 
+    private static string Skipped() =>
+        "skipped: an outside input is missing; see tests/README.md#outside-inputs";
+
     private static string NameOf(Verdict verdict) =>
         verdict is Verdict.Violated violated ? violated.Anomaly : verdict.ToString();
 
     private static Func<string> Etcd()
     {
-        if (SharedHistories.Root is not { } root)
+        string folder = SharedHistories.PathOf("porcupine-etcd");
+        if (!Directory.Exists(folder))
         {
-            return () => "skipped: the shared histories are not available";
+            return Skipped;
         }
 
         History[] logs =
         [
             .. Directory
-                .EnumerateFiles(Path.Combine(root, "porcupine-etcd"), "*.log")
+                .EnumerateFiles(folder, "*.log")
                 .Order(StringComparer.Ordinal)
                 .Select(path => HistoryReader.Read(path, File.ReadAllText(path)).Histories[0]),
         ];

@@ -10,31 +10,15 @@ public sealed class KnownVerdictTests
     [InlineData("porcupine-etcd")]
     [InlineData("porcupine-kv")]
     [InlineData("knossos/cas-register")]
-    public void Every_shared_history_gets_its_published_verdict(string folder)
-    {
-        Assert.SkipWhen(SharedHistories.Root is null, SharedHistories.SkipReason);
-        List<string> wrong = [];
-        int judged = 0;
+    public void Every_shared_history_gets_its_published_verdict(string folder) =>
+        AssertPublishedVerdicts(folder, file => file);
 
-        foreach ((string file, _, string expected) in SharedHistories.Manifest())
-        {
-            if (file.StartsWith(folder, StringComparison.Ordinal))
-            {
-                foreach (string name in (string[])[file, Path.ChangeExtension(file, ".events.jsonl")])
-                {
-                    judged++;
-                    string verdict = VerdictOn(Path.Combine(SharedHistories.Root!, name));
-                    if (verdict != expected)
-                    {
-                        wrong.Add($"{name}: {verdict}, expected {expected}");
-                    }
-                }
-            }
-        }
-
-        Assert.Empty(wrong);
-        Assert.NotEqual(0, judged);
-    }
+    [Theory]
+    [InlineData("porcupine-etcd")]
+    [InlineData("porcupine-kv")]
+    [InlineData("knossos/cas-register")]
+    public void Every_shared_history_gets_the_same_verdict_as_JSON_lines(string folder) =>
+        AssertPublishedVerdicts(folder, file => Path.ChangeExtension(file, ".events.jsonl"));
 
     [Theory]
     [InlineData("synth-uniqreg-200-5-11.log", true)]
@@ -77,14 +61,12 @@ public sealed class KnownVerdictTests
     [Fact]
     public void At_least_95_percent_of_counterexamples_have_at_most_eight_operations()
     {
-        Assert.SkipWhen(SharedHistories.Root is null, SharedHistories.SkipReason);
-
         int[] sizes =
         [
             .. SharedHistories
                 .Manifest()
                 .Where(row => row.Verdict == "linearizable=false")
-                .Select(row => Path.Combine(SharedHistories.Root!, row.File))
+                .Select(row => SharedHistories.Require(row.File))
                 .Select(path => HistoryReader.Read(path, File.ReadAllText(path)).Histories[0])
                 .Select(history => Judge.Check(history, "linearizable", JudgeOptions.Default))
                 .Select(verdict => Assert.IsType<Verdict.Violated>(verdict).Operations.Count)
@@ -93,6 +75,19 @@ public sealed class KnownVerdictTests
 
         Assert.True(sizes.Length > 40);
         Assert.True(sizes[sizes.Length * 95 / 100] <= 8, string.Join(' ', sizes));
+    }
+
+    private static void AssertPublishedVerdicts(string folder, Func<string, string> nameOf)
+    {
+        (string Path, string Verdict)[] histories =
+        [
+            .. from row in SharedHistories.Manifest()
+            where row.File.StartsWith(folder, StringComparison.Ordinal)
+            select (SharedHistories.Require(nameOf(row.File)), row.Verdict),
+        ];
+
+        Assert.NotEmpty(histories);
+        Assert.All(histories, history => Assert.Equal(history.Verdict, VerdictOn(history.Path)));
     }
 
     private static string VerdictOn(string path)

@@ -161,8 +161,7 @@ public sealed class SpecialTests
     [InlineData("set.edn", "linearizable", true)]
     public void Shared_workload_histories_get_their_expected_verdicts(string file, string model, bool holds)
     {
-        Assert.SkipWhen(SharedHistories.Root is null, SharedHistories.SkipReason);
-        string path = Path.Combine(SharedHistories.Root!, "elle-cli", file);
+        string path = SharedHistories.Require("elle-cli/" + file);
 
         HistoryFile read = HistoryReader.Read(path, File.ReadAllText(path));
         Verdict verdict = Judge.Check(read.Histories[0], model, JudgeOptions.Default);

@@ -15,14 +15,7 @@ public sealed class MultiRegisterTests
     [Fact]
     public void Knossos_multi_register_history_is_linearizable()
     {
-        Assert.SkipWhen(SharedHistories.Root is null, SharedHistories.SkipReason);
-        string path = Path.Combine(
-            SharedHistories.Root!,
-            "knossos",
-            "multi-register",
-            "good",
-            "multi-register.edn"
-        );
+        string path = SharedHistories.Require("knossos/multi-register/good/multi-register.edn");
 
         HistoryFile file = HistoryReader.Read(path, File.ReadAllText(path));
         Verdict verdict = Judge.Check(file.Histories[0], "linearizable", FromZero);

@@ -23,8 +23,7 @@ public sealed class KnownVerdictTests
     [InlineData("small-exact/txn.jsonl")]
     public void Verdicts_match_exhaustive_search_and_Elle(string file)
     {
-        Assert.SkipWhen(SharedHistories.Root is null, SharedHistories.SkipReason);
-        string text = File.ReadAllText(Path.Combine(SharedHistories.Root!, file));
+        string text = File.ReadAllText(SharedHistories.Require(file));
         string[] lines = text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
         HistoryFile cases = HistoryReader.Read(file, text);
@@ -46,6 +45,8 @@ public sealed class KnownVerdictTests
     }
 
     [Theory]
+    [InlineData("elle-cli/list-append-gh-30.edn", "serializable", "snapshot-isolation", "G2-item")]
+    [InlineData("elle-cli/paper-example.edn", "snapshot-isolation", "read-atomic", "G-single")]
     [InlineData("elle-cli/list-append-gh-30.events.jsonl", "serializable", "snapshot-isolation", "G2-item")]
     [InlineData("elle-cli/paper-example.events.jsonl", "snapshot-isolation", "read-atomic", "G-single")]
     public void Elle_example_files_get_their_published_verdicts(
@@ -55,8 +56,7 @@ public sealed class KnownVerdictTests
         string anomaly
     )
     {
-        Assert.SkipWhen(SharedHistories.Root is null, SharedHistories.SkipReason);
-        string path = Path.Combine(SharedHistories.Root!, file);
+        string path = SharedHistories.Require(file);
 
         HistoryFile read = HistoryReader.Read(file, File.ReadAllText(path));
 

@@ -103,10 +103,7 @@ public sealed class HermitageTests
     [Fact]
     public void Expected_anomalies_match_the_published_Hermitage_table()
     {
-        Assert.SkipWhen(SharedHistories.Root is null, SharedHistories.SkipReason);
-        string[] lines = File.ReadAllLines(
-            Path.Combine(SharedHistories.Root!, "hermitage", "isolation_truth_table.tsv")
-        );
+        string[] lines = File.ReadAllLines(SharedHistories.Require("hermitage/isolation_truth_table.tsv"));
         string[] columns = lines[0].Split('\t');
         foreach ((string name, string system, string level) in PublishedEquivalents)
         {

@@ -145,9 +145,7 @@ public sealed class ImportCommandTests : IDisposable
     [InlineData("kafka-messaging", "--rate", "10/s")]
     public void A_public_application_gives_a_scenario_that_runs(string input, params string[] more)
     {
-        Assert.SkipWhen(SharedImports.Root is null, SharedImports.SkipReason);
-
-        Assert.Equal(0, Import([Path.Combine(SharedImports.Root!, input), .. more]).Exit);
+        Assert.Equal(0, Import([SharedImports.Require(input), .. more]).Exit);
 
         Assert.Empty(Laboratory.Create().Load(new() { Path = Scenario }).Found);
         Assert.Equal(0, Run("run", Scenario, "--no-report").Exit);

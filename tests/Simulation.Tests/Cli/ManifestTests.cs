@@ -8,14 +8,10 @@ using Simulation.Testing;
 namespace Simulation.Tests.Cli;
 
 /// <summary>
-/// Runs <c>simlab check</c> on every history in the shared manifest, with the models that its row names. The
-/// Hermitage schedules are covered by the isolation level tests instead.
+/// Runs <c>simlab check</c> on every history in <c>known-verdicts.tsv</c>, with the models that its row names.
 /// </summary>
 public sealed class ManifestTests : IDisposable
 {
-    /// <summary>The placeholder row used when the shared folder is missing.</summary>
-    private const string Absent = "absent";
-
     /// <summary>
     /// The histories in which no read follows another operation's write of its key. Their reference verdicts hold
     /// without evidence, so the command answers unknown.
@@ -29,31 +25,7 @@ public sealed class ManifestTests : IDisposable
     private readonly StringWriter _error = new();
 
     /// <summary>Each history (a file, or <c>file#id</c> for one line) with its kind and verdict.</summary>
-    public static TheoryData<string, string, string> Rows
-    {
-        get
-        {
-            var rows = new TheoryData<string, string, string>();
-            foreach (
-                (string file, string kind, string verdict) in SharedHistories.Root is null
-                    ? []
-                    : SharedHistories.Manifest()
-            )
-            {
-                if (!file.StartsWith("hermitage/", StringComparison.Ordinal))
-                {
-                    rows.Add(file, kind, verdict);
-                }
-            }
-
-            if (SharedHistories.Root is null)
-            {
-                rows.Add(Absent, "", "");
-            }
-
-            return rows;
-        }
-    }
+    public static TheoryData<string, string, string> Rows => [.. SharedHistories.Manifest()];
 
     public void Dispose()
     {
@@ -66,9 +38,8 @@ public sealed class ManifestTests : IDisposable
     [MemberData(nameof(Rows))]
     public void Every_row_of_the_manifest_gets_its_verdict(string file, string kind, string verdict)
     {
-        Assert.SkipWhen(file == Absent, SharedHistories.SkipReason);
         int mark = file.IndexOf('#', StringComparison.Ordinal);
-        string path = Path.Combine(SharedHistories.Root!, mark < 0 ? file : file[..mark]);
+        string path = SharedHistories.Require(mark < 0 ? file : file[..mark]);
         List<(string Model, bool Holds)> expected = [];
         if (mark < 0)
         {

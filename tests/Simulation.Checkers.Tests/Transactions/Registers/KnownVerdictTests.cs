@@ -10,7 +10,6 @@ public sealed class KnownVerdictTests
     [InlineData("polysi/", 5)]
     public void Every_file_gets_its_published_verdicts(string folder, int count)
     {
-        Assert.SkipWhen(SharedHistories.Root is null, SharedHistories.SkipReason);
         (string File, string Model, string Verdict)[] rows =
         [
             .. SharedHistories.Manifest().Where(row => row.File.StartsWith(folder, StringComparison.Ordinal)),
@@ -25,10 +24,7 @@ public sealed class KnownVerdictTests
     [Fact]
     public void Thin_air_read_violates_weak_and_strong_models()
     {
-        Assert.SkipWhen(SharedHistories.Root is null, SharedHistories.SkipReason);
-        using FileStream bytes = File.OpenRead(
-            Path.Combine(SharedHistories.Root!, "elle-cli", "rw-register.edn")
-        );
+        using FileStream bytes = File.OpenRead(SharedHistories.Require("elle-cli/rw-register.edn"));
 
         HistoryFile file = HistoryReader.Read("rw-register", bytes);
 
@@ -44,7 +40,7 @@ public sealed class KnownVerdictTests
 
     private static IEnumerable<string> Mismatches(string path, string expected)
     {
-        using FileStream bytes = File.OpenRead(Path.Combine(SharedHistories.Root!, path));
+        using FileStream bytes = File.OpenRead(SharedHistories.Require(path));
         HistoryFile file = HistoryReader.Read(path, bytes);
         Assert.Empty(file.Problems);
         foreach (string part in expected.Split("; "))
