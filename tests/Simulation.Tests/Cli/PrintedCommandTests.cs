@@ -1,6 +1,7 @@
 using System.CommandLine;
-using System.ComponentModel;
 using System.Diagnostics;
+using System.Text;
+using System.Text.RegularExpressions;
 using Simulation.Cli;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
@@ -11,21 +12,19 @@ namespace Simulation.Tests.Cli;
 
 /// <summary>
 /// Runs every command that the help and the first lesson print, in a folder outside the repository. Long-running
-/// commands are killed once they have had the time to reject their input.
+/// commands are killed once they report that their work has begun. The others run to their end.
 /// </summary>
-public sealed class PrintedCommandTests(PrintedCommandTests.UsersFolder folder)
+public sealed partial class PrintedCommandTests(PrintedCommandTests.UsersFolder folder)
     : IClassFixture<PrintedCommandTests.UsersFolder>
 {
     private const string StoredRun = "7f3c91";
     private const string OtherStoredRun = "a41b02";
-    private const int PollsPerSecond = 50;
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1) / PollsPerSecond;
-
-    /// <summary>A process that uses less CPU time than this in a second waits for input, as a server does.</summary>
-    private static readonly TimeSpan IdleCpuMax = TimeSpan.FromMilliseconds(20);
 
     /// <summary>Marks commands that are skipped because they need other machines, a clone or Aspire's packages.</summary>
     private static readonly string[] SkippedCommands = ["10.0.0.", "bench --", "bench models", ".AppHost"];
+
+    /// <summary>The commands that take no file, so that the parser validates all their input.</summary>
+    private static readonly string[] ParsedCommands = ["validate-models", "validate-real"];
 
     public static TheoryData<string> Printed
     {
@@ -37,7 +36,7 @@ public sealed class PrintedCommandTests(PrintedCommandTests.UsersFolder folder)
             [
                 .. root
                     .Subcommands.SelectMany(command => command.Description!.Split('\n'))
-                    .Concat(SimlabProcessTests.Simlab(["learn", "1"]).Output.Split('\n'))
+                    .Concat(InProcessCli.Run("", "learn", "1").Output.Split('\n'))
                     .Select(line => line.Trim())
                     .Where(line => line.StartsWith("simlab ", StringComparison.Ordinal))
                     .Where(line => !SkippedCommands.Any(line.Contains))
@@ -48,43 +47,58 @@ public sealed class PrintedCommandTests(PrintedCommandTests.UsersFolder folder)
 
     [SlowTheory]
     [MemberData(nameof(Printed))]
-    public void A_printed_command_is_accepted(string line)
+    public async Task A_printed_command_is_accepted(string line)
     {
-        IEnumerable<string> words = ShellLine
-            .Simlab(line.Split("   ")[0])!
-            .Select(word =>
-                word == StoredRun ? folder.Run
-                : word == OtherStoredRun ? folder.OtherRun
-                : word
+        string[] words =
+        [
+            .. ShellLine
+                .Simlab(line.Split("   ")[0])!
+                .Select(word =>
+                    word == StoredRun ? folder.Run
+                    : word == OtherStoredRun ? folder.OtherRun
+                    : word
+                ),
+        ];
+
+        if (ParsedCommands.Contains(words[0], StringComparer.Ordinal))
+        {
+            using var shell = Shell.OfProcess();
+            Assert.Empty(
+                CommandLine.CreateRootCommand(shell, Laboratory.Create(), words[0]).Parse(words).Errors
             );
-
-        (int? exit, string error) = folder.RunBriefly([.. words]);
-
-        Assert.True(exit is null or 0 or 1 or 2, $"exit {exit}: {error}");
+        }
+        else
+        {
+            (int? exit, string error) = await folder.RunUntilAcceptedAsync(words);
+            Assert.True(exit is null or 0 or 1 or 2, $"exit {exit}: {error}");
+        }
     }
 
     [SlowFact]
-    public void A_command_has_the_time_to_reject_its_input() =>
-        Assert.Equal(64, folder.RunBriefly(["compare", "old.yaml", "new.yaml", "--metric", "nonsense"]).Exit);
+    public async Task A_command_has_the_time_to_reject_its_input() =>
+        Assert.Equal(
+            64,
+            (
+                await folder.RunUntilAcceptedAsync([
+                    "compare",
+                    "old.yaml",
+                    "new.yaml",
+                    "--metric",
+                    "nonsense",
+                ])
+            ).Exit
+        );
 
     /// <summary>A folder outside the repository with the files that the printed commands refer to.</summary>
-    public sealed class UsersFolder : IDisposable
+    public sealed partial class UsersFolder : IDisposable
     {
-        private readonly string _path = Directory.CreateTempSubdirectory("simlab-printed-").FullName;
+        private static readonly int KilledExitCode = OperatingSystem.IsWindows() ? -1 : 137;
 
-        /// <summary>
-        /// The CPU time within which a command must have read its input: three times that of validating a large
-        /// scenario. It depends on the speed of the machine, but not on its load.
-        /// </summary>
-        private readonly TimeSpan _cpuBudget;
+        private readonly string _path = Directory.CreateTempSubdirectory("simlab-printed-").FullName;
 
         /// <summary>Runs a scenario twice and exports its history.</summary>
         public UsersFolder()
         {
-            using Process validation = Start(["validate", "shop-in-two-clouds"]);
-            _cpuBudget = 3 * Watch(validation, TimeSpan.MaxValue);
-            validation.WaitForExit();
-            Assert.Equal(0, validation.ExitCode);
             Run = Store("7");
             OtherRun = Store("8");
             RunToCompletion("new", "crash-and-recover", "--file", "old.yaml");
@@ -111,50 +125,65 @@ public sealed class PrintedCommandTests(PrintedCommandTests.UsersFolder folder)
         /// <summary>The id of a second stored run.</summary>
         public string OtherRun { get; }
 
-        /// <summary>Runs a command briefly. The exit code is null if the command had to be killed.</summary>
-        public (int? Exit, string Error) RunBriefly(string[] words)
+        /// <summary>
+        /// Runs a command until it ends or reports that its work has begun. The exit code is null in the second case.
+        /// </summary>
+        public async Task<(int? Exit, string Error)> RunUntilAcceptedAsync(string[] words)
         {
-            using Process process = Start(words);
-            Task<string> output = process.StandardOutput.ReadToEndAsync(
-                TestContext.Current.CancellationToken
-            );
-            Task<string> error = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
-            Watch(process, _cpuBudget);
-            bool hasEnded = process.HasExited;
-            if (!hasEnded)
+            ProcessStartInfo start = SimlabProgram.Command(words, _path);
+            start.Environment[Shell.ProgressVariable] = "always";
+            if (SignOfWork(words) is not { } sign)
             {
-                process.Kill(entireProcessTree: true);
+                (int exit, _, string error) = SimlabProgram.Run(start);
+                return (exit, error);
             }
 
-            process.WaitForExit();
-            _ = output.GetAwaiter().GetResult();
-            return (hasEnded ? process.ExitCode : null, error.GetAwaiter().GetResult());
+            using Process process = SimlabProgram.Start(start);
+            string[] texts = await Task.WhenAll(
+                ReadAsync(process, process.StandardOutput, sign),
+                ReadAsync(process, process.StandardError, sign)
+            );
+            await process.WaitForExitAsync(TestContext.Current.CancellationToken);
+            bool wasStopped = texts.Any(sign.IsMatch) && process.ExitCode == KilledExitCode;
+            return (wasStopped ? null : process.ExitCode, texts[1]);
         }
 
         /// <inheritdoc/>
         public void Dispose() => Directory.Delete(_path, recursive: true);
 
-        /// <summary>Waits until a process exits, becomes idle or uses up a budget. Returns its CPU time.</summary>
-        private static TimeSpan Watch(Process process, TimeSpan budget)
-        {
-            List<TimeSpan> samples = [TimeSpan.Zero];
-            bool IsIdle() =>
-                samples.Count > PollsPerSecond && samples[^1] - samples[^PollsPerSecond] < IdleCpuMax;
-            try
+        /// <summary>
+        /// Returns what a long-running command prints only after it has validated its input, or null for a short one.
+        /// </summary>
+        private static Regex? SignOfWork(string[] words) =>
+            words[0] switch
             {
-                while (!process.WaitForExit(PollInterval) && samples[^1] < budget && !IsIdle())
+                // Other comparisons run to their end, because they validate --by and --baseline after their runs.
+                "compare" when words.Contains("world", StringComparer.Ordinal) => ProgressBar(),
+                "run" or "capacity" or "survey" or "sweep" or "real" => ProgressBar(),
+                "shrink" or "calibrate" or "serve" => Announcement(),
+                _ => null,
+            };
+
+        [GeneratedRegex(@"\r  [#.]+ +\d+%")]
+        private static partial Regex ProgressBar();
+
+        [GeneratedRegex("^(shrinking: |measuring; |simlab is at http)", RegexOptions.Multiline)]
+        private static partial Regex Announcement();
+
+        /// <summary>Reads a stream to its end, and kills the process once the stream shows the sign.</summary>
+        private static async Task<string> ReadAsync(Process process, StreamReader stream, Regex sign)
+        {
+            StringBuilder text = new();
+            char[] buffer = new char[4096];
+            while (await stream.ReadAsync(buffer, TestContext.Current.CancellationToken) is > 0 and int count)
+            {
+                if (sign.IsMatch(text.Append(buffer, 0, count).ToString()))
                 {
-                    process.Refresh();
-                    samples.Add(process.TotalProcessorTime);
+                    process.Kill(entireProcessTree: true);
                 }
             }
-            catch (Exception exited) when (exited is InvalidOperationException or Win32Exception)
-            {
-                // The process exited while its CPU time was read.
-                process.WaitForExit();
-            }
 
-            return samples[^1];
+            return text.ToString();
         }
 
         /// <summary>Creates traces, a manifest and the imported <c>shop.yaml</c>.</summary>
@@ -211,28 +240,8 @@ public sealed class PrintedCommandTests(PrintedCommandTests.UsersFolder folder)
 
         private void RunToCompletion(params string[] words)
         {
-            using Process process = Start(words);
-            Task<string> output = process.StandardOutput.ReadToEndAsync(
-                TestContext.Current.CancellationToken
-            );
-            string error = process.StandardError.ReadToEnd();
-            process.WaitForExit();
-            Assert.True(process.ExitCode == 0, output.GetAwaiter().GetResult() + error);
-        }
-
-        private Process Start(string[] words)
-        {
-            ProcessStartInfo start = new("dotnet")
-            {
-                WorkingDirectory = _path,
-                UseShellExecute = false,
-                RedirectStandardInput = true,
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-            };
-            start.ArgumentList.Add(SimlabProgram.Assembly);
-            Array.ForEach(words, start.ArgumentList.Add);
-            return Process.Start(start)!;
+            (int exit, string output, string error) = SimlabProgram.Run(words, _path);
+            Assert.True(exit == 0, output + error);
         }
     }
 }
