@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Simulation.Testing;
 
 namespace Simulation.Tests.Cli;
 
@@ -31,7 +32,7 @@ public sealed class CompareProcessTests : IDisposable
     {
         string[] command = ["compare", Scenario("old", 10), Scenario("new", 30), "-q"];
 
-        (int exit, string output, string error) = Simlab([.. command, "--fail-on", Rule]);
+        (int exit, string output, string error) = SimlabProgram.Run([.. command, "--fail-on", Rule]);
 
         Assert.Equal((1, ""), (exit, output));
         Assert.Contains("regression:", error, StringComparison.Ordinal);
@@ -83,7 +84,7 @@ public sealed class CompareProcessTests : IDisposable
     }
 
     private static (int Exit, string Output, string Error) Simlab(string[] words) =>
-        SimlabProcessTests.Simlab(words);
+        InProcessCli.Run("", words);
 
     private string Store(string name, int latency, params string[] options)
     {

@@ -57,27 +57,27 @@ public sealed class CompressedHistoryTests : IDisposable
     }
 
     [SlowFact]
-    public async Task A_compressed_history_survives_a_model_change()
+    public void A_compressed_history_survives_a_model_change()
     {
-        await _project.ExpectAsync(0, "run busy.yaml --out new");
-        string before = await _project.ExpectAsync(0, $"export {Latest} --to jepsen --file -");
+        _project.ExpectHere(0, "run @/busy.yaml --out @/new");
+        string before = _project.ExpectHere(0, $"export @/{Latest} --to jepsen --file -");
         _project.ChangeModel(Latest);
 
-        Assert.Equal(before, await _project.ExpectAsync(0, $"export {Latest} --to jepsen --file -"));
-        await _project.ExpectAsync(0, $"check {Latest} --model linearizable");
-        await _project.ExpectAsync(0, $"check {Latest}/history.jsonl --model linearizable");
+        Assert.Equal(before, _project.ExpectHere(0, $"export @/{Latest} --to jepsen --file -"));
+        _project.ExpectHere(0, $"check @/{Latest} --model linearizable");
+        _project.ExpectHere(0, $"check @/{Latest}/history.jsonl --model linearizable");
     }
 
     [SlowFact]
-    public async Task An_omitted_history_is_accepted_by_its_own_hash()
+    public void An_omitted_history_is_accepted_by_its_own_hash()
     {
-        await _project.ExpectAsync(0, "run busy.yaml --out new");
+        _project.ExpectHere(0, "run @/busy.yaml --out @/new");
         _project.ChangeFingerprint(Latest);
-        string before = await _project.ExpectAsync(0, $"export {Latest} --to otlp --file -");
+        string before = _project.ExpectHere(0, $"export @/{Latest} --to otlp --file -");
         File.Delete(_project.Site.PathOf($"{Latest}/history.jsonl.gz"));
 
-        Assert.Equal(before, await _project.ExpectAsync(0, $"export {Latest} --to otlp --file -"));
-        await _project.ExpectAsync(2, $"fill {Latest}");
+        Assert.Equal(before, _project.ExpectHere(0, $"export @/{Latest} --to otlp --file -"));
+        _project.ExpectHere(2, $"fill @/{Latest}");
         Assert.Equal(
             (true, false),
             (_project.Has($"{Latest}/history.jsonl"), _project.Has($"{Latest}/events.jsonl.gz"))
@@ -87,7 +87,7 @@ public sealed class CompressedHistoryTests : IDisposable
     [SlowFact]
     public async Task A_truncated_history_is_not_exported()
     {
-        await _project.ExpectAsync(0, "run busy.yaml --out new");
+        _project.ExpectHere(0, "run @/busy.yaml --out @/new");
         string file = _project.Site.PathOf($"{Latest}/history.jsonl.gz");
         await File.WriteAllBytesAsync(
             file,
@@ -95,16 +95,16 @@ public sealed class CompressedHistoryTests : IDisposable
             TestContext.Current.CancellationToken
         );
 
-        Assert.Empty(await _project.ExpectAsync(65, $"export {Latest} --to history --file -"));
+        Assert.Empty(_project.ExpectHere(65, $"export @/{Latest} --to history --file -"));
     }
 
     [SlowFact]
-    public async Task A_filled_result_has_the_files_of_a_full_one()
+    public void A_filled_result_has_the_files_of_a_full_one()
     {
-        await _project.ExpectAsync(0, "run busy.yaml --out new");
-        await _project.ExpectAsync(0, "run busy.yaml --out full --store full");
+        _project.ExpectHere(0, "run @/busy.yaml --out @/new");
+        _project.ExpectHere(0, "run @/busy.yaml --out @/full --store full");
 
-        await _project.ExpectAsync(0, "fill --out new");
+        _project.ExpectHere(0, "fill --out @/new");
 
         Assert.All(
             Directory

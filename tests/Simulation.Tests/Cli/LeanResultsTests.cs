@@ -222,7 +222,7 @@ public sealed class LeanResultsTests : IDisposable
     }
 
     private static (int Exit, string Output, string Error) Simlab(params string[] words) =>
-        SimlabProcessTests.Simlab(words);
+        InProcessCli.Run("", words);
 
     private string Write(string protocol, string rate)
     {

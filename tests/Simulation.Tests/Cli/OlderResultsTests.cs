@@ -95,5 +95,5 @@ public sealed class OlderResultsTests : IDisposable
     }
 
     private (int Exit, string Output, string Error) Simlab(string words) =>
-        SimlabProcessTests.Simlab([.. words.Split(' '), "--out", _root]);
+        InProcessCli.Run("", [.. words.Split(' '), "--out", _root]);
 }

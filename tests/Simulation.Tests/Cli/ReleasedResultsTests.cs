@@ -126,13 +126,19 @@ public sealed class ReleasedResultsTests : IDisposable
         File.WriteAllText(path, text.Replace(old, changed, StringComparison.Ordinal));
     }
 
-    private (int Exit, string Output, string Error) Simlab(string line) =>
-        SimlabProcessTests.Simlab([
+    private (int Exit, string Output, string Error) Simlab(string line)
+    {
+        string[] words =
+        [
             .. line.Split(' ')
                 .Select(word =>
                     word == "ROOT" ? _root : word.Replace("RUN", Failing, StringComparison.Ordinal)
                 ),
-        ]);
+        ];
+
+        // Shrinking starts copies of its own process.
+        return words[0] == "shrink" ? SimlabProgram.Run(words) : InProcessCli.Run("", words);
+    }
 
     private sealed class ChangedReplay : INodeStates
     {

@@ -131,6 +131,21 @@ internal sealed partial class StoredProject : IDisposable
         return output;
     }
 
+    /// <summary>Runs a command in the test's process. A leading <c>@</c> in a word stands for the project's folder.</summary>
+    public (int Exit, string Output, string Error) RunHere(string line) =>
+        InProcessCli.Run(
+            "",
+            [.. line.Split(' ').Select(word => word.StartsWith('@') ? Site.PathOf("") + word[1..] : word)]
+        );
+
+    /// <summary>Calls <see cref="RunHere"/>, checks the exit code, and returns the standard output.</summary>
+    public string ExpectHere(int expected, string line)
+    {
+        (int exit, string output, string error) = RunHere(line);
+        Assert.True(exit == expected, $"simlab {line} ended with {exit}: {error}");
+        return output;
+    }
+
     public void Dispose() => Site.Dispose();
 
     [GeneratedRegex(":key (?<key>[^,]+), :value (?<value>[^,]+)")]

@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Text.RegularExpressions;
+using Simulation.Testing;
 using static Simulation.Tests.Cli.StoredProject;
 
 namespace Simulation.Tests.Cli;
@@ -10,6 +11,8 @@ public sealed partial class UpgradedResultsTests : IDisposable
 {
     private const string BuildCommand =
         "git worktree add --detach ../simlab-f0f00816 f0f0081629ef8c8c95425348475c2b631290ac47\n";
+
+    private const string Out = "--out @/results";
 
     private readonly StoredProject _project = new();
 
@@ -24,7 +27,7 @@ public sealed partial class UpgradedResultsTests : IDisposable
         {
             Assert.Equal(
                 (format, hash),
-                (format, HashOf(await _project.ExpectAsync(0, $"export 287239 --to {format} --file -")))
+                (format, HashOf(_project.ExpectHere(0, $"export 287239 --to {format} --file - {Out}")))
             );
         }
 
@@ -38,32 +41,43 @@ public sealed partial class UpgradedResultsTests : IDisposable
     [InlineData(WithoutHistory, "history")]
     [InlineData(Failing, "shiviz")]
     [InlineData(WithExtension, "shiviz")]
-    public async Task Data_that_was_never_stored_is_recreated_while_the_run_repeats(
-        string run,
-        string format
-    ) =>
-        Assert.Equal(
-            Exports.Single(one => one.Run == run && one.Format == format).Hash,
-            HashOf(await _project.ExpectAsync(0, $"export {run} --to {format} --file -"))
-        );
+    public async Task Data_that_was_never_stored_is_recreated_while_the_run_repeats(string run, string format)
+    {
+        // A run with an extension loads its assembly into the process.
+        string output =
+            run == WithExtension
+                ? await _project.ExpectAsync(0, $"export {run} --to {format} --file -")
+                : _project.ExpectHere(0, $"export @/{run} --to {format} --file -");
+
+        Assert.Equal(Exports.Single(one => one.Run == run && one.Format == format).Hash, HashOf(output));
+    }
 
     [SlowTheory]
-    [InlineData(WithoutHistory, "export RUN --to jepsen --file new")]
+    [InlineData(WithoutHistory, "export RUN --to jepsen --file @/new")]
     [InlineData(WithoutHistory, "export RUN --to history --file -")]
     [InlineData(WithoutHistory, "check RUN --model linearizable")]
     [InlineData(WithoutHistory, "check RUN/history.jsonl --model linearizable")]
-    [InlineData(SharedLean, "export RUN --to otlp --file new")]
-    [InlineData(Failing, "export RUN --to events --file new")]
-    [InlineData(Failing, "export RUN --to shiviz --file new")]
-    [InlineData(Failing, "shrink RUN --jobs 1 --time-limit 1ms --file new")]
-    public async Task A_changed_run_is_refused_unless_it_is_allowed(string run, string line)
+    [InlineData(SharedLean, "export RUN --to otlp --file @/new")]
+    [InlineData(Failing, "export RUN --to events --file @/new")]
+    [InlineData(Failing, "export RUN --to shiviz --file @/new")]
+    [InlineData(Failing, "shrink RUN --jobs 1 --time-limit 1ms --file @/new")]
+    public void A_changed_run_is_refused_unless_it_is_allowed(string run, string line)
     {
         _project.ChangeModel(run);
-        line = line.Replace("RUN", run, StringComparison.Ordinal);
+        line = line.Replace("RUN", "@/" + run, StringComparison.Ordinal);
 
-        (int exit, string output, string error) = await _project.RunAsync(line);
+        // Shrinking starts copies of its own process.
+        (int, string, string) Run(string command) =>
+            command.StartsWith("shrink", StringComparison.Ordinal)
+                ? SimlabProgram.Run(
+                    command.Replace("@/", "", StringComparison.Ordinal).Split(' '),
+                    _project.Site.PathOf("")
+                )
+                : _project.RunHere(command);
+
+        (int exit, string output, string error) = Run(line);
         bool hasWritten = _project.Has("new");
-        (int allowed, _, string warning) = await _project.RunAsync(line + " --allow-changed");
+        (int allowed, _, string warning) = Run(line + " --allow-changed");
 
         Assert.Equal((2, "", false), (exit, output, hasWritten));
         Assert.Contains(BuildCommand, error, StringComparison.Ordinal);
@@ -74,13 +88,13 @@ public sealed partial class UpgradedResultsTests : IDisposable
     [SlowTheory]
     [InlineData("replay RUN -o json")]
     [InlineData("replay RUN/scenario.resolved.yaml --at 1s -o json")]
-    public async Task A_changed_run_is_replayed_from_its_events_unless_the_change_is_allowed(string line)
+    public void A_changed_run_is_replayed_from_its_events_unless_the_change_is_allowed(string line)
     {
         _project.ChangeModel(Full);
-        line = line.Replace("RUN", Full, StringComparison.Ordinal);
+        line = line.Replace("RUN", "@/" + Full, StringComparison.Ordinal);
 
-        string stored = await _project.ExpectAsync(0, line);
-        string allowed = await _project.ExpectAsync(0, line + " --allow-changed");
+        string stored = _project.ExpectHere(0, line);
+        string allowed = _project.ExpectHere(0, line + " --allow-changed");
 
         Assert.Contains("\"records\": \"stored\"", stored, StringComparison.Ordinal);
         Assert.Contains("\"records\": \"different-run\"", allowed, StringComparison.Ordinal);
@@ -94,35 +108,32 @@ public sealed partial class UpgradedResultsTests : IDisposable
     [InlineData("compare d45d9a", 0)]
     [InlineData("check 287239 --model linearizable", 0)]
     [InlineData("export 98a336 --to otlp --file -", 0)]
-    public async Task A_command_that_only_reads_gives_the_same_output_after_a_model_change(
-        string line,
-        int exit
-    )
+    public void A_command_that_only_reads_gives_the_same_output_after_a_model_change(string line, int exit)
     {
-        string before = await _project.ExpectAsync(exit, line);
+        string before = _project.ExpectHere(exit, $"{line} {Out}");
         _project.ChangeModel(Full);
         _project.ChangeModel(Failing);
         _project.ChangeModel("results/designs/d45d9a/runs/60a883-multi-leader-seed-1");
 
         Assert.NotEmpty(before);
-        Assert.Equal(before, await _project.ExpectAsync(exit, line));
+        Assert.Equal(before, _project.ExpectHere(exit, $"{line} {Out}"));
     }
 
     [SlowFact]
-    public async Task Fill_makes_a_lean_result_survive_a_model_change()
+    public void Fill_makes_a_lean_result_survive_a_model_change()
     {
-        await _project.ExpectAsync(0, "fill abc4fd d45d9a");
+        _project.ExpectHere(0, $"fill abc4fd d45d9a {Out}");
         _project.ChangeModel(WithoutHistory);
         _project.ChangeModel(Failing);
 
-        Assert.DoesNotMatch(@"(busy|designs):.*\(lean\)", await _project.ExpectAsync(0, "list runs"));
+        Assert.DoesNotMatch(@"(busy|designs):.*\(lean\)", _project.ExpectHere(0, $"list runs {Out}"));
         foreach (
             (string run, string format, _, string hash) in Exports.Where(one =>
                 one.Run is WithoutHistory or Failing && one.Format is "shiviz" or "jepsen"
             )
         )
         {
-            Assert.Equal(hash, HashOf(await _project.ExpectAsync(0, $"export {run} --to {format} --file -")));
+            Assert.Equal(hash, HashOf(_project.ExpectHere(0, $"export @/{run} --to {format} --file -")));
         }
     }
 
@@ -165,29 +176,29 @@ public sealed partial class UpgradedResultsTests : IDisposable
     }
 
     [SlowFact]
-    public async Task An_id_selects_the_newest_of_its_results()
+    public void An_id_selects_the_newest_of_its_results()
     {
         _project.ChangeFingerprint(Failing);
         _project.ChangeFingerprint("results/designs/d45d9a");
         _project.Edit("results/designs/d45d9a/meta.json", "\"written_at\": \"2", "\"written_at\": \"1");
 
-        await _project.ExpectAsync(1, "run designs.yaml");
+        _project.ExpectHere(1, $"run @/designs.yaml {Out}");
 
-        Assert.Matches("d45d9a-1 .*\n *d45d9a-2 ", await _project.ExpectAsync(0, "list runs"));
+        Assert.Matches("d45d9a-1 .*\n *d45d9a-2 ", _project.ExpectHere(0, $"list runs {Out}"));
         const string Label = "(from a different run)";
         Assert.DoesNotContain(
             Label,
-            await _project.ExpectAsync(1, "replay 98a336"),
+            _project.ExpectHere(1, $"replay 98a336 {Out}"),
             StringComparison.Ordinal
         );
         Assert.DoesNotContain(
             Label,
-            await _project.ExpectAsync(1, "replay d45d9a/raft"),
+            _project.ExpectHere(1, $"replay d45d9a/raft {Out}"),
             StringComparison.Ordinal
         );
         Assert.Contains(
             Label,
-            await _project.ExpectAsync(1, "replay d45d9a-1/raft"),
+            _project.ExpectHere(1, $"replay d45d9a-1/raft {Out}"),
             StringComparison.Ordinal
         );
     }
@@ -196,7 +207,7 @@ public sealed partial class UpgradedResultsTests : IDisposable
     public async Task A_lean_run_keeps_the_files_of_a_full_one()
     {
         const string Run = "new/register/latest";
-        await _project.ExpectAsync(0, "run register.yaml --out new");
+        _project.ExpectHere(0, "run @/register.yaml --out @/new");
         string events = _project.Read($"{Run}/events.jsonl.gz");
 
         await _project.ExpectAsync(

@@ -151,7 +151,7 @@ public sealed class WritesReportTests : IDisposable
     public void Report_prints_the_stored_table(string format, string expected) =>
         Assert.Contains(
             expected,
-            Cli.SimlabProcessTests.Simlab(["report", Store(Audited), "--format", format]).Output,
+            Cli.InProcessCli.Run("", "report", Store(Audited), "--format", format).Output,
             StringComparison.Ordinal
         );
 
