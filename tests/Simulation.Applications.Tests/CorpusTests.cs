@@ -19,6 +19,7 @@ public sealed class CorpusTests
     private static readonly (int Nodes, int Seed)[] Rounds = [(1, 1), (2, 2), (2, 2)];
 
     [SlowTheory]
+    [RealTime]
     [InlineData("Framework", 80)]
     [InlineData("Packages", 28)]
     public void Programs_behave_as_real_processes_do(string project, int countMin) =>

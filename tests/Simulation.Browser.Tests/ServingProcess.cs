@@ -52,15 +52,9 @@ internal sealed class ServingProcess : IAsyncDisposable
 
     private Process Start(string[] arguments, string columns = "0")
     {
-        ProcessStartInfo start = new("dotnet")
-        {
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            WorkingDirectory = Folder,
-        };
+        ProcessStartInfo start = SimlabProgram.Command(arguments, Folder);
+        start.RedirectStandardError = false;
         start.Environment["COLUMNS"] = columns;
-        start.ArgumentList.Add(SimlabProgram.Assembly);
-        Array.ForEach(arguments, start.ArgumentList.Add);
-        return Process.Start(start)!;
+        return SimlabProgram.Start(start);
     }
 }

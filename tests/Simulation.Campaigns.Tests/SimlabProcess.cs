@@ -7,8 +7,6 @@ namespace Simulation.Campaigns.Tests;
 /// <summary>Runs <c>simlab</c> in a child process.</summary>
 internal sealed class SimlabProcess : IDisposable
 {
-    private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(20);
-
     private readonly Process _process;
     private readonly Task<string> _stdout;
     private readonly ConcurrentQueue<string?> _stderr = new();
@@ -22,22 +20,8 @@ internal sealed class SimlabProcess : IDisposable
     }
 
     /// <summary>Starts <c>simlab</c> with the given arguments.</summary>
-    public static SimlabProcess Start(params string[] arguments)
-    {
-        ProcessStartInfo start = new(SimlabProgram.Executable)
-        {
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        start.Environment["COLUMNS"] = "0";
-        foreach (string word in arguments)
-        {
-            start.ArgumentList.Add(word);
-        }
-
-        return new SimlabProcess(Process.Start(start)!);
-    }
+    public static SimlabProcess Start(params string[] arguments) =>
+        new(SimlabProgram.Start(SimlabProgram.LauncherCommand(arguments)));
 
     /// <summary>Starts a sweep that writes its results to a folder.</summary>
     public static SimlabProcess Sweep(string scenario, string seeds, string folder, params string[] more) =>
@@ -96,7 +80,7 @@ internal sealed class SimlabProcess : IDisposable
     /// <summary>Waits for the process to exit and returns its standard output and exit code.</summary>
     public (string Said, int Exit) Finish()
     {
-        Assert.True(_stdout.Wait(WaitLimit), "it did not end");
+        Assert.True(_stdout.Wait(SimlabProgram.HangTimeout), "it did not end");
         _process.WaitForExit();
         return (_stdout.Result, _process.ExitCode);
     }

@@ -7,8 +7,6 @@ namespace Simulation.Real.Tests;
 /// <summary>Runs <c>simlab real</c> in a child process.</summary>
 internal sealed class RealRunProcess : IDisposable
 {
-    private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(3);
-
     private readonly Process _process;
     private readonly Task<string> _stdout;
     private readonly Task<string> _stderr;
@@ -37,23 +35,22 @@ internal sealed class RealRunProcess : IDisposable
     {
         string file = Path.Combine(folder.Path, "scenario.yaml");
         File.WriteAllText(file, text);
-        ProcessStartInfo start = new(SimlabProgram.Executable)
-        {
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        start.Environment["COLUMNS"] = "0";
         string[] kept = extraArguments.Contains("--out") ? [] : ["--no-report"];
-        string[] arguments = ["real", file, "-o", "json", .. kept, .. extraArguments];
-        Array.ForEach(arguments, start.ArgumentList.Add);
+        ProcessStartInfo start = SimlabProgram.LauncherCommand([
+            "real",
+            file,
+            "-o",
+            "json",
+            .. kept,
+            .. extraArguments,
+        ]);
         start.Environment["TMPDIR"] = folder.Path;
 
         // Fake programs in the test folder take precedence over installed ones.
         start.Environment["PATH"] =
             Path.Combine(folder.Path, "bin") + Path.PathSeparator + start.Environment["PATH"];
         changeEnvironment(start.Environment);
-        return new RealRunProcess(Process.Start(start)!);
+        return new RealRunProcess(SimlabProgram.Start(start));
     }
 
     /// <summary>Runs a scenario to completion and asserts that it left no files behind.</summary>
@@ -83,7 +80,7 @@ internal sealed class RealRunProcess : IDisposable
     /// <summary>Waits for the process to exit and returns its output.</summary>
     public RealReport Finish()
     {
-        Assert.True(Task.WaitAll([_stdout, _stderr], WaitLimit), "it did not end");
+        Assert.True(Task.WaitAll([_stdout, _stderr], SimlabProgram.HangTimeout), "it did not end");
         _process.WaitForExit();
         return new RealReport(_process.ExitCode, _stdout.Result, _stderr.Result);
     }

@@ -30,7 +30,7 @@ public static class RabbitClients
                 UseShellExecute = false,
             }
         )!;
-        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(5));
+        using var limit = new CancellationTokenSource(SimlabProgram.HangTimeout);
         using CancellationTokenRegistration _ = limit.Token.Register(process.Kill);
         string output = process.StandardOutput.ReadToEnd();
         process.WaitForExit();

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Simulation.Testing;
 
 namespace Simulation.Scripts.Tests.Interpreting;
 
@@ -21,7 +22,7 @@ internal static class ExternalProgram
         params (string Name, string Text)[] files
     )
     {
-        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(5));
+        using var timeout = new CancellationTokenSource(SimlabProgram.HangTimeout);
         start.WorkingDirectory = Directory.CreateTempSubdirectory("simlab-script-").FullName;
         start.RedirectStandardOutput = start.RedirectStandardError = true;
         foreach ((string name, string text) in files)

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Simulation.Reports;
 using Simulation.Scenarios.Running;
+using Simulation.Testing;
 using Simulation.Tests.Guards;
 using static Simulation.Tests.Applications.ApplicationScenarios;
 
@@ -275,7 +276,8 @@ public sealed class ApplicationRunTests : IDisposable
 
         await Assert.ThrowsAsync<IOException>(async () =>
         {
-            for (int attempt = 0; attempt < 600; attempt++)
+            var waited = Stopwatch.StartNew();
+            while (waited.Elapsed < SimlabProgram.HangTimeout)
             {
                 pipe.WriteByte(0);
                 await Task.Delay(100, TestContext.Current.CancellationToken);

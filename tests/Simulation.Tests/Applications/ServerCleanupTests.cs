@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Simulation.Testing;
 using Simulation.Tests.Guards;
 using static Simulation.Tests.Applications.ServerScenarios;
 
@@ -8,8 +9,6 @@ namespace Simulation.Tests.Applications;
 /// <summary>Observes the processes and files of real servers from outside simlab.</summary>
 public sealed class ServerCleanupTests : IDisposable
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
-
     private readonly Site _site = new();
 
     public void Dispose() => _site.Dispose();
@@ -53,7 +52,7 @@ public sealed class ServerCleanupTests : IDisposable
         var waited = Stopwatch.StartNew();
         while (!condition())
         {
-            Assert.True(waited.Elapsed < Timeout, "the condition was not met");
+            Assert.True(waited.Elapsed < SimlabProgram.HangTimeout, "the condition was not met");
             await Task.Delay(100, TestContext.Current.CancellationToken);
         }
     }

@@ -1,6 +1,7 @@
 using Simulation.Cli.Lab;
 using Simulation.Cli.Runs;
 using Simulation.Components;
+using Simulation.Testing;
 
 namespace Simulation.Tests.Cli;
 
@@ -85,10 +86,10 @@ public sealed class BatchRunnerTests : IDisposable
     {
         string[] command = ["compare", "hello-partition", "--seeds", "2", "-o", "json", "--jobs"];
 
-        (int Exit, string Output, string Error) alone = SimlabProcessTests.Simlab([.. command, "1"]);
+        (int Exit, string Output, string Error) alone = SimlabProgram.Run([.. command, "1"]);
 
         Assert.Equal(0, alone.Exit);
-        Assert.Equal(alone, SimlabProcessTests.Simlab([.. command, "3"]));
+        Assert.Equal(alone, SimlabProgram.Run([.. command, "3"]));
     }
 
     private static List<PlannedRun> Plan(int count) =>

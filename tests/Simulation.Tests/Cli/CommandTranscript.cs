@@ -100,18 +100,10 @@ internal sealed partial class CommandTranscript
 
     private static (int Exit, string Output, string Error) RunInChild(string[] words, int columns)
     {
-        ProcessStartInfo start = new("dotnet", [SimlabProgram.Assembly, .. words])
-        {
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            Environment = { ["COLUMNS"] = $"{columns}", ["GITHUB_ACTIONS"] = null },
-        };
-        using Process process = Process.Start(start)!;
-        Task<string> error = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
-        string output = process.StandardOutput.ReadToEnd();
-        process.WaitForExit();
-        return (process.ExitCode, output, error.GetAwaiter().GetResult());
+        ProcessStartInfo start = SimlabProgram.Command(words);
+        start.Environment["COLUMNS"] = $"{columns}";
+        start.Environment["GITHUB_ACTIONS"] = null;
+        return SimlabProgram.Run(start);
     }
 
     private static string Read(string path)

@@ -12,6 +12,7 @@ using Simulation.Testing;
 
 namespace Simulation.Tests.Cli;
 
+[RealTime]
 public sealed class InterruptTests : IDisposable
 {
     private const string Scenario = """
@@ -169,12 +170,9 @@ public sealed class InterruptTests : IDisposable
     {
         Requirement.Unix("SIGTERM");
         CancellationToken cancel = TestContext.Current.CancellationToken;
-        ProcessStartInfo start = new("dotnet", [SimlabProgram.Assembly, command, "-"])
-        {
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-        };
-        using Process simlab = Process.Start(start)!;
+        ProcessStartInfo start = SimlabProgram.Command([command, "-"]);
+        start.RedirectStandardInput = true;
+        using Process simlab = SimlabProgram.Start(start);
 
         // This is more than a pipe holds, so the command is reading when the write returns.
         await simlab.StandardInput.WriteAsync(new char[1 << 20], cancel);

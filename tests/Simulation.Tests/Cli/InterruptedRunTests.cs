@@ -65,13 +65,9 @@ public sealed class InterruptedRunTests : IDisposable
     {
         string file = Path.Combine(_folder, "cut.yaml");
         await File.WriteAllTextAsync(file, Scenario, Cancel);
-        string tool = SimlabProgram.Assembly;
-        ProcessStartInfo start = new("dotnet", [tool, "run", file, "--jobs", "1", "--out", _folder, "-q"])
-        {
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-        };
-        using Process simlab = Process.Start(start)!;
+        using Process simlab = SimlabProgram.Start(
+            SimlabProgram.Command(["run", file, "--jobs", "1", "--out", _folder, "-q"])
+        );
         while (
             !simlab.HasExited && Directory.GetFiles(_folder, "summary.md", SearchOption.AllDirectories) is []
         )

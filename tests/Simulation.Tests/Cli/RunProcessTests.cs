@@ -50,7 +50,7 @@ public sealed class RunProcessTests : IDisposable
         while (!Directory.EnumerateFiles(_folder, "junit.xml", SearchOption.AllDirectories).Any())
         {
             Assert.False(process.HasExited);
-            await Task.Yield();
+            await Task.Delay(10, cancel);
         }
 
         using Process kill = Process.Start("kill", ["-TERM", $"{process.Id}"]);
@@ -105,10 +105,9 @@ public sealed class RunProcessTests : IDisposable
 
     private static Process Start(params string[] words)
     {
-        ProcessStartInfo start = new("dotnet") { UseShellExecute = false, RedirectStandardOutput = true };
+        ProcessStartInfo start = SimlabProgram.Command(words);
+        start.RedirectStandardError = false;
         start.Environment["LC_ALL"] = "de_DE.ISO-8859-1";
-        start.ArgumentList.Add(SimlabProgram.Assembly);
-        Array.ForEach(words, start.ArgumentList.Add);
-        return Process.Start(start)!;
+        return SimlabProgram.Start(start);
     }
 }

@@ -14,14 +14,14 @@ public sealed class SampleShopTests : IDisposable
     public void The_example_imports_without_input_files_and_keeps_edited_facts()
     {
         string facts = Path.Combine(_folder, "shop.facts.yaml");
-        (int exit, _, string error) = SimlabProcessTests.Simlab(["import", "--example", "--out", _folder]);
+        (int exit, _, string error) = SimlabProgram.Run(["import", "--example", "--out", _folder]);
         Assert.True(exit == 0, error);
 
         File.WriteAllText(
             facts,
             File.ReadAllText(facts).Replace("workers: 12", "workers: 77", StringComparison.Ordinal)
         );
-        (exit, _, error) = SimlabProcessTests.Simlab(["import", "--example", "--out", _folder]);
+        (exit, _, error) = SimlabProgram.Run(["import", "--example", "--out", _folder]);
 
         Assert.True(exit == 0, error);
         Assert.Contains(

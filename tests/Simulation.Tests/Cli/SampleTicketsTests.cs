@@ -58,7 +58,7 @@ public sealed class SampleTicketsTests : IDisposable
 
     private static string Simlab(params string[] arguments)
     {
-        (int exit, string output, string error) = SimlabProcessTests.Simlab(arguments);
+        (int exit, string output, string error) = SimlabProgram.Run(arguments);
         Assert.True(exit == 0, error);
         return output;
     }

@@ -6,6 +6,7 @@ using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Sweeps;
 using Simulation.Testing;
+using Simulation.Tests.Documentation;
 
 namespace Simulation.Tests.Cli;
 
@@ -177,7 +178,9 @@ public sealed class ScriptCommandTests : IDisposable
     [Landing]
     public void Only_a_scenario_with_a_script_loads_the_engine()
     {
-        using Process simlab = Start("try");
+        ProcessStartInfo start = SimlabProgram.LauncherCommand(["try"], _folder);
+        start.RedirectStandardInput = true;
+        using Process simlab = SimlabProgram.Start(start);
         string[] EnginesAfter(string scenario)
         {
             simlab.StandardInput.WriteLine(JsonSerializer.Serialize(scenario));
@@ -210,27 +213,14 @@ public sealed class ScriptCommandTests : IDisposable
     private void Edit(string file, string text, string replacement) =>
         File.WriteAllText(PathOf(file), File.ReadAllText(PathOf(file)).MustReplace(text, replacement));
 
-    private Process Start(string command) =>
-        Process.Start(
-            new ProcessStartInfo(SimlabProgram.Executable, command)
-            {
-                UseShellExecute = false,
-                WorkingDirectory = _folder,
-                RedirectStandardInput = true,
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-                Environment = { ["COLUMNS"] = "0" },
-            }
-        )!;
-
     /// <summary>Runs a command, checks its exit code, and returns all of its output.</summary>
     private string Simlab(int exit, string command)
     {
-        using Process simlab = Start(command);
-        Task<string> errors = simlab.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
-        string output = simlab.StandardOutput.ReadToEnd() + errors.GetAwaiter().GetResult();
-        simlab.WaitForExit();
-        Assert.True(simlab.ExitCode == exit, $"{command} exited with {simlab.ExitCode}:\n{output}");
-        return output;
+        (int actual, string output, string error) = SimlabProgram.Run(
+            [.. ShellLine.Simlab("simlab " + command)!],
+            _folder
+        );
+        Assert.True(actual == exit, $"{command} exited with {actual}:\n{output}{error}");
+        return output + error;
     }
 }

@@ -97,18 +97,6 @@ public sealed class ServeCommandTests : IDisposable
         return (simlab.ExitCode, error);
     }
 
-    private static Process Start(params string[] words)
-    {
-        ProcessStartInfo start = new("dotnet")
-        {
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        start.Environment["COLUMNS"] = "0";
-        start.ArgumentList.Add(SimlabProgram.Assembly);
-        start.ArgumentList.Add("serve");
-        Array.ForEach(words, start.ArgumentList.Add);
-        return Process.Start(start)!;
-    }
+    private static Process Start(params string[] words) =>
+        SimlabProgram.Start(SimlabProgram.Command(["serve", .. words]));
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Cli;
@@ -21,7 +20,7 @@ public sealed class SimlabProcessTests
         string expectedError
     )
     {
-        (int exit, string output, string error) = Simlab(words.Split(' '));
+        (int exit, string output, string error) = SimlabProgram.Run(words.Split(' '));
 
         Assert.Equal(expected, exit);
         Assert.Contains(expectedOutput, output, StringComparison.Ordinal);
@@ -48,7 +47,7 @@ public sealed class SimlabProcessTests
             """
         );
 
-        (int exit, string output, _) = Simlab(["replay", file, "--at", "1s"]);
+        (int exit, string output, _) = SimlabProgram.Run(["replay", file, "--at", "1s"]);
         File.Delete(file);
 
         Assert.Equal(0, exit);
@@ -78,9 +77,9 @@ public sealed class SimlabProcessTests
             """
         );
 
-        (int exit, string output, _) = Simlab(["compare", file, "--seeds", "2"]);
+        (int exit, string output, _) = SimlabProgram.Run(["compare", file, "--seeds", "2"]);
         File.AppendAllText(file, "\nno-key: 1\n");
-        (int refused, _, string error) = Simlab(["compare", file]);
+        (int refused, _, string error) = SimlabProgram.Run(["compare", file]);
         File.Delete(file);
 
         Assert.Equal(0, exit);
@@ -89,22 +88,6 @@ public sealed class SimlabProcessTests
         Assert.Contains("'no-key' is not a key", error, StringComparison.Ordinal);
     }
 
-    internal static (int Exit, string Output, string Error) Simlab(string[] words, string folder = "")
-    {
-        ProcessStartInfo start = new("dotnet")
-        {
-            WorkingDirectory = folder,
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        start.Environment["COLUMNS"] = "0";
-        start.ArgumentList.Add(SimlabProgram.Assembly);
-        Array.ForEach(words, start.ArgumentList.Add);
-        using Process process = Process.Start(start)!;
-        Task<string> error = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
-        string output = process.StandardOutput.ReadToEnd();
-        process.WaitForExit();
-        return (process.ExitCode, output, error.GetAwaiter().GetResult());
-    }
+    internal static (int Exit, string Output, string Error) Simlab(string[] words, string folder = "") =>
+        SimlabProgram.Run(words, folder);
 }

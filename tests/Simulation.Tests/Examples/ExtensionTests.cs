@@ -5,7 +5,7 @@ using Simulation.Cli.Lab;
 using Simulation.Cli.Serving;
 using Simulation.Cli.Sweeps;
 using Simulation.Components;
-using Simulation.Tests.Cli;
+using Simulation.Testing;
 using Simulation.Trial;
 
 namespace Simulation.Tests.Examples;
@@ -288,7 +288,7 @@ public sealed class ExtensionTests : IDisposable
     }
 
     private static (int Exit, string Output, string Error) Simlab(params string[] words) =>
-        SimlabProcessTests.Simlab(words);
+        SimlabProgram.Run(words);
 
     /// <summary>Copies the sample extension out of simlab's own folder.</summary>
     private string CopyExtension()

@@ -97,6 +97,7 @@ public sealed class FileConfinementTests : IDisposable
     }
 
     [SlowFact]
+    [RealTime]
     public async Task The_page_reads_only_inside_the_folder_of_the_server()
     {
         AddLinksToOutside();

@@ -39,6 +39,7 @@ public sealed class ServerInputTests
     }
 
     [SlowFact]
+    [RealTime]
     public async Task The_server_reports_problems_in_extreme_input_and_keeps_working()
     {
         using Site site = new();

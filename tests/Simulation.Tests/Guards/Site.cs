@@ -10,7 +10,6 @@ namespace Simulation.Tests.Guards;
 /// <summary>A temporary folder in which simlab processes are started, with a second folder beside it.</summary>
 internal sealed class Site : IDisposable
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(3);
     private static readonly Lazy<byte[]> UserCode = new(Compile);
 
     private readonly DirectoryInfo _home = Directory.CreateTempSubdirectory("simlab-guards-");
@@ -48,21 +47,14 @@ internal sealed class Site : IDisposable
 
     public Process Start(params string[] words)
     {
-        ProcessStartInfo start = new("dotnet", [SimlabProgram.Assembly, .. words])
-        {
-            WorkingDirectory = PathOf(""),
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        start.Environment["COLUMNS"] = "0";
+        ProcessStartInfo start = SimlabProgram.Command(words, PathOf(""));
+        start.RedirectStandardInput = true;
         foreach ((string name, string value) in Variables)
         {
             start.Environment[name] = value;
         }
 
-        _processes.Add(Process.Start(start)!);
+        _processes.Add(SimlabProgram.Start(start));
         return _processes[^1];
     }
 
@@ -75,7 +67,7 @@ internal sealed class Site : IDisposable
                 process.StandardOutput.ReadToEndAsync(Cancel),
                 process.StandardError.ReadToEndAsync(Cancel)
             )
-            .WaitAsync(Timeout, Cancel);
+            .WaitAsync(SimlabProgram.HangTimeout, Cancel);
         await process.WaitForExitAsync(Cancel);
         return (process.ExitCode, string.Concat(streams));
     }
@@ -86,7 +78,10 @@ internal sealed class Site : IDisposable
         var waited = Stopwatch.StartNew();
         while (!File.Exists(PathOf("stuck")))
         {
-            Assert.True(waited.Elapsed < Timeout && !process.HasExited, "the user code was not reached");
+            Assert.True(
+                waited.Elapsed < SimlabProgram.HangTimeout && !process.HasExited,
+                "the user code was not reached"
+            );
             await Task.Delay(50, Cancel);
         }
 
@@ -98,7 +93,11 @@ internal sealed class Site : IDisposable
     {
         Process server = Start(["serve", "--port", "0", .. options]);
         string line = (await server.StandardOutput.ReadLineAsync(Cancel))!;
-        return new HttpClient { BaseAddress = new Uri(Regex.Match(line, @"http://\S+").Value) };
+        return new HttpClient
+        {
+            BaseAddress = new Uri(Regex.Match(line, @"http://\S+").Value),
+            Timeout = SimlabProgram.HangTimeout,
+        };
     }
 
     public static async Task<string> PostAsync(HttpClient client, string path, string text)

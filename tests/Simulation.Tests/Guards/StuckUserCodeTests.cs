@@ -4,6 +4,7 @@ using static Simulation.Tests.Guards.GuardedScenarios;
 namespace Simulation.Tests.Guards;
 
 [Landing]
+[RealTime]
 public sealed class StuckUserCodeTests : IDisposable
 {
     private readonly Site _site = new();

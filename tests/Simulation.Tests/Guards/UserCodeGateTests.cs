@@ -121,6 +121,7 @@ public sealed partial class UserCodeGateTests : IDisposable
     }
 
     [SlowTheory]
+    [RealTime]
     [MemberData(nameof(Keys))]
     public async Task The_page_runs_nothing(string key)
     {
@@ -170,6 +171,7 @@ public sealed partial class UserCodeGateTests : IDisposable
     }
 
     [SlowTheory]
+    [RealTime]
     [MemberData(nameof(AssemblyKeys))]
     public async Task A_worker_declines_the_sweep(string key)
     {
@@ -184,10 +186,7 @@ public sealed partial class UserCodeGateTests : IDisposable
         string? line;
         do
         {
-            line = await worker
-                .StandardError.ReadLineAsync(Cancel)
-                .AsTask()
-                .WaitAsync(TimeSpan.FromMinutes(3), Cancel);
+            line = await worker.StandardError.ReadLineAsync(Cancel);
         } while (line?.StartsWith("joined", StringComparison.Ordinal) == true);
 
         Assert.Contains("--allow-programs", line, StringComparison.Ordinal);

@@ -74,6 +74,7 @@ public sealed class WhatIfWorkerTests : IDisposable
     }
 
     [SlowFact]
+    [RealTime]
     public async Task A_rerun_repeats_the_stored_run_after_a_cancellation_and_after_the_death_of_the_worker()
     {
         Requirement.Unix("pgrep");

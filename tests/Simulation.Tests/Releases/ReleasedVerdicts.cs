@@ -3,7 +3,6 @@ using Simulation.Reports;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Yaml;
 using Simulation.Testing;
-using Simulation.Tests.Cli;
 using Simulation.Tests.Contracts;
 using Simulation.Tests.Guards;
 
@@ -93,7 +92,7 @@ internal sealed class ReleasedVerdicts
 
         using Site site = new();
         site.Write("run.yaml", cell.Resolved);
-        return (ExitCode)SimlabProcessTests.Simlab(["run", site.PathOf("run.yaml"), "--no-report"]).Exit;
+        return (ExitCode)SimlabProgram.Run(["run", site.PathOf("run.yaml"), "--no-report"]).Exit;
     }
 
     /// <summary>The parts of a resolved scenario that determine its verdict.</summary>

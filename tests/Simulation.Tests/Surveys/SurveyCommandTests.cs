@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Xml.Linq;
-using Simulation.Tests.Cli;
+using Simulation.Testing;
 using Simulation.Tests.Documentation;
 using static Simulation.Tests.Surveys.SurveyScenarios;
 
@@ -297,8 +297,8 @@ public sealed class SurveyCommandTests
     public void Results_do_not_depend_on_the_number_of_jobs()
     {
         string Run(string jobs) =>
-            SimlabProcessTests
-                .Simlab([
+            SimlabProgram
+                .Run([
                     "survey",
                     "hello-partition",
                     "--fault",

@@ -82,20 +82,16 @@ public sealed class RunGrowthTests
             [.. Gzip(start), .. Enumerable.Repeat(block, blocks).SelectMany(bytes => bytes), .. Gzip(end)],
             TestContext.Current.CancellationToken
         );
-        ProcessStartInfo check = new(
-            SimlabProgram.Executable,
-            ["check", folder["huge.gz"], "-m", "linearizable"]
-        )
-        {
-            UseShellExecute = false,
-            RedirectStandardError = true,
-        };
+        ProcessStartInfo check = SimlabProgram.LauncherCommand([
+            "check",
+            folder["huge.gz"],
+            "-m",
+            "linearizable",
+        ]);
         check.Environment["DOTNET_GCHeapHardLimit"] = "0x40000000";
 
-        using Process process = Process.Start(check)!;
-        string output = await process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        return (process.ExitCode, output);
+        (int exit, _, string error) = SimlabProgram.Run(check);
+        return (exit, error);
     }
 
     private static byte[] Gzip(string text)
