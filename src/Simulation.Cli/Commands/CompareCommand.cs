@@ -24,7 +24,7 @@ internal sealed class CompareCommand : Command
           simlab compare old.yaml new.yaml --fail-on 'p99 worse by 5%'
           simlab compare baseline.json new.yaml --fail-on 'any worse by 10%' -o junit
           simlab compare scenarios/hello-partition.yaml --by protocol --seeds 5
-          simlab compare consistency-ladder --by level --baseline causal -o md
+          simlab compare hello-partition --by protocol --baseline multi-leader -o md
           simlab compare hello-partition --during cut --metric availability --metric 'max(staleness)'
           simlab compare old.yaml new.yaml --fail-on 'max(staleness) during power-cut worse by 10%'
           simlab compare 7f3c91 a41b02 --html compared.html
