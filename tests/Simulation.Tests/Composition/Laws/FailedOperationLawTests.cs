@@ -42,17 +42,24 @@ public sealed class FailedOperationLawTests
 
     [SlowFact]
     [Generator]
-    public void A_failed_operation_never_takes_effect() => Law.AssertHolds(Check);
+    public void A_failed_operation_never_takes_effect() => Law.AssertHolds(seed => Check(Generate(seed)));
 
+    /// <summary>The files have the text that these seeds gave when they failed, because the generator may change.</summary>
     [SlowTheory]
     [InlineData(186)]
     [InlineData(363)]
-    public void A_request_that_overtakes_a_duplicated_first_step_aborts(int seed) =>
-        Assert.Null(Check(seed)?.Violation);
-
-    private static LawCase? Check(int seed)
+    public void A_request_that_overtakes_a_duplicated_first_step_aborts(int seed)
     {
-        string text = Generate(seed);
+        LawCase? pinned = Check(
+            File.ReadAllText(Repository.PathOf("tests/data/laws", $"failed-operation-{seed}.yaml"))
+        );
+
+        Assert.NotNull(pinned);
+        Assert.Null(pinned.Violation);
+    }
+
+    private static LawCase? Check(string text)
+    {
         if (TestScenario.Problems(text).Length > 0)
         {
             return null;
