@@ -87,7 +87,4 @@ public sealed class SimlabProcessTests
         Assert.Equal(65, refused);
         Assert.Contains("'no-key' is not a key", error, StringComparison.Ordinal);
     }
-
-    internal static (int Exit, string Output, string Error) Simlab(string[] words, string folder = "") =>
-        SimlabProgram.Run(words, folder);
 }

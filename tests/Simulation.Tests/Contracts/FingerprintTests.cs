@@ -1,12 +1,9 @@
-using System.IO.Enumeration;
 using System.Text.Json;
-using Simulation.Cli.Verification;
 using Simulation.Components;
 using Simulation.Reports;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
-using Simulation.Tests.Cli;
 using Simulation.Tests.Reports.Playbacks;
 
 namespace Simulation.Tests.Contracts;
@@ -17,47 +14,13 @@ namespace Simulation.Tests.Contracts;
 /// </summary>
 public sealed class FingerprintTests
 {
-    private static readonly bool IsUpdating = Environment.GetEnvironmentVariable("GOLDEN") == "update";
-
-    /// <summary>The scenarios that a second process repeats, and must write the same bytes for.</summary>
-    private static readonly string[] RepeatedScenarios =
-    [
-        "crash-and-recover",
-        "isolation-ladder",
-        "cache-stampede",
-        "disk-faults-on-raft",
-        "metastable-retry-storm",
-        "polly-policies",
-        "multi-cloud-failover",
-        "dns-ttl",
-        "exactly-once",
-        "rolling-update-under-load",
-        "model-lifecycle",
-    ];
-
-    /// <summary>The scenarios whose summaries are checked in under <c>results/reports</c>.</summary>
-    private static readonly string[] SummarizedScenarios =
-    [
-        .. new DirectoryInfo(Repository.PathOf("results", "reports"))
-            .EnumerateDirectories()
-            .Select(folder => folder.Name),
-    ];
-
     /// <summary>Every run of every scenario, with its row. The row is null if the file lacks it.</summary>
     private static readonly Lazy<(string Scenario, ScenarioCell Cell, PinnedRun? Row)[]> Runs = new(LoadRuns);
 
     public static TheoryData<string> ComponentKinds =>
         [.. LabCatalog.Kinds.Components.Select(kind => kind.Name)];
 
-    /// <summary>The scenarios that match a pattern in <c>SIMLAB_SCENARIOS</c>, or all if it is empty.</summary>
-    public static TheoryData<string> SelectedScenarios =>
-        [
-            .. (Environment.GetEnvironmentVariable("SIMLAB_SCENARIOS") ?? "")
-                .Split(' ', StringSplitOptions.RemoveEmptyEntries)
-                .DefaultIfEmpty("*")
-                .SelectMany(Matching)
-                .Distinct(),
-        ];
+    public static TheoryData<string> SelectedScenarios => [.. BundledRuns.Selected];
 
     [Fact]
     public void The_file_has_one_row_for_each_run_of_each_scenario() =>
@@ -68,7 +31,7 @@ public sealed class FingerprintTests
 
     [Fact]
     public void Every_repeated_or_summarized_scenario_exists() =>
-        Assert.Empty(RepeatedScenarios.Concat(SummarizedScenarios).Except(FingerprintFile.Scenarios));
+        Assert.Empty(BundledRuns.Repeated.Concat(BundledRuns.Summarized).Except(FingerprintFile.Scenarios));
 
     [Theory]
     [MemberData(nameof(ComponentKinds))]
@@ -87,7 +50,7 @@ public sealed class FingerprintTests
     }
 
     [SlowTheory]
-    [Landing]
+    [LandingSample]
     [MemberData(nameof(SelectedScenarios))]
     public void The_shortest_run_of_each_scenario_has_its_recorded_fingerprint(string scenario)
     {
@@ -103,14 +66,14 @@ public sealed class FingerprintTests
         Assert.Equal(row, actual);
     }
 
-    /// <summary>Simulates each scenario once. The same run gives its report, its summary and its repetition.</summary>
     [SlowTheory]
     [MemberData(nameof(SelectedScenarios))]
     public void Every_run_has_its_recorded_verdict_and_fingerprint(string scenario)
     {
         PinnedRun[] recorded = [.. FingerprintFile.Read().Where(row => row.Scenario == scenario)];
 
-        (ExitCode exit, JsonElement[] runs) = RunInOwnProcess(scenario);
+        BundledRun bundled = BundledRuns.Of(scenario);
+        (ExitCode exit, IReadOnlyList<JsonElement> runs) = (bundled.Exit, bundled.Runs);
 
         // The verdicts are checked before an update, so that an update cannot accept a changed verdict.
         ExitCode expected = FailsOnPurpose(scenario) ? ExitCode.Failed : ExitCode.Held;
@@ -137,7 +100,7 @@ public sealed class FingerprintTests
             flipped.Length == 0,
             $"{string.Join('\n', flipped)}\nIf that is intended, edit the verdict in fingerprints.tsv by hand."
         );
-        if (IsUpdating)
+        if (BundledRuns.IsUpdating)
         {
             FingerprintFile.Replace(scenario, actual);
         }
@@ -145,6 +108,12 @@ public sealed class FingerprintTests
         {
             Assert.Equal(recorded, actual);
         }
+
+        Assert.True(
+            bundled.SummaryDifference is null,
+            $"results/reports/{scenario} is out of date: run .ci/run update-results\n{bundled.SummaryDifference}"
+        );
+        Assert.All(bundled.Playbacks, playback => PlaybackContract.AssertDraws(playback, times: 3));
     }
 
     /// <summary>Asserts that each error has a class, unless the scenario's own script raises it.</summary>
@@ -165,19 +134,6 @@ public sealed class FingerprintTests
     private static bool FailsOnPurpose(string scenario) =>
         scenario == "hello-partition" || scenario.StartsWith("negative/", StringComparison.Ordinal);
 
-    private static string[] Matching(string pattern)
-    {
-        string[] names =
-        [
-            .. FingerprintFile.Scenarios.Where(name => FileSystemName.MatchesSimpleExpression(pattern, name)),
-        ];
-        return names.Length > 0
-            ? names
-            : throw new ArgumentException(
-                $"no scenario matches '{pattern}'; name it like negative/causal-reversal"
-            );
-    }
-
     private static (string, ScenarioCell, PinnedRun?)[] LoadRuns()
     {
         var rows = FingerprintFile.Read().ToDictionary(row => (row.Scenario, row.Cell, row.Seed));
@@ -192,13 +148,6 @@ public sealed class FingerprintTests
             ),
         ];
     }
-
-    /// <summary>
-    /// Returns whether the check also writes the full report, which shows that the report can be written and that
-    /// tracing does not change the run. The validation runs are too long for that.
-    /// </summary>
-    private static bool WritesReport(string scenario) =>
-        !IsUpdating && !scenario.StartsWith("validation/", StringComparison.Ordinal);
 
     private static PinnedRun RunInThisProcess(string scenario, ScenarioCell cell)
     {
@@ -220,7 +169,7 @@ public sealed class FingerprintTests
 
     private static PinnedRun RunInOwnProcess(string scenario, ScenarioCell cell)
     {
-        (int exit, string output, string error) = SimlabProcessTests.Simlab(
+        (int exit, string output, string error) = SimlabProgram.Run(
             [
                 "run",
                 $"scenarios/{scenario}.yaml",
@@ -237,66 +186,6 @@ public sealed class FingerprintTests
         JsonElement run = Assert.Single(JsonElement.Parse(output).GetProperty("runs").EnumerateArray());
         // A parameter that --set has fixed is no longer part of the matrix.
         return RowOf(scenario, run) with { Cell = PinnedRun.CellOf(cell.Cell) };
-    }
-
-    private static (ExitCode Exit, JsonElement[] Runs) RunInOwnProcess(string scenario)
-    {
-        DirectoryInfo folder = Directory.CreateTempSubdirectory("simlab-fingerprints-");
-        try
-        {
-            string summaries = Path.Combine(folder.FullName, "summaries");
-            bool isRepeated = !IsUpdating && RepeatedScenarios.Contains(scenario);
-            bool isSummarized = !IsUpdating && SummarizedScenarios.Contains(scenario);
-            (int exit, string output, string error) = SimlabProcessTests.Simlab(
-                [
-                    "run",
-                    $"scenarios/{scenario}.yaml",
-                    "--output=json",
-                    WritesReport(scenario) ? $"--out={folder.FullName}" : "--no-report",
-                    .. isRepeated ? ["--verify-determinism"] : Array.Empty<string>(),
-                    .. isSummarized ? [$"--summary={summaries}"] : Array.Empty<string>(),
-                ],
-                Repository.Root
-            );
-            Assert.True(output.StartsWith('{'), $"{scenario} exits with {exit}: {error}");
-            Assert.True(!isRepeated || error.Contains("verified: ", StringComparison.Ordinal), error);
-            if (isSummarized)
-            {
-                AssertSummaryIsCurrent(scenario, summaries);
-            }
-
-            foreach (
-                FileInfo playback in folder.EnumerateFiles(
-                    "playback.json",
-                    new EnumerationOptions
-                    {
-                        RecurseSubdirectories = true,
-                        AttributesToSkip = FileAttributes.ReparsePoint,
-                    }
-                )
-            )
-            {
-                PlaybackContract.AssertDraws(File.ReadAllText(playback.FullName), times: 3);
-            }
-
-            return ((ExitCode)exit, [.. JsonElement.Parse(output).GetProperty("runs").EnumerateArray()]);
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
-        }
-    }
-
-    private static void AssertSummaryIsCurrent(string scenario, string summaries)
-    {
-        string? difference = FolderDifference.Describe(
-            Repository.PathOf("results", "reports", scenario),
-            Path.Combine(summaries, scenario)
-        );
-        Assert.True(
-            difference is null,
-            $"results/reports/{scenario} is out of date: run .ci/run update-results\n{difference}"
-        );
     }
 
     private static PinnedRun RowOf(string scenario, JsonElement run) =>
@@ -316,7 +205,7 @@ public sealed class FingerprintTests
                 .Select(value => new CellValue(value.Name, value.Value.GetString()!))
         );
 
-    private static string UnmetExpectations(JsonElement[] runs) =>
+    private static string UnmetExpectations(IEnumerable<JsonElement> runs) =>
         string.Join(
             '\n',
             from run in runs

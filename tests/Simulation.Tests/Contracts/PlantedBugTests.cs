@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
@@ -7,6 +8,9 @@ namespace Simulation.Tests.Contracts;
 /// <summary>Checks that each negative scenario fails with its planted bug and passes without it.</summary>
 public sealed partial class PlantedBugTests
 {
+    /// <summary>The failing run of each file, which two tests examine.</summary>
+    private static readonly ConcurrentDictionary<string, RunResult> Runs = new(StringComparer.Ordinal);
+
     public static TheoryData<string> Planted =>
         [
             .. Directory
@@ -28,7 +32,7 @@ public sealed partial class PlantedBugTests
     [MemberData(nameof(Planted))]
     public void A_planted_bug_is_caught(string file)
     {
-        RunResult result = TestScenario.Run(TestScenario.LoadFile(Path.Combine("negative", file))[0]);
+        RunResult result = RunWithPlant(file);
 
         Assert.Contains(result.Expectations, outcome => outcome.Judgement == Judgement.Failed);
         Assert.DoesNotContain(result.Expectations, outcome => outcome.Judgement == Judgement.Unknown);
@@ -39,7 +43,7 @@ public sealed partial class PlantedBugTests
     [MemberData(nameof(PlantedAgainstLinearizability))]
     public void A_linearizability_violation_has_an_explanation(string file)
     {
-        RunResult result = TestScenario.Run(TestScenario.LoadFile(Path.Combine("negative", file))[0]);
+        RunResult result = RunWithPlant(file);
 
         ModelOutcome verdict = Assert.Single(result.Models, model => model.Model == "linearizable");
         Assert.Equal(Judgement.Failed, verdict.Judgement);
@@ -66,6 +70,12 @@ public sealed partial class PlantedBugTests
             outcome => Assert.Equal((outcome.That, Judgement.Held), (outcome.That, outcome.Judgement))
         );
     }
+
+    private static RunResult RunWithPlant(string file) =>
+        Runs.GetOrAdd(
+            file,
+            name => TestScenario.Run(TestScenario.LoadFile(Path.Combine("negative", name))[0])
+        );
 
     private static string TextOf(string file) =>
         File.ReadAllText(Repository.PathOf("scenarios", "negative", file));

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
@@ -27,7 +28,7 @@ public sealed class ScenarioFileTests
         string guide = File.ReadAllText(Repository.PathOf("src", "docs", "running-scenarios.md"));
         string text = guide.Split("```yaml\n")[1].Split("```")[0];
 
-        Assert.All(TestScenario.Load(text), cell => AssertHolds(cell));
+        Assert.All(TestScenario.Load(text), AssertHolds);
     }
 
     [Fact]
@@ -40,13 +41,10 @@ public sealed class ScenarioFileTests
     [InlineData("multi-leader", "pram")]
     public void Consistency_under_partition_passes_for_every_design(string protocol, string observed)
     {
-        ScenarioCell cell = TestScenario.LoadFile("consistency-under-partition.yaml", "protocol=" + protocol)[
-            0
-        ];
+        JsonElement run = HeldRun("consistency-under-partition", "protocol", protocol);
 
-        RunResult result = AssertHolds(cell);
-
-        Assert.Equal(observed, Assert.Single(result.Workloads).Observed);
+        JsonElement workload = Assert.Single(run.GetProperty("workloads").EnumerateArray());
+        Assert.Equal(observed, workload.GetProperty("observed").GetString());
     }
 
     [SlowTheory]
@@ -58,15 +56,15 @@ public sealed class ScenarioFileTests
     [InlineData("consistent-prefix")]
     [InlineData("eventual")]
     public void Each_consistency_level_meets_its_guarantees(string level) =>
-        AssertHolds(TestScenario.LoadFile("consistency-ladder.yaml", "level=" + level)[0]);
+        HeldRun("consistency-ladder", "level", level);
 
     [Fact]
     public void Only_a_large_clock_error_breaks_bounded_staleness() =>
-        Assert.All(TestScenario.LoadFile("bounded-staleness-wrong-clock.yaml"), cell => AssertHolds(cell));
+        Assert.All(TestScenario.LoadFile("bounded-staleness-wrong-clock.yaml"), AssertHolds);
 
     [Fact]
     public void A_forced_split_brain_loses_writes_accepted_by_an_unfenced_primary() =>
-        Assert.All(TestScenario.LoadFile("forced-split-brain.yaml"), cell => AssertHolds(cell));
+        Assert.All(TestScenario.LoadFile("forced-split-brain.yaml"), AssertHolds);
 
     [Fact]
     public void A_replica_group_moves_to_other_nodes_under_load() =>
@@ -74,17 +72,28 @@ public sealed class ScenarioFileTests
 
     [Fact]
     public void A_large_clock_error_breaks_lease_reads_but_not_read_index() =>
-        Assert.All(TestScenario.LoadFile("clock-skew-breaks-leases.yaml"), cell => AssertHolds(cell));
+        Assert.All(TestScenario.LoadFile("clock-skew-breaks-leases.yaml"), AssertHolds);
 
     [SlowFact]
     [Landing]
     public void Consensus_survives_swarm_faults_and_recovers() =>
-        Assert.All(TestScenario.LoadFile("swarm.yaml"), cell => AssertHolds(cell));
+        Assert.All(TestScenario.LoadFile("swarm.yaml"), AssertHolds);
 
-    private static RunResult AssertHolds(ScenarioCell cell)
+    private static void AssertHolds(ScenarioCell cell) => TestScenario.AssertHeld(TestScenario.Run(cell));
+
+    /// <summary>Returns the first run of a design, and asserts that it has expectations and meets them.</summary>
+    private static JsonElement HeldRun(string scenario, string parameter, string value)
     {
-        RunResult result = TestScenario.Run(cell);
-        TestScenario.AssertHeld(result);
-        return result;
+        JsonElement run = BundledRuns
+            .Of(scenario)
+            .Runs.First(one => one.GetProperty("cell").GetProperty(parameter).ValueEquals(value));
+        Assert.Equal(
+            ["held"],
+            run.GetProperty("expectations")
+                .EnumerateArray()
+                .Select(one => one.GetProperty("judgement").GetString())
+                .Distinct(StringComparer.Ordinal)
+        );
+        return run;
     }
 }

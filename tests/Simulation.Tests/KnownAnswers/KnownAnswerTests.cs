@@ -93,42 +93,19 @@ public sealed class KnownAnswerTests
         Assert.False(new ValidationTable([(row, [])]).IsMet);
     }
 
-    [SlowTheory]
-    [InlineData("CACHE")]
-    [InlineData("HASH")]
-    [InlineData("QUEUE")]
-    [InlineData("LITTLE")]
-    [InlineData("HEDGE")]
-    [InlineData("FANOUT")]
-    [InlineData("OMISSION")]
-    [InlineData("LOSSES")]
-    [InlineData("RAFT-3")]
-    [InlineData("2PC")]
-    [InlineData("SPANNER")]
-    [InlineData("PBS-2")]
-    [InlineData("EPOCH")]
-    [InlineData("ISR")]
-    [InlineData("ACKS")]
-    [InlineData("LINGER")]
-    [InlineData("AGAIN")]
-    [InlineData("SILENT")]
-    [InlineData("MOVED")]
-    [InlineData("OPEN")]
-    [InlineData("DRAIN")]
-    [InlineData("HPA")]
-    [InlineData("HPA-DOWN")]
-    [InlineData("LATE")]
-    [InlineData("BATCH")]
-    [InlineData("DRIFT")]
-    [InlineData("CHECKPOINT")]
-    public void Every_case_of_a_fast_row_is_met_and_rejects_a_control(string id)
+    [SlowFact]
+    public void Every_case_of_every_row_is_met_and_rejects_a_control()
     {
-        ValidationRow row = ValidationCatalog.Find(id)!;
+        (int exit, string output, string error) = SimlabProgram.Run(
+            ["validate-models", "--quick"],
+            Repository.Root
+        );
 
-        KnownAnswer[] answers = [.. row.Ask(Effort.Quick)];
-
-        Assert.NotEmpty(answers);
-        Assert.All(answers, answer => Assert.True(answer.IsMet, answer.ToString()));
+        Assert.True(exit == 0, output + error);
+        Assert.All(
+            ValidationCatalog.All,
+            row => Assert.Contains(row.Id, output + error, StringComparison.Ordinal)
+        );
     }
 
     [Fact]
