@@ -55,14 +55,18 @@ stage_prerequisites() {
     local missing=()
     command -v cc >/dev/null || missing+=(gcc libc6-dev)
     command -v python3 >/dev/null || missing+=(python3)
+    command -v shellcheck >/dev/null || missing+=(shellcheck)
+    command -v shfmt >/dev/null || missing+=(shfmt)
     command -v npm >/dev/null || is_allowed_missing node || missing+=(nodejs npm)
     compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || is_allowed_missing postgres || missing+=(postgresql)
     command -v redis-server >/dev/null || is_allowed_missing redis || missing+=(redis-server)
     install_packages "${missing[@]}"
 }
 
+# Installs what the other checks need.
 stage_install() {
     local missing=()
+    stage_prerequisites
     install_from_conda kubernetes kube-apiserver kubernetes-server 1.34
     install_from_conda mongodb mongod mongodb 8.0
     install_from_conda mysql mysqld mysql-server 9.6

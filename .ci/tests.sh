@@ -1,100 +1,97 @@
-# The stages that run the test projects. Sourced by .ci/run.
+# The stages that run the test projects, and their part of the summary. Sourced by .ci/run.
 
-# Tests whether something that tests need may be absent. The other programs are needed only by validate-real.
+# These tests only compute, or wait with a timeout that no load reaches, so they share the cores.
+stage_test() {
+    run_lane 'mark!=real-time'
+    if [[ $check = landing || $check = full ]]; then
+        grep -qE 'FingerprintTests\.(Every_run|The_shortest_run_of_each_scenario)' "$scratch/tests" ||
+            fail "the slow tests were not discovered"
+    fi
+}
+
+# These tests depend on real time, so one project runs at a time.
+stage_real-time() {
+    PATH=$PATH:$conda_path run_lane 'mark=real-time' --max-parallel-test-modules 1
+}
+
+# Runs those tests of this check that meet a condition on their marks. tests/Tiers defines the marks.
+run_lane() {
+    local condition=$1
+    shift
+    case $check in
+        soak) condition="($condition)&(mark=generator)" ;;
+        outside) condition="($condition)&(mark=outside)" ;;
+    esac
+    # A project that has no test in this lane ends with exit code 8.
+    TESTINGPLATFORM_EXITCODE_IGNORE=8 run_tests --filter-query "/[$condition]" "$@"
+}
+
+# Runs the README's test command on the release build, and lists each test's result in $logs/$stage/tests.tsv.
+run_tests() {
+    local code=0 list=$logs/$stage/tests.tsv
+    if [ -d "$scratch/tool" ]; then
+        SIMLAB_PROGRAM_FOLDER=$(tool_folder)
+        export SIMLAB_PROGRAM_FOLDER
+    fi
+    # A background job ignores SIGINT, and some tests send SIGINT to the processes they start.
+    SIMLAB_TESTS=$check env --default-signal=INT dotnet test -c Release --no-build "$@" \
+        --results-directory "$logs/$stage" --report-xunit-trx | tee "$scratch/test.log" || code=$?
+    read_results "$logs/$stage"/*.trx | sort | tee -a "$scratch/tests" >"$list"
+    check_skips "$list" "$scratch/test.log"
+    [ "$code" -eq 0 ] || fail "dotnet test ended with exit code $code"
+    grep -q $'\tPassed\t' "$list" || fail "no test ran: dotnet test $*"
+}
+
+# Prints the name, outcome and seconds of each test in TRX files.
+read_results() {
+    awk -v RS='<' '
+        function attribute(name) {
+            return match($0, " " name "=\"[^\"]*") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : ""
+        }
+        $1 == "UnitTestResult" {
+            split(attribute("duration"), time, ":")
+            name = attribute("testName")
+            gsub(/&quot;/, "\"", name)
+            printf "%s\t%s\t%.3f\n", name, attribute("outcome"), 3600 * time[1] + 60 * time[2] + time[3]
+        }' "$@"
+}
+
+# Tests whether a program or privilege that tests need may be absent.
 may_skip_tests() {
     local name
-    for name in chromium postgres redis etcd rabbitmq privileges; do
+    for name in chromium postgres mongodb mysql redis etcd rabbitmq node typescript privileges; do
         is_required "$name" || return 0
     done
     return 1
 }
 
-# Reports the skipped tests in the output of a test run. The third-party inputs are not part of the repository, so
-# they may always be absent.
+# Adds the reasons for skipped tests to the summary, given the list of results and the output of dotnet test. Outside
+# inputs are not part of the repository, so they may always be absent.
 check_skips() {
-    local reason total
-    total=$(awk '/^ *skipped: [0-9]+$/ { print $2 }' "$1")
+    local reason unexplained
+    unexplained=$(grep -c $'\tNotExecuted\t' "$1" || true)
     while read -r reason; do
         note_skipped "tests, because $reason"
-        [[ $reason != 'the folder ../shared/'* ]] || total=$((total - 1))
-    done < <(sed -n '/^skipped /{n;p}' "$1")
-    [ "$total" -eq 0 ] || may_skip_tests || fail "$total tests were skipped; see SIMLAB_ALLOW_MISSING in .ci/run --help"
+        [[ $reason != *'outside input'* ]] || unexplained=$((unexplained - 1))
+    done < <(sed -n '/^skipped /{n;p}' "$2")
+    [ "$unexplained" -eq 0 ] || may_skip_tests ||
+        fail "$unexplained tests were skipped; see SIMLAB_ALLOW_MISSING in .ci/run --help"
 }
 
-# Runs the README's test command on the release build. Tests that start simlab use the precompiled tool, if installed.
-run_tests() {
-    local log
-    log=$(mktemp -p "$scratch")
-    require Simulation.sln
-    [ ! -f "$scratch/built/tool" ] || { SIMLAB_PROGRAM_FOLDER=$(tool_folder) && export SIMLAB_PROGRAM_FOLDER; }
-    # A background job ignores SIGINT, and some tests send SIGINT to the processes they start.
-    env --default-signal=INT dotnet test -c Release --no-build "$@" | tee "$log"
-    grep -qE '^ *succeeded: [1-9]' "$log" || fail "no test ran: dotnet test $*"
-    check_skips "$log"
+# Prints the 20 test classes that took longest. Tests run in parallel, so their times add up to more than the stages'.
+print_slowest_classes() {
+    [ -s "$scratch/tests" ] || return 0
+    printf '\n%8s %6s %6s  %s\n' seconds share tests class
+    awk -F '\t' '
+        { class = $1; sub(/\(.*/, "", class); sub(/\.[^.]*$/, "", class); seconds[class] += $3; tests[class]++; all += $3 }
+        END { for (class in seconds) printf "%8d %5.1f%% %6d  %s\n", seconds[class], 100 * seconds[class] / all, tests[class], class }
+    ' "$scratch/tests" | sort -rn | sed -n 1,20p
 }
 
-# Simulates every scenario once, and checks its fingerprints, its kept summary and, for some, a second process's bytes.
-every_scenario='*.FingerprintTests.Every_run_*'
-
-stage_determinism() {
-    SIMLAB_TESTS=full SIMLAB_SCENARIOS='' run_tests --project tests/Simulation.Tests --filter-method "$every_scenario"
-}
-
-stage_test() {
-    SIMLAB_TESTS='' run_tests
-}
-
-# Runs the default tier and the tests that have [Landing] together, because each test process compiles simlab again.
-stage_landing-test() {
-    export SIMLAB_TESTS=landing SIMLAB_SCENARIOS=''
-    run_tests
-    tests/Simulation.Tests/bin/Release/net10.0/Simulation.Tests --list-tests --filter-trait tier=slow |
-        grep FingerprintTests >/dev/null ||
-        fail "the tests that have [Landing] were not discovered"
-}
-
-# Runs the slow tests that have [Landing] with the given stage. Each project that names the stage must have some.
-run_landing_tests() {
-    local project projects
-    projects=$(grep -rlF --include='*.cs' "(LandingStage.$1)" tests/*Tests | cut -d / -f 1,2 | sort -u) ||
-        fail "no test has [Landing(LandingStage.$1)]"
-    for project in $projects; do
-        SIMLAB_TESTS=full SIMLAB_SCENARIOS='' run_tests --project "$project" --filter-query "/[(tier=slow)&(landing=$1)]"
-    done
-}
-
-stage_fingerprints() { run_landing_tests Fingerprints; }
-stage_promises() { run_landing_tests Promises; }
-stage_guards() { run_landing_tests Guards; }
-stage_contracts() { run_landing_tests Contracts; }
-stage_laws() { run_landing_tests Laws; }
-stage_recorded() { run_landing_tests Recorded; }
-
-# These classes only simulate and check, so their tests do not depend on real time.
-model_tests=(
-    Simulation.{Checkers,Components,DataTier,Messaging,Platform,Scripts,Services,Stores}.Tests.'*'
-    '*'.{LoadLaw,RandomArchitecture,OptionEffect,DataStack,TwoCopies,MessageText,ReleasedVerdict}Tests
-)
-
-# Runs a part of the slow tier. A project whose tests are all in other parts ends with exit code 8.
-run_slow_tests() {
-    TESTINGPLATFORM_EXITCODE_IGNORE=8 SIMLAB_TESTS=full run_tests --filter-trait tier=slow --filter-not-trait 'landing=*' "$@"
-}
-
-stage_model-test() {
-    run_slow_tests --filter-class "${model_tests[@]}" --max-parallel-test-modules 1
-}
-
-stage_slow-test() {
-    run_slow_tests --filter-not-method "$every_scenario" --filter-not-class "${model_tests[@]}" \
-        --filter-not-namespace 'Simulation.Real.Tests*' --filter-not-namespace Simulation.Campaigns.Tests
-}
-
-stage_sweep-test() {
-    run_slow_tests --project tests/Simulation.Campaigns.Tests
-}
-
-stage_real-test() {
-    lock_real_servers
-    PATH="$PATH:$conda_path" run_slow_tests --project tests/Simulation.Real.Tests {real_lock}>&-
+print_test_counts() {
+    [ -s "$scratch/tests" ] || return 0
+    awk -F '\t' '
+        { count[$2]++ }
+        END { printf "%d passed, %d failed, %d skipped\n", count["Passed"], NR - count["Passed"] - count["NotExecuted"], count["NotExecuted"] }
+    ' "$scratch/tests"
 }

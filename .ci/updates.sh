@@ -1,5 +1,9 @@
 # The commands that rewrite checked-in files. Sourced by .ci/run.
 
+build_simlab() {
+    dotnet build src/Simulation.Cli -c Release --nologo -v quiet
+}
+
 # Lists in each PublicAPI.Unshipped.txt the public symbols that PublicAPI.Shipped.txt lacks.
 update-api() {
     local project
@@ -32,7 +36,7 @@ release-api() {
 update-fingerprints() {
     dotnet build tests/Simulation.Tests --nologo -v quiet
     GOLDEN=update SIMLAB_TESTS=full SIMLAB_SCENARIOS="$*" tests/Simulation.Tests/bin/Debug/net10.0/Simulation.Tests \
-        --filter-method "$every_scenario" --parallel all | grep -v '^\[slow\] still running'
+        --filter-method '*.FingerprintTests.Every_run_*' | grep -v '^\[slow\] still running'
 }
 
 # Rewrites the recorded runs that the gallery of simlab serve plays.
@@ -44,7 +48,7 @@ update-gallery() {
 
 update-import-validation() {
     local code=0
-    require src/Simulation.Cli
+    build_simlab
     npm ci --ignore-scripts --prefix src/samples/tickets
     dotnet build src/samples/shop/Experiment -c Release --nologo -v quiet
     src/samples/shop/Experiment/bin/Release/net10.0/ShopExperiment \
@@ -56,6 +60,7 @@ update-import-validation() {
 # Rewrites the reference, and the summary of each scenario that has a folder in results/reports.
 update-results() {
     local folder files=()
+    build_simlab
     for folder in results/reports/*/; do
         [ "$folder" = results/reports/hello-partition/ ] || files+=("scenarios/$(basename "$folder").yaml")
     done
@@ -73,6 +78,6 @@ update-throughput-validation() {
     [[ ${1:-} != --@(measure|simulate)-only ]] || { only=$1 && shift; }
     [ "$only" = --simulate-only ] || PATH="$PATH:$conda_path" python3 -B tests/Throughput/measure.py "$@"
     [ "$only" != --measure-only ] || return 0
-    [ -n "${SIMLAB:-}" ] || require src/Simulation.Cli
+    [ -n "${SIMLAB:-}" ] || build_simlab
     python3 -B tests/Throughput/report.py "${SIMLAB:-src/Simulation.Cli/bin/Release/net10.0/simlab}"
 }
