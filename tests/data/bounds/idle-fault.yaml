@@ -4,4 +4,4 @@ name: idle-fault
 duration: 2s
 components: {db: {kind: kv-store, protocol: raft}}
 workload: [{name: users, target: db, rate: 10/s}]
-faults: [{id: idle, inject: crash, upon: node-restarted, optional: false}]
+faults: [{id: idle, inject: crash, upon: snapshot-installed, optional: false}]

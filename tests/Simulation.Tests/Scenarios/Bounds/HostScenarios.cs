@@ -7,24 +7,48 @@ using Simulation.Testing;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 
+/// <summary>An entry of a scenario in which an option can be set.</summary>
+/// <param name="Name">The scenario's name and the entry's index. The cells of a matrix share it.</param>
+/// <param name="Mode">The choice that selects the entry's implementation, or an empty string.</param>
+/// <param name="Write">Returns the scenario with a value for the option.</param>
+/// <param name="Original">The scenario before the option is set, or null if there is none.</param>
+internal sealed record OptionHost(
+    string Name,
+    string Mode,
+    Func<JsonNode, string> Write,
+    JsonObject? Original = null
+)
+{
+    /// <summary>Whether the original scenario has no obstacle, so that setting the option causes any that appears.</summary>
+    public bool IsSound =>
+        Original is not null
+        && !HostScenarios.Load(Original.ToJsonString()).Problems.Any(OptionVariant.IsObstacle);
+}
+
 /// <summary>
 /// The scenarios in which options are tried: those in <c>tests/data/bounds</c>, then the bundled ones at a low load.
 /// </summary>
 internal static class HostScenarios
 {
+    public const string FileName = "test.yaml";
+
     private const int HostsPerOption = 12;
 
     private static readonly string[] DatabaseModeKeys = ["isolation", "primary"];
 
-    private static JsonObject[] Hosts =>
-        field ??= [
-            .. CellsIn(Repository.PathOf("tests", "data", "bounds")).Select(ToHostWithScript),
-            .. CellsIn(Repository.PathOf("scenarios")).Select(ToHost).Select(Lighten),
-        ];
+    private static readonly Lazy<JsonObject[]> AllHosts = new(() =>
+        [.. Dedicated, .. CellsIn(Repository.PathOf("scenarios")).Select(ToHost).Select(Lighten)]
+    );
+
+    /// <summary>The cells of the scenarios in <c>tests/data/bounds</c>.</summary>
+    public static IEnumerable<JsonObject> Dedicated =>
+        CellsIn(Repository.PathOf("tests", "data", "bounds")).Select(ToHostWithScript);
+
+    private static JsonObject[] Hosts => AllHosts.Value;
 
     public static LoadResult Load(string text) =>
         ScenarioLoader.Load(
-            "test.yaml",
+            FileName,
             text,
             new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null }
         );
@@ -40,6 +64,10 @@ internal static class HostScenarios
     public static ILookup<string, Func<JsonNode, string>> ByMode(OptionSite site) =>
         Find(site).ToLookup(host => host.Mode, host => host.Write);
 
+    /// <summary>Returns whether some host already has all the records around an option.</summary>
+    public static bool HaveRecordOf(OptionSite site) =>
+        Hosts.SelectMany(site.EntriesIn).Any(entry => site.DepthIn(entry) >= site.Path.Count - 1);
+
     /// <summary>Returns the cells of a folder's scenarios, shortest first.</summary>
     public static IEnumerable<ScenarioCell> CellsIn(string folder) =>
         Directory
@@ -52,7 +80,8 @@ internal static class HostScenarios
     /// <summary>Returns a cell's scenario, with options in place of real setting names.</summary>
     public static JsonObject ToHost(ScenarioCell cell) => (JsonObject)ToJson(cell.Written!)!;
 
-    private static IEnumerable<(string Mode, Func<JsonNode, string> Write)> Find(OptionSite site)
+    /// <summary>Returns all hosts of an option, in the order of <see cref="For"/>.</summary>
+    public static IEnumerable<OptionHost> Find(OptionSite site)
     {
         IEnumerable<JsonObject> hosts = Hosts;
         if (site is { Block: "faults", Kind: { } kind } && !Hosts.Any(host => site.EntriesIn(host).Any()))
@@ -64,12 +93,12 @@ internal static class HostScenarios
             .SelectMany(host => site.EntriesIn(host).Select((entry, index) => (host, entry, index)))
             .OrderByDescending(found => site.DepthIn(found.entry))
             .DistinctBy(found => (Shape(found.entry), ComponentKinds(found.host)))
-            .Select(found =>
-                (
-                    ModeOf(site, found.host, found.entry),
-                    (Func<JsonNode, string>)(value => Write(found.host, site, found.index, value))
-                )
-            );
+            .Select(found => new OptionHost(
+                $"{found.host["name"]}/{found.index}",
+                ModeOf(site, found.host, found.entry),
+                value => Write(found.host, site, found.index, value),
+                found.host
+            ));
     }
 
     /// <summary>Returns the choice that selects an entry's implementation, or an empty string.</summary>

@@ -31,6 +31,18 @@ public sealed class OptionBoundsTests
         ),
     ];
 
+    /// <summary>The sites of each numeric option. A record may be used in several places, and some reject part of it.</summary>
+    private static readonly ILookup<(Type?, string), OptionSite> Shared = Numeric.ToLookup(DeclarationOf);
+
+    private static readonly OptionSite[] Containers =
+    [
+        .. OptionSite.All.Where(site => site.Type != site.Option.Type || OptionProperty.IsRecord(site.Type)),
+    ];
+
+    public static TheoryData<string> NumericRows => OptionSite.RowsOf(Numeric);
+
+    public static TheoryData<string> ContainerRows => OptionSite.RowsOf(Containers);
+
     [Fact]
     public void Every_numeric_option_has_bounds_that_are_in_order()
     {
@@ -71,7 +83,7 @@ public sealed class OptionBoundsTests
     [SlowFact]
     [LandingSample]
     public void A_sample_of_options_runs_at_its_bounds() =>
-        Assert.All(Numeric.Where((_, index) => index % SampleStride == 0), site => TryBounds(site));
+        Assert.All(Numeric.Where((_, index) => index % SampleStride == 0), AssertRunsAtBounds);
 
     [Fact]
     public void A_policy_in_a_pod_needs_the_thread_pool()
@@ -92,39 +104,50 @@ public sealed class OptionBoundsTests
         Assert.Equal(Isolation.ThreadPool, Assert.Single(loaded.Cells).Isolation);
     }
 
-    [SlowFact]
-    public void Every_numeric_option_runs_at_its_bounds()
-    {
-        HashSet<OptionSite> accepted = [];
-        OptionSite[] selected = [.. Numeric.Where(site => site.IsSelected)];
-        Assert.All(selected, site => _ = TryBounds(site) && accepted.Add(site));
+    [SlowTheory]
+    [MemberData(nameof(NumericRows))]
+    public void Every_numeric_option_runs_at_its_bounds(string row) =>
+        Assert.All(Numeric.Where(site => site.IsIn(row)), AssertRunsAtBounds);
 
-        // A record may be used in several places, and some of them reject part of its options.
-        string[] untested =
-        [
-            .. selected
-                .GroupBy(site => (site.Option.Property.DeclaringType, site.Option.Key))
-                .Where(sites => !sites.Any(accepted.Contains))
-                .Select(sites => $"{sites.First()}"),
-        ];
-        Assert.True(
-            untested.Length == 0,
-            $"add a scenario to tests/data/bounds that accepts {string.Join(", ", untested)}"
-        );
-    }
-
-    [SlowFact]
-    public void Every_list_map_and_record_may_be_empty_without_an_internal_error() =>
+    [SlowTheory]
+    [MemberData(nameof(ContainerRows))]
+    public void Every_list_map_and_record_may_be_empty_without_an_internal_error(string row) =>
         Assert.All(
-            OptionSite.All.Where(site => site.Type != site.Option.Type || OptionProperty.IsRecord(site.Type)),
+            Containers.Where(site => site.IsIn(row)),
             site =>
             {
                 bool isList =
                     OptionProperty.ElementOf(site.Option.Type) is not null
                     && OptionProperty.MapValueOf(site.Option.Type) is null;
-                TryValues(site, HostScenarios.For(site), [isList ? new JsonArray() : new JsonObject()]);
+                JsonNode empty = isList ? new JsonArray() : new JsonObject();
+                IReadOnlyList<Func<JsonNode, string>> hosts = HostScenarios.For(site);
+
+                // If the option is the only change to a valid host, it causes any error, even one at another key.
+                Assert.True(
+                    TryValues(site, hosts, [empty])
+                        || HostScenarios.HaveRecordOf(site)
+                        || hosts.Any(host => OptionVariant.Load(site, host, empty).IsDiagnosed),
+                    $"add a scenario to tests/data/bounds that accepts or reports an empty {site}"
+                );
             }
         );
+
+    private static (Type?, string) DeclarationOf(OptionSite site) =>
+        (site.Option.Property.DeclaringType, site.Option.Key);
+
+    private static void AssertRunsAtBounds(OptionSite site) =>
+        Assert.True(
+            TryBounds(site) || Shared[DeclarationOf(site)].Except([site]).Any(IsAccepted),
+            $"add a scenario to tests/data/bounds that accepts {site}"
+        );
+
+    /// <summary>Returns whether a host accepts a value of the option. The option's own row runs it.</summary>
+    private static bool IsAccepted(OptionSite site) =>
+        HostScenarios
+            .For(site)
+            .Any(host =>
+                SampleValues.Of(site.Option).Any(value => HostScenarios.Load(host(value)).Cells.Count > 0)
+            );
 
     /// <summary>Runs the lowest and the highest accepted value. Returns false if none is accepted.</summary>
     private static bool TryBounds(OptionSite site)

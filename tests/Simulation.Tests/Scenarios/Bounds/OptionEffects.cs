@@ -12,18 +12,31 @@ using Simulation.Scenarios.Problems;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 
-/// <summary>The result of giving an option different values.</summary>
+/// <summary>The result of giving an option different values. Among hosts, a later member outranks an earlier one.</summary>
 internal enum OptionEffect
 {
-    /// <summary>All values are accepted and give the same run.</summary>
+    /// <summary>There is no host, or unrelated problems keep the values from being compared.</summary>
+    Untested,
+
+    /// <summary>A diagnostic about the option calls it unused, or reports all its values but one.</summary>
+    Diagnosed,
+
+    /// <summary>The accepted values give the same run.</summary>
     None,
 
     /// <summary>Two values give different runs.</summary>
     ChangesRun,
-
-    /// <summary>No host accepts two values without an error or a warning.</summary>
-    Diagnosed,
 }
+
+/// <summary>The effect of an option, and the evidence for it.</summary>
+/// <param name="Effect">The effect.</param>
+/// <param name="Witness">The example of a changed run, or null.</param>
+/// <param name="Obstacle">The reason why the option is untested, or null.</param>
+internal sealed record OptionFinding(
+    OptionEffect Effect,
+    OptionWitness? Witness = null,
+    string? Obstacle = null
+);
 
 /// <summary>Measures the effect of an option by running host scenarios with different values.</summary>
 internal static class OptionEffects
@@ -34,30 +47,107 @@ internal static class OptionEffects
     /// <summary>The trace records after which runs are compared. Most options show their effect early.</summary>
     public static readonly int[] RunLengths = [2_000, 40_000];
 
+    private static readonly Func<ScenarioCell, string>[] Runs =
+    [
+        .. RunLengths.Select<int, Func<ScenarioCell, string>>(length => cell => Observe(cell, length)),
+    ];
+
     public static OptionEffect Measure(
         OptionSite site,
         IEnumerable<Func<JsonNode, string>> hosts,
         string[]? values = null
+    ) => Search(site, hosts.Select(write => new OptionHost("", "", write)), values ?? ValuesOf(site)).Effect;
+
+    /// <summary>Tries the witness, and then each host until two values give different runs.</summary>
+    public static OptionFinding Search(
+        OptionSite site,
+        IEnumerable<OptionHost> hosts,
+        string[] values,
+        OptionWitness? witness = null
     )
     {
-        values ??= ValuesOf(site);
-        OptionEffect effect = OptionEffect.Diagnosed;
-        foreach (
-            ScenarioCell[] variants in hosts
-                .Take(CandidatesMax)
-                .Select(host => LoadVariants(site, values.Select(value => host(value))))
-                .Where(variants => variants.Length > 1)
-        )
+        OptionHost[] candidates = [.. hosts.Take(CandidatesMax)];
+        string[] pair = Array.FindAll(values, value => value == witness?.First || value == witness?.Second);
+
+        // Only a changed run ends the search. A diagnostic in one host does not show that the others report the option.
+        return candidates
+                .Where(host => host.Name == witness?.Host)
+                .Select(host => Compare(site, host, pair, Runs))
+                .FirstOrDefault(finding => finding.Effect == OptionEffect.ChangesRun)
+            ?? Strongest(candidates.Select(host => Compare(site, host, values, Runs)));
+    }
+
+    /// <summary>Compares the values of an option in one host, by each observation in turn.</summary>
+    public static OptionFinding Compare(
+        OptionSite site,
+        OptionHost host,
+        string[] values,
+        Func<ScenarioCell, string>[] observations
+    )
+    {
+        // A value is loaded only when it is needed, and an unused key is unused with any value.
+        var variants = Array.ConvertAll(
+            values,
+            value =>
+                (
+                    Value: value,
+                    Loaded: new Lazy<OptionVariant>(() => OptionVariant.Load(site, host.Write, value))
+                )
+        );
+        var used = variants
+            .Select(one => (one.Value, Variant: one.Loaded.Value))
+            .TakeWhile(one => !one.Variant.Diagnostics.Any(problem => problem.IsUnusedOption));
+        var accepted = used.Where(one => one.Variant.Cell is not null);
+        if (accepted.Skip(1).Any())
         {
-            if (RunLengths.Any(length => Differ(variants, length)))
+            foreach (Func<ScenarioCell, string> observe in observations)
             {
-                return OptionEffect.ChangesRun;
+                var distinct = accepted.DistinctBy(one => observe(one.Variant.Cell!), StringComparer.Ordinal);
+                if (distinct.Take(2).ToArray() is [var first, var second])
+                {
+                    return new(OptionEffect.ChangesRun, new(host.Name, first.Value, second.Value));
+                }
             }
 
-            effect = OptionEffect.None;
+            return new(OptionEffect.None);
         }
 
-        return effect;
+        bool isUnused = used.Count() < values.Length;
+        var unreported = used.Where(one => !one.Variant.IsDiagnosed).ToArray();
+        if (!isUnused && unreported.Length > 1 && host.IsSound)
+        {
+            // A conflict between two keys is reported at either. A missing key only shows that the test's record is incomplete.
+            unreported = Array.FindAll(
+                unreported,
+                one => one.Variant.Obstacles.All(problem => problem.Code == ProblemCode.MissingKey)
+            );
+        }
+
+        if (isUnused || (unreported.Length <= 1 && values.Length > unreported.Length))
+        {
+            return new(OptionEffect.Diagnosed);
+        }
+
+        IEnumerable<string> obstacles = unreported
+            .SelectMany(one => one.Variant.Obstacles.Select(problem => $"{one.Value}: {problem.Message}"))
+            .Take(2);
+        return new(OptionEffect.Untested, Obstacle: $"in '{host.Name}', {string.Join("; ", obstacles)}");
+    }
+
+    private static OptionFinding Strongest(IEnumerable<OptionFinding> findings)
+    {
+        OptionFinding? strongest = null;
+        foreach (OptionFinding finding in findings)
+        {
+            if (finding.Effect == OptionEffect.ChangesRun)
+            {
+                return finding;
+            }
+
+            strongest = strongest?.Effect >= finding.Effect ? strongest : finding;
+        }
+
+        return strongest ?? new(OptionEffect.Untested, Obstacle: "no host has it");
     }
 
     /// <summary>Returns whether the runs of some cells differ within a number of trace records.</summary>
@@ -105,33 +195,6 @@ internal static class OptionEffects
                 .Where(text => !long.TryParse(text, out long count) || count <= 500),
         ];
     }
-
-    /// <summary>Loads the scenarios that cause no problem. Stops at a warning that the option is unused.</summary>
-    public static ScenarioCell[] LoadVariants(OptionSite site, IEnumerable<string> scenarios)
-    {
-        // A warning that some other key is unused does not count, because a host is one cell of its matrix.
-        return
-        [
-            .. scenarios
-                .Select(HostScenarios.Load)
-                .TakeWhile(result => !result.Problems.Any(one => IsUnused(one) && IsAbout(site, one)))
-                .Where(result => result.Problems.All(one => IsUnused(one) || LacksProduct(one)))
-                .Select(result => result.Cells[0]),
-        ];
-    }
-
-    /// <summary>Returns whether a problem is about an option or one of the records around it.</summary>
-    public static bool IsAbout(OptionSite site, Problem problem) =>
-        site.Path.Any(option => problem.Message.StartsWith($"'{option.Key}' ", StringComparison.Ordinal));
-
-    /// <summary>Returns whether a problem is the warning that a key has no effect.</summary>
-    public static bool IsUnused(Problem problem) =>
-        problem.Severity == ProblemSeverity.Warning
-        && problem.Message.Contains("' has no effect ", StringComparison.Ordinal);
-
-    /// <summary>Returns whether a problem is the warning about a vendor's setting without its product.</summary>
-    private static bool LacksProduct(Problem problem) =>
-        problem.Message.StartsWith("without 'product: ", StringComparison.Ordinal);
 
     /// <summary>Returns the fingerprint and the results of a run.</summary>
     public static string Observe(ScenarioCell cell, int length) =>

@@ -31,11 +31,27 @@ internal sealed record OptionSite(string Block, string? Kind, IReadOnlyList<Opti
     /// <summary>The type of the value, or of the elements of a list or map.</summary>
     public Type Type => OptionBounds.ScalarTypeOf(Option.Type);
 
+    /// <summary>The theory row that tests the option: its component kind, or else its block.</summary>
+    public string Row =>
+        Block switch
+        {
+            "" => "scenario",
+            "components" => Kind!,
+            _ => Block,
+        };
+
     /// <summary>Whether <c>SIMLAB_OPTIONS</c> is unset, or lists a prefix of this option.</summary>
     public bool IsSelected =>
         (Environment.GetEnvironmentVariable("SIMLAB_OPTIONS") ?? "")
             .Split(' ')
             .Any(prefix => ToString().StartsWith(prefix, StringComparison.Ordinal));
+
+    /// <summary>Returns the theory rows that have a selected option.</summary>
+    public static TheoryData<string> RowsOf(IEnumerable<OptionSite> sites) =>
+        [.. sites.Where(site => site.IsSelected).Select(site => site.Row).Distinct(StringComparer.Ordinal)];
+
+    /// <summary>Returns whether the option is selected and belongs to a theory row.</summary>
+    public bool IsIn(string row) => Row == row && IsSelected;
 
     public override string ToString() =>
         string.Join('.', Path.Select(option => option.Key).Prepend(Kind ?? Block)).TrimStart('.');

@@ -1,8 +1,6 @@
 using System.Text.Json.Nodes;
 using Simulation.Components.Services.Policies;
 using Simulation.Kernel.Options;
-using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Scenarios.Bounds;
@@ -12,6 +10,7 @@ public sealed class OptionValueTests
 {
     private const string Typo = "zzz-typo";
     private const string FreeText = "text";
+    private const string Adapter = "adapter";
     private const int SampleStride = 25;
     private const int TypoHostsMax = 3;
 
@@ -27,8 +26,10 @@ public sealed class OptionValueTests
     private static readonly ILookup<string, string[]> Alike = LinesOf("values-without-effect.txt")
         .ToLookup(words => words[0], words => words[1..], StringComparer.Ordinal);
 
-    private static IEnumerable<IGrouping<string, OptionSite>> Selected =>
-        Options.Where(sites => sites.First().IsSelected);
+    public static TheoryData<string> Rows => OptionSite.RowsOf(Options.Select(sites => sites.First()));
+
+    public static TheoryData<string> RowsWithValues =>
+        OptionSite.RowsOf(Options.Select(sites => sites.First()).Where(site => ValuesOf(site).Length > 0));
 
     [Fact]
     public void Every_string_option_is_classified()
@@ -47,13 +48,16 @@ public sealed class OptionValueTests
             "Add these options to OptionEffects.VocabularyOf or tests/data/string-options.txt"
         );
         Assert.Empty(Classes.Keys.Except(open, StringComparer.Ordinal));
-        Assert.Empty(Classes.Values.Except(["reference", "syntax", FreeText], StringComparer.Ordinal));
+        Assert.Empty(
+            Classes.Values.Except(["reference", "syntax", FreeText, Adapter], StringComparer.Ordinal)
+        );
         Assert.All(Alike, lines => Assert.NotEmpty(Options[lines.Key]));
     }
 
     [Theory]
     [InlineData("db", 0)]
     [InlineData("web", 1)]
+    [InlineData("unknown", 1)]
     public void Values_are_alike_if_no_request_reaches_their_component(string target, int pairs)
     {
         string Host(JsonNode value) =>
@@ -85,16 +89,21 @@ public sealed class OptionValueTests
             "These values are accepted but change nothing"
         );
 
-    [SlowFact]
-    public void Every_typo_gets_a_diagnostic() =>
-        AssertNone(Selected.SelectMany(FindSilentTypo), "These options do not report a typo");
+    [SlowTheory]
+    [MemberData(nameof(Rows))]
+    public void Every_typo_gets_a_diagnostic(string row) =>
+        AssertNone(OptionsIn(row).SelectMany(FindSilentTypo), "These options do not report a typo");
 
-    [SlowFact]
-    public void Every_value_gives_its_own_run_or_a_diagnostic() =>
+    [SlowTheory]
+    [MemberData(nameof(RowsWithValues))]
+    public void Every_value_gives_its_own_run_or_a_diagnostic(string row) =>
         AssertNone(
-            Selected.SelectMany(FindAlikeValues),
+            OptionsIn(row).SelectMany(FindAlikeValues),
             "These values give the same run. Add a scenario to tests/data/values in which they differ"
         );
+
+    private static IEnumerable<IGrouping<string, OptionSite>> OptionsIn(string row) =>
+        Options.Where(sites => sites.First().IsIn(row));
 
     private static void AssertNone(IEnumerable<string> failures, string message)
     {
@@ -107,14 +116,24 @@ public sealed class OptionValueTests
             .Where(line => line is [not '#', ..])
             .Select(line => line.Split(' '));
 
-    /// <summary>Returns the scenarios that are written for one option, with <c>VALUE</c> in its place.</summary>
+    /// <summary>
+    /// Returns the scenarios that are written for one option, with <c>VALUE</c> in its place. <c>ASSEMBLY</c> stands
+    /// for the path of an existing assembly.
+    /// </summary>
     private static Func<JsonNode, string>[] OwnHosts(string option) =>
         [
             .. Directory
                 .GetFiles(Repository.PathOf("tests", "data", "values"), $"{option}*.yaml")
                 .Order(StringComparer.Ordinal)
                 .Select<string, Func<JsonNode, string>>(file =>
-                    value => File.ReadAllText(file).MustReplace("VALUE", $"{value}")
+                    value =>
+                        File.ReadAllText(file)
+                            .MustReplace("VALUE", $"{value}")
+                            .Replace(
+                                "ASSEMBLY",
+                                typeof(Repository).Assembly.Location,
+                                StringComparison.Ordinal
+                            )
                 ),
         ];
 
@@ -125,49 +144,64 @@ public sealed class OptionValueTests
     private static bool IsSimulated(OptionSite site) =>
         site.Path[0].Key != "real" && !site.Path.Any(step => step.Type == typeof(PolicyOptions));
 
-    /// <summary>Returns the option if a host accepts a typo. An accepted typo must also run.</summary>
+    /// <summary>
+    /// Returns the option if a host accepts a typo, or if no host reports it. An accepted typo must also run.
+    /// </summary>
     private static IEnumerable<string> FindSilentTypo(IGrouping<string, OptionSite> sites)
     {
-        OptionSite site = sites.First();
-        string[] hosts =
+        if (Classes.GetValueOrDefault(sites.Key) == Adapter)
+        {
+            return [];
+        }
+
+        IEnumerable<(OptionSite Site, Func<JsonNode, string> Write)> hosts = OwnHosts(sites.Key)
+            is [_, ..] own
+            ? own.Select(host => (sites.First(), host))
+            : sites.SelectMany(site => HostScenarios.For(site).Select(host => (site, host)));
+        OptionVariant[] variants =
         [
-            .. (OwnHosts(sites.Key) is [_, ..] own ? own : sites.SelectMany(HostScenarios.For))
-                .Take(TypoHostsMax)
-                .Select(host => host(Typo)),
+            .. hosts.Take(TypoHostsMax).Select(host => OptionVariant.Load(host.Site, host.Write, Typo)),
         ];
-        (string Text, LoadResult Result)[] accepted =
-        [
-            .. hosts
-                .Select(text => (Text: text, Result: HostScenarios.Load(text)))
-                .Where(one => one.Result.Cells.Count > 0),
-        ];
-        if (accepted.Length > 0 && IsSimulated(site))
+        OptionVariant[] accepted = Array.FindAll(variants, one => one.Result.Cells.Count > 0);
+        if (accepted.Length > 0 && IsSimulated(sites.First()))
         {
             new BoundedRun(2_000).Run(accepted[0].Result.Cells[0]);
         }
 
-        bool IsAboutTypo(Problem problem, string text) =>
-            problem.Message.Contains(Typo, StringComparison.Ordinal)
-            || problem.Where.Column == text.IndexOf(Typo, StringComparison.Ordinal)
-            || OptionEffects.IsAbout(site, problem);
-        bool isSilent = accepted.Any(one =>
-            !one.Result.Problems.Any(problem => IsAboutTypo(problem, one.Text))
-        );
-        return hosts.Length == 0 ? [$"{sites.Key} (no host)"]
-            : isSilent && Classes.GetValueOrDefault(sites.Key) != FreeText ? [sites.Key]
-            : [];
+        if (accepted.Length == 0 && !variants.Any(ReportsTypo))
+        {
+            return [$"{sites.Key} ({variants.FirstOrDefault()?.Result.Problems[0].Message ?? "no host"})"];
+        }
+
+        return accepted.All(ReportsTypo) || Classes.GetValueOrDefault(sites.Key) == FreeText
+            ? []
+            : [sites.Key];
     }
 
-    private static IEnumerable<string> FindAlikeValues(IGrouping<string, OptionSite> sites)
+    /// <summary>A misspelled declaration is reported at a reference to it, by a message that suggests the typo.</summary>
+    private static bool ReportsTypo(OptionVariant variant) =>
+        variant.IsDiagnosed
+        || variant.Result.Problems.Any(problem =>
+            $"{problem.Message} {problem.Suggestion}".Contains(Typo, StringComparison.Ordinal)
+        );
+
+    /// <summary>Returns the values that must give different runs, or none.</summary>
+    private static string[] ValuesOf(OptionSite site)
     {
-        OptionSite site = sites.First();
         string[] values =
             IsClosed(site) && IsSimulated(site)
                 ? [.. OptionEffects.VocabularyOf(site) ?? OptionEffects.ValuesOf(site)]
                 : [];
 
         // OptionEffectTests already distinguishes two values, except in the top-level options.
-        if (values.Length <= (site.Block.Length > 0 ? 2 : 0))
+        return values.Length <= 2 && site.Block.Length > 0 ? [] : values;
+    }
+
+    private static IEnumerable<string> FindAlikeValues(IGrouping<string, OptionSite> sites)
+    {
+        OptionSite site = sites.First();
+        string[] values = ValuesOf(site);
+        if (values.Length == 0)
         {
             return [];
         }

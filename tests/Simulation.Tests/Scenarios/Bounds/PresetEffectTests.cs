@@ -29,51 +29,49 @@ public sealed class PresetEffectTests
         IEnumerable<FailoverPreset> presets = FailoverPreset.All.DistinctBy(one =>
             (one.PrimaryBackup?.Mode, one.Shipped is null)
         );
-        IEnumerable<string> ignored =
+        var hosts = (
             from preset in presets
             from mode in Modes
             let component = $"kind: {kind}, failover: {preset.Name}, replication: {{mode: {mode}}}, {options}"
             from cell in HostScenarios.Load(Scenario(component)).Cells
+            select (Name: $"{preset.Name}, {mode}", Cell: cell)
+        ).ToArray();
+        IEnumerable<string> failures =
+            from host in hosts
             from site in OptionSite.All
             where
                 site.Kind == kind
                 && Blocks.Contains(site.Path[0].Key)
                 && site.Type != typeof(string)
                 && !OptionProperty.IsRecord(site.Type)
-            where IsIgnored(site, cell)
-            select $"{site} ({preset.Name}, {mode})";
+            let finding = Compare(site, host.Name, host.Cell)
+            where finding.Effect is OptionEffect.None or OptionEffect.Untested
+            select $"{site} ({host.Name}): {finding.Obstacle ?? "accepted, but ignored"}";
 
-        string found = string.Join('\n', ignored);
-        Assert.True(found.Length == 0, $"These options are accepted but ignored:\n{found}");
+        Assert.NotEmpty(hosts);
+        string found = string.Join('\n', failures);
+        Assert.True(
+            found.Length == 0,
+            $"These options neither reach the protocol nor are reported:\n{found}"
+        );
     }
 
-    private static bool IsIgnored(OptionSite site, ScenarioCell host)
+    private static OptionFinding Compare(OptionSite site, string name, ScenarioCell host)
     {
-        HashSet<string> settings = [];
-        int accepted = 0;
-
-        // The value auto selects one of the others.
-        foreach (string value in OptionEffects.ValuesOf(site).Where(value => value.Trim('"') != "auto"))
+        string Write(JsonNode value)
         {
             JsonObject scenario = HostScenarios.ToHost(host);
             site.Set(site.EntriesIn(scenario).Single(), value);
-            LoadResult loaded = HostScenarios.Load(scenario.ToJsonString());
-            if (loaded.Problems.Any(OptionEffects.IsUnused))
-            {
-                return false;
-            }
-
-            if (loaded.Problems.Count == 0)
-            {
-                accepted++;
-                if (settings.Add(ProtocolSettings(loaded.Cells[0].Components[0].Options)) && accepted > 1)
-                {
-                    return false;
-                }
-            }
+            return scenario.ToJsonString();
         }
 
-        return accepted > 1;
+        // The value auto selects one of the others.
+        return OptionEffects.Compare(
+            site,
+            new OptionHost(name, "", Write, HostScenarios.ToHost(host)),
+            [.. OptionEffects.ValuesOf(site).Where(value => value.Trim('"') != "auto")],
+            [cell => ProtocolSettings(cell.Components[0].Options)]
+        );
     }
 
     private static string ProtocolSettings(object options)

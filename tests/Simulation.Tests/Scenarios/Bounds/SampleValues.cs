@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Simulation.Components.Calls;
+using Simulation.Components.Services.Scaling;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
@@ -43,7 +44,7 @@ internal static class SampleValues
         return [.. between.Prepend(bounds.Min).Append(bounds.Max).Distinct()];
     }
 
-    /// <summary>Returns a record with typical values for its required numeric options.</summary>
+    /// <summary>Returns a record with typical values for its required numbers and its autoscaling target.</summary>
     public static JsonObject Record(Type record)
     {
         var map = new JsonObject();
@@ -52,6 +53,10 @@ internal static class SampleValues
             if (Ladders.TryGetValue(option.Type, out string[]? ladder))
             {
                 map[option.Key] = ladder[ladder.Length / 2];
+            }
+            else if (option.Type == typeof(AutoscaleTarget))
+            {
+                map[option.Key] = new JsonObject { ["cpu"] = "50%" };
             }
         }
 

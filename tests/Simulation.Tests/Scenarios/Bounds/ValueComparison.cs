@@ -15,13 +15,17 @@ internal sealed class ValueComparison(OptionSite site, string[] values, IEnumera
     private const int LikelyHosts = 2;
 
     private readonly HashSet<string> _untried = new(values, StringComparer.Ordinal);
+    private readonly HashSet<string> _diagnosed = new(StringComparer.Ordinal);
     private readonly HashSet<(string, string)> _compared = [];
     private readonly List<(string First, string Second)> _open =
     [
         .. PairsOf(values).Except(exempt.SelectMany(PairsOf)),
     ];
 
-    /// <summary>Returns the pairs that some host accepts without a diagnostic and no host distinguishes.</summary>
+    /// <summary>
+    /// Returns the pairs that no host distinguishes. A pair that no host accepts is left out if a diagnostic reports
+    /// one of its values.
+    /// </summary>
     public IEnumerable<string> FindAlike(IEnumerable<Func<JsonNode, string>> hosts)
     {
         List<Dictionary<string, ScenarioCell>> loaded = [];
@@ -40,7 +44,10 @@ internal sealed class ValueComparison(OptionSite site, string[] values, IEnumera
             Compare(cells, OptionEffects.RunLengths[^1]);
         }
 
-        return _open.Where(_compared.Contains).Select(pair => $"{pair.First} {pair.Second}");
+        return from pair in _open
+            let isCompared = _compared.Contains(pair)
+            where isCompared || !(_diagnosed.Contains(pair.First) || _diagnosed.Contains(pair.Second))
+            select $"{pair.First} {pair.Second}{(isCompared ? "" : " (no host accepts both)")}";
     }
 
     private static IEnumerable<(string, string)> PairsOf(string[] words) =>
@@ -49,14 +56,27 @@ internal sealed class ValueComparison(OptionSite site, string[] values, IEnumera
         where string.CompareOrdinal(first, second) < 0
         select (first, second);
 
-    private Dictionary<string, ScenarioCell> Load(Func<JsonNode, string> host) =>
-        (
-            from value in values
-            where
-                _untried.Contains(value) || _open.Exists(pair => pair.First == value || pair.Second == value)
-            from cell in OptionEffects.LoadVariants(site, [host(value)])
-            select (value, cell)
-        ).ToDictionary(StringComparer.Ordinal);
+    private Dictionary<string, ScenarioCell> Load(Func<JsonNode, string> host)
+    {
+        Dictionary<string, ScenarioCell> cells = new(StringComparer.Ordinal);
+        foreach (string value in values.Where(IsNeeded))
+        {
+            var variant = OptionVariant.Load(site, host, value);
+            if (variant.Cell is { } cell)
+            {
+                cells[value] = cell;
+            }
+            else if (variant.IsDiagnosed)
+            {
+                _diagnosed.Add(value);
+            }
+        }
+
+        return cells;
+    }
+
+    private bool IsNeeded(string value) =>
+        _untried.Contains(value) || _open.Exists(pair => pair.First == value || pair.Second == value);
 
     private void Compare(Dictionary<string, ScenarioCell> cells, int length)
     {

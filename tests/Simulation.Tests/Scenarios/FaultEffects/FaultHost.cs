@@ -44,6 +44,10 @@ internal sealed record FaultHost(string Name, string Template)
             .Kinds.Components.Where(kind => LabCatalog.Kinds.FindComponent(kind.Name) is null)
             .SelectMany(kind => OfKind(kind.Name));
 
+    /// <summary>The number of the line that has the fault, starting at 1.</summary>
+    public int FaultLine =>
+        1 + Array.FindIndex(Template.Split('\n'), line => line.Contains("FAULT", StringComparison.Ordinal));
+
     public static FaultHost[] OfKind(string kind)
     {
         Assert.True(Sections.ContainsKey(kind), $"Add '{kind}' to tests/data/fault-matrix/hosts.txt.");

@@ -3,6 +3,7 @@ using Simulation.Components;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Tests.Applications;
 
@@ -16,6 +17,9 @@ public sealed class FaultMatrixTests
 
     private readonly HashSet<FaultKind> _applied = [];
     private readonly List<string> _errors = [];
+
+    public static TheoryData<string> Models =>
+        [.. FaultHost.Models.Select(host => host.Name).Distinct(StringComparer.Ordinal)];
 
     public static TheoryData<string> Programs => [.. FaultHost.Programs.Select(host => host.Name)];
 
@@ -33,21 +37,28 @@ public sealed class FaultMatrixTests
         AssertNoErrors();
     }
 
-    [SlowFact]
-    public void Every_fault_reports_what_happened_to_each_model()
+    [SlowTheory]
+    [MemberData(nameof(Models))]
+    public void Every_fault_reports_what_happened_to_each_model(string name)
     {
-        foreach (FaultHost host in FaultHost.Models)
+        foreach (FaultHost host in FaultHost.Models.Where(host => host.Name == name))
         {
             Check(host, Faults);
         }
 
-        _errors.AddRange(
-            Faults
-                .Except(_applied)
-                .Select(fault => $"{fault.Name} is applied nowhere: extend tests/data/fault-matrix")
-        );
         AssertNoErrors();
     }
+
+    [SlowFact]
+    public void Every_fault_is_applied_to_some_model() =>
+        Assert.All(
+            Faults,
+            fault =>
+                Assert.True(
+                    FaultHost.Models.Any(host => IsApplied(host.Load(fault))),
+                    $"{fault.Name} is applied nowhere: extend tests/data/fault-matrix"
+                )
+        );
 
     [SlowFact]
     [Landing]
@@ -66,6 +77,18 @@ public sealed class FaultMatrixTests
 
         AssertNoErrors();
     }
+
+    private static bool IsApplied(LoadedScenario loaded) =>
+        loaded.Runs.Count > 0 && new ObservedRun(loaded).Result.Faults[^1].Status == FaultStatus.Applied;
+
+    /// <summary>Returns whether a problem rejects the fault for its target, and not for the way it is written.</summary>
+    private static bool RejectsFault(FaultHost host, Problem problem) =>
+        problem
+            is {
+                Severity: ProblemSeverity.Error,
+                Code: not (ProblemCode.UnknownKey or ProblemCode.MissingKey)
+            }
+        && problem.Where.Line == host.FaultLine;
 
     private static string? FindUnrecordedFact(ScenarioCell cell)
     {
@@ -99,8 +122,14 @@ public sealed class FaultMatrixTests
         Assert.Equal(quiet.Behaviour, new ObservedRun(plain).Behaviour);
         foreach (FaultKind fault in faults)
         {
-            if (host.Load(fault) is not { Runs.Count: > 0 } loaded)
+            LoadedScenario loaded = host.Load(fault);
+            if (loaded.Runs.Count == 0)
             {
+                if (!loaded.Found.Any(problem => RejectsFault(host, problem)))
+                {
+                    _errors.Add($"{fault.Name} on {host.Name} is untested: {loaded.Problems(false)}");
+                }
+
                 continue;
             }
 
