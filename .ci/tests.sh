@@ -9,9 +9,9 @@ stage_test() {
     fi
 }
 
-# These tests depend on real time, so one project runs at a time.
+# These tests depend on real time, so one project runs at a time. They mostly wait, so it runs two tests at a time.
 stage_real-time() {
-    PATH=$PATH:$conda_path run_lane 'mark=real-time' --max-parallel-test-modules 1
+    PATH=$PATH:$conda_path run_lane 'mark=real-time' --max-parallel-test-modules 1 --max-threads 2
 }
 
 # Runs those tests of this check that meet a condition on their marks. tests/Tiers defines the marks.

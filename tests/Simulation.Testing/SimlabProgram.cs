@@ -5,7 +5,6 @@ namespace Simulation.Testing;
 /// <summary>
 /// Starts the <c>simlab</c> program for tests. It is the build beside the tests, unless
 /// <c>SIMLAB_PROGRAM_FOLDER</c> names another folder, such as that of the precompiled tool.
-/// If <c>SIMLAB_START_LOG</c> names a file, each start appends a line with its arguments.
 /// </summary>
 public static class SimlabProgram
 {
@@ -13,7 +12,7 @@ public static class SimlabProgram
         Environment.GetEnvironmentVariable("SIMLAB_PROGRAM_FOLDER") ?? AppContext.BaseDirectory;
 
     /// <summary>The time after which a process or a wait counts as hung. It is long enough for a busy machine.</summary>
-    public static TimeSpan HangTimeout { get; } = TimeSpan.FromMinutes(20);
+    public static TimeSpan HangTimeout { get; } = TimeSpan.FromMinutes(30);
 
     /// <summary>The path to pass to <c>dotnet</c>.</summary>
     public static string Assembly { get; } = Path.Combine(Folder, "simlab.dll");
@@ -33,7 +32,6 @@ public static class SimlabProgram
     /// <summary>Starts simlab. It is killed with its children if it outlives <see cref="HangTimeout"/>.</summary>
     public static Process Start(ProcessStartInfo command)
     {
-        Log(command);
         Process process = Process.Start(command)!;
         _ = KillIfHungAsync(process);
         return process;
@@ -73,26 +71,6 @@ public static class SimlabProgram
 
     private static string ArgumentsOf(ProcessStartInfo command) =>
         string.Join(' ', command.ArgumentList.Where(word => word != Assembly)).ReplaceLineEndings(" ");
-
-    private static void Log(ProcessStartInfo command)
-    {
-        if (Environment.GetEnvironmentVariable("SIMLAB_START_LOG") is not { Length: > 0 } file)
-        {
-            return;
-        }
-
-        // Several test projects may append at once.
-        using var appending = new Mutex(initiallyOwned: false, "simlab-tests-start-log");
-        appending.WaitOne();
-        try
-        {
-            File.AppendAllLines(file, [ArgumentsOf(command)]);
-        }
-        finally
-        {
-            appending.ReleaseMutex();
-        }
-    }
 
     private static async Task KillIfHungAsync(Process process)
     {

@@ -4,8 +4,8 @@ using Xunit.v3;
 namespace Simulation.Tiers;
 
 /// <summary>
-/// A test that runs only with <c>SIMLAB_TESTS=full</c>, because it starts a process, waits on real time, needs
-/// external software or uses more than a second of CPU.
+/// A test that runs only if <c>SIMLAB_TESTS</c> names its check, because it starts a process, waits on real time,
+/// needs external software or uses more than a second of CPU.
 /// </summary>
 [AttributeUsage(AttributeTargets.Method)]
 [XunitTestCaseDiscoverer(typeof(SlowTestDiscoverer))]

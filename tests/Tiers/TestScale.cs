@@ -43,7 +43,10 @@ internal static class TestScale
     /// </summary>
     public static int Members(int count) => IsFull ? count : Tenth(count);
 
-    /// <summary>Returns the seeds of a generator whose consecutive seeds go through an enumeration.</summary>
+    /// <summary>
+    /// Returns seeds that are not reduced in the slow tier, because they go through an enumeration or because a tenth of
+    /// them would test too little.
+    /// </summary>
     public static int[] MemberSeeds(int count) => [.. Enumerable.Range(FirstSeed, CountOf(Members(count)))];
 
     /// <summary>

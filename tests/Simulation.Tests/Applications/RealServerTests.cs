@@ -10,7 +10,7 @@ public sealed class RealServerTests
 {
     private const string Table = "a 0 create table t as select generate_series(1, 2) id, 0 v";
 
-    /// <summary>The number of runs that must be identical. The full check uses 200.</summary>
+    /// <summary>The number of runs that must be identical.</summary>
     private static readonly int Repetitions = int.Parse(
         Environment.GetEnvironmentVariable("SIMLAB_SERVER_REPETITIONS") ?? "3",
         CultureInfo.InvariantCulture
