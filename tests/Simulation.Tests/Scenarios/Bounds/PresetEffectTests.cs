@@ -44,6 +44,7 @@ public sealed class PresetEffectTests
                 && Blocks.Contains(site.Path[0].Key)
                 && site.Type != typeof(string)
                 && !OptionProperty.IsRecord(site.Type)
+            where ValuesOf(site).Length > 1
             let finding = Compare(site, host.Name, host.Cell)
             where finding.Effect is OptionEffect.None or OptionEffect.Untested
             select $"{site} ({host.Name}): {finding.Obstacle ?? "accepted, but ignored"}";
@@ -65,14 +66,17 @@ public sealed class PresetEffectTests
             return scenario.ToJsonString();
         }
 
-        // The value auto selects one of the others.
         return OptionEffects.Compare(
             site,
             new OptionHost(name, "", Write, HostScenarios.ToHost(host)),
-            [.. OptionEffects.ValuesOf(site).Where(value => value.Trim('"') != "auto")],
+            ValuesOf(site),
             [cell => ProtocolSettings(cell.Components[0].Options)]
         );
     }
+
+    /// <summary>Returns the values of an option without <c>auto</c>, which selects one of the others.</summary>
+    private static string[] ValuesOf(OptionSite site) =>
+        [.. OptionEffects.ValuesOf(site).Where(value => value.Trim('"') != "auto")];
 
     private static string ProtocolSettings(object options)
     {
@@ -100,12 +104,13 @@ public sealed class PresetEffectTests
                 )
         );
 
+    /// <summary>With only three nodes, a witness would cause a warning that the store survives no failure.</summary>
     private static string Scenario(string component) =>
         $$"""
             scenario: v1
             name: presets
             duration: 1s
-            topology: {regions: {lab: {zones: [a, b, c], nodes: [n1, n2, n3]} } }
+            topology: {regions: {lab: {zones: [a, b, c], nodes: [n1, n2, n3, n4, n5]} } }
             components: {db: { {{component}} } }
             workload: []
             """;
