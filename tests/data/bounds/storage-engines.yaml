@@ -13,7 +13,6 @@ designs:
   lsm: {components: {db: {workers: 50, storage: {engine: lsm, memtable: 1MiB}}}}
   transactions: {components: {db: {isolation: read-committed}}}
   standbys: {components: {db: {isolation: read-committed, primary: n1, replicas: [n2, n3], workers: 1}}}
-  plain-standbys: {components: {db: {primary: n1, replicas: [n2, n3], workers: 1}}}
 workload:
   - {name: users, target: db, rate: 20/s}
   - {name: reports, target: db, rate: 5/s, keys: {prefix: q}}

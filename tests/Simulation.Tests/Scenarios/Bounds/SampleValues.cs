@@ -44,7 +44,7 @@ internal static class SampleValues
         return [.. between.Prepend(bounds.Min).Append(bounds.Max).Distinct()];
     }
 
-    /// <summary>Returns a record with typical values for its required numbers and its autoscaling target.</summary>
+    /// <summary>Returns a record with typical values for its required numbers, autoscaling target and key prefix.</summary>
     public static JsonObject Record(Type record)
     {
         var map = new JsonObject();
@@ -57,6 +57,10 @@ internal static class SampleValues
             else if (option.Type == typeof(AutoscaleTarget))
             {
                 map[option.Key] = new JsonObject { ["cpu"] = "50%" };
+            }
+            else if (option.Key == "prefix")
+            {
+                map[option.Key] = "q";
             }
         }
 
