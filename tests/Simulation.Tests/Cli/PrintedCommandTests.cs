@@ -167,7 +167,7 @@ public sealed partial class PrintedCommandTests(PrintedCommandTests.UsersFolder 
         [GeneratedRegex(@"\r  [#.]+ +\d+%")]
         private static partial Regex ProgressBar();
 
-        [GeneratedRegex("^(shrinking: |measuring; |simlab is at http)", RegexOptions.Multiline)]
+        [GeneratedRegex("^(?:shrinking: |measuring; |simlab is at http)", RegexOptions.Multiline)]
         private static partial Regex Announcement();
 
         /// <summary>Reads a stream to its end, and kills the process once the stream shows the sign.</summary>

@@ -44,7 +44,7 @@ internal static class SampleValues
         return [.. between.Prepend(bounds.Min).Append(bounds.Max).Distinct()];
     }
 
-    /// <summary>Returns a record with typical values for its required numbers, autoscaling target and key prefix.</summary>
+    /// <summary>Returns a record with typical values for its required numbers, target and key prefix.</summary>
     public static JsonObject Record(Type record)
     {
         var map = new JsonObject();
