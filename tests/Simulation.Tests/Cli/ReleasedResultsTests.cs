@@ -136,7 +136,7 @@ public sealed class ReleasedResultsTests : IDisposable
                 ),
         ];
 
-        // Shrinking starts copies of its own process.
+        // The shrink command starts child processes from the running executable.
         return words[0] == "shrink" ? SimlabProgram.Run(words) : InProcessCli.Run("", words);
     }
 

@@ -66,7 +66,7 @@ public sealed partial class UpgradedResultsTests : IDisposable
         _project.ChangeModel(run);
         line = line.Replace("RUN", "@/" + run, StringComparison.Ordinal);
 
-        // Shrinking starts copies of its own process.
+        // The shrink command starts child processes from the running executable.
         (int, string, string) Run(string command) =>
             command.StartsWith("shrink", StringComparison.Ordinal)
                 ? SimlabProgram.Run(

@@ -92,7 +92,7 @@ public sealed class OptionEffectTests
     public void A_diagnostic_for_one_value_does_not_excuse_an_unrelated_problem() =>
         Assert.Equal(
             OptionEffect.Untested,
-            OptionEffects.Measure(CallTimeout, [Host("calls: [db]", "nobody")], ["1ms", "1s", "typo"])
+            OptionEffects.Measure(CallTimeout, [Host("calls: [db]", "absent")], ["1ms", "1s", "typo"])
         );
 
     [Fact]
