@@ -32,6 +32,7 @@ public sealed class SampleShopTests : IDisposable
     }
 
     [SlowFact]
+    [RealTime]
     public async Task The_imported_model_predicts_the_error_rates_of_the_real_shop_with_a_killed_service()
     {
         string project = Repository.PathOf("src", "samples", "shop", "Experiment");
