@@ -6,12 +6,11 @@ namespace Simulation.Components;
 internal sealed class RunNotes
 {
     private const string PartName = "run notes";
-    private const int NotesMax = 8;
 
-    private readonly List<string> _notes = [];
+    private readonly OrderedDictionary<string, bool> _notes = new(StringComparer.Ordinal);
 
-    /// <summary>The first few distinct notes, one sentence each.</summary>
-    public IReadOnlyList<string> All => _notes;
+    /// <summary>The distinct notes in order. A source whose notes vary without limit must bound them itself.</summary>
+    public IReadOnlyList<string> All => _notes.Keys;
 
     /// <summary>
     /// What components assumed because the scenario omits it. An entry has a component if it matters only when a
@@ -33,11 +32,5 @@ internal sealed class RunNotes
     /// <summary>Removes a note that no longer applies.</summary>
     public void Remove(string note) => _notes.Remove(note);
 
-    public void Add(string note)
-    {
-        if (_notes.Count < NotesMax && !_notes.Contains(note, StringComparer.Ordinal))
-        {
-            _notes.Add(note);
-        }
-    }
+    public void Add(string note) => _notes.TryAdd(note, true);
 }

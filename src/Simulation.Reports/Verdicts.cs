@@ -118,7 +118,13 @@ public static class Verdicts
     private static bool Covers(ExpectationOutcome expectation, ExpectationOutcome model) =>
         !expectation.IsWarning
         && expectation.Judgement == model.Judgement
-        && (expectation.That == model.That || expectation.Because == model.Because);
+        && expectation.Claim is { Model: not null } claim
+        && claim.Workload == model.Claim.Workload
+        && (
+            claim.Model == model.Claim.Model
+            || (expectation.LacksEvidence && model.LacksEvidence)
+            || expectation.HeldOnlyInModel
+        );
 
     /// <summary>
     /// Returns whether the workloads sent no operations, or there are no workloads and no expectation passed.

@@ -238,7 +238,7 @@ internal sealed class CellRun(ScenarioCell cell, RunRequest request)
                     .. _deployed.Servers.SelectMany(one => ServerVerdicts.Of(one, cell, result)),
                     .. _deployed.Brokers.SelectMany(one => one.Warnings(cell)),
                     .. (_deployed.Test?.Check() ?? []).Select(one =>
-                        EvidenceRule.WithholdIfLossIsHidden(one, result)
+                        ClaimJudge.Apply(one, result, Claim.OfProgram)
                     ),
                     .. result.Expectations,
                 ],

@@ -43,7 +43,7 @@ internal enum Circumstance
     MoveWithoutMapKeeper,
 }
 
-/// <summary>Records when each component first met a circumstance. Only the conditions of gaps read it.</summary>
+/// <summary>Records when each component first and last met a circumstance. Only gaps read it.</summary>
 internal sealed class CircumstanceLog
 {
     /// <summary>The length of a queue that counts as an overload. On a CPU, it applies to each thread.</summary>
@@ -51,7 +51,10 @@ internal sealed class CircumstanceLog
 
     private const string PartName = "circumstances";
 
-    private readonly Dictionary<(string Component, Circumstance Circumstance), SimTime> _firstTimes = [];
+    private readonly Dictionary<
+        (string Component, Circumstance Circumstance),
+        (SimTime First, SimTime Last)
+    > _times = [];
 
     /// <summary>Raised before the log is read, so that components can add a state that has not ended.</summary>
     public event Action? Reading;
@@ -70,16 +73,16 @@ internal sealed class CircumstanceLog
     public static void Record(ProcessRef process, Circumstance circumstance) =>
         Of(process.World).Add(process.Owner?.Component ?? "", circumstance, process.World.Loop.Now);
 
-    public void Add(string component, Circumstance circumstance, SimTime since) =>
-        _firstTimes.TryAdd((component, circumstance), since);
+    public void Add(string component, Circumstance circumstance, SimTime time) =>
+        _times[(component, circumstance)] = (
+            _times.TryGetValue((component, circumstance), out var known) ? known.First : time,
+            time
+        );
 
-    /// <summary>Returns a copy of the first times so far.</summary>
-    public IReadOnlyDictionary<(string Component, Enum Circumstance), SimTime> Read()
+    /// <summary>Returns a copy of the times so far.</summary>
+    public IReadOnlyDictionary<(string Component, Enum Circumstance), (SimTime First, SimTime Last)> Read()
     {
         Reading?.Invoke();
-        return _firstTimes.ToDictionary(
-            one => (one.Key.Component, (Enum)one.Key.Circumstance),
-            one => one.Value
-        );
+        return _times.ToDictionary(one => (one.Key.Component, (Enum)one.Key.Circumstance), one => one.Value);
     }
 }

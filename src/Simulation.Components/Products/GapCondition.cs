@@ -20,6 +20,9 @@ internal sealed record GapCondition(
     /// <summary>Further events and metrics that the gap bears on, without the component's name.</summary>
     public IReadOnlyList<string> Names { get; init; } = [];
 
+    /// <summary>Returns when the real product would no longer differ, or null if it might to the end.</summary>
+    public Func<ComponentRun, SimTime?> EndsAt { get; init; } = _ => null;
+
     /// <summary>Returns whether a workload that reaches the component cannot notice the gap.</summary>
     public Func<ComponentRun, WorkloadRun, bool>? Spares { get; init; }
 }
@@ -39,7 +42,13 @@ internal enum GapClaims
     /// <summary>Claims that clients are served badly, such as an upper bound on availability.</summary>
     Outage,
 
-    /// <summary>Only the claims about <see cref="GapCondition.Names"/>.</summary>
+    /// <summary>Only upper bounds on <see cref="GapCondition.Names"/>, whose real values are higher.</summary>
+    UpperBounds,
+
+    /// <summary>Only lower bounds on <see cref="GapCondition.Names"/>, whose real values are lower.</summary>
+    LowerBounds,
+
+    /// <summary>All claims about <see cref="GapCondition.Names"/>, and no others.</summary>
     Named,
 }
 
@@ -70,8 +79,8 @@ internal sealed record ComponentRun
     /// <summary>The applied faults that changed the clocks of nodes.</summary>
     public required IEnumerable<ClockFault> ClockFaults { get; init; }
 
-    /// <summary>Returns when the component first met a circumstance, or null if it did not.</summary>
-    public required Func<Circumstance, SimTime?> FirstTimeOf { get; init; }
+    /// <summary>Returns when the component first and last met a circumstance, or null if it did not.</summary>
+    public required Func<Circumstance, (SimTime First, SimTime Last)?> TimesOf { get; init; }
 
     /// <summary>Returns the size of the data that the component had before the run.</summary>
     public required Func<long> CountPreloadedBytes { get; init; }
@@ -80,6 +89,9 @@ internal sealed record ComponentRun
     public required int OwnNodeCount { get; init; }
 
     public required SimTime End { get; init; }
+
+    /// <summary>Returns when the component first met a circumstance, or null if it did not.</summary>
+    public SimTime? FirstTimeOf(Circumstance circumstance) => TimesOf(circumstance)?.First;
 
     /// <summary>Returns the time of the first event with a name, or null if there is none.</summary>
     public SimTime? FirstEvent(string name) =>
@@ -122,4 +134,7 @@ internal sealed record ReplicaOutage(SimTime Start, SimTime? End, FaultKind? Cau
 {
     /// <summary>Whether another server in the replica's region was running when the outage started.</summary>
     public bool IsRegionUp { get; init; }
+
+    /// <summary>Whether the replica was a leader or primary when the outage started.</summary>
+    public bool WasLeading { get; init; }
 }

@@ -25,6 +25,7 @@ internal sealed class RecordedRequest(Workload workload, int client, SimTime sta
     private SimTime _lastCallAt;
     private SimTime _lastReplyAt = start;
     private string? _error;
+    private bool _hasFailedCall;
     private bool _awaitsReply;
     private bool _hasReturned;
     private bool _isComplete;
@@ -41,6 +42,7 @@ internal sealed class RecordedRequest(Workload workload, int client, SimTime sta
         if (call.Method != ScriptMethod.Rollback)
         {
             (_awaitsReply, _lastReplyAt, _error) = (false, now, call.ErrorIn(reply));
+            _hasFailedCall |= _error is not null && !IsAnswer(_error);
             TrackRetries(call, now);
             CompleteIfDecided(now);
         }
@@ -56,6 +58,9 @@ internal sealed class RecordedRequest(Workload workload, int client, SimTime sta
 
         CompleteIfDecided(now);
     }
+
+    /// <summary>Returns whether an error is a definite response, such as an aborted transaction.</summary>
+    private static bool IsAnswer(string error) => Operation.IsAnswer(Outcome.Refused, error);
 
     /// <summary>Records the failed attempts of a call that succeeds more than a timeout after the first.</summary>
     private void TrackRetries(ScriptCall call, SimTime now)
@@ -86,7 +91,11 @@ internal sealed class RecordedRequest(Workload workload, int client, SimTime sta
         if (_hasReturned && !_awaitsReply && !_isComplete)
         {
             _isComplete = true;
-            Outcome outcome = _error is null ? Outcome.Succeeded : Outcome.Lost;
+            // An abort must not be recorded as a refusal, which would make it count as an answered request.
+            Outcome outcome =
+                _error is null ? Outcome.Succeeded
+                : _hasFailedCall || IsAnswer(_error) ? Outcome.Lost
+                : Outcome.Refused;
             workload.Runs!.Complete(
                 _index,
                 outcome,

@@ -251,8 +251,8 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
 
     private OutageMeasurement WithDoubts(OutageMeasurement seen, RunResult run, string workload)
     {
-        Claim claim = new("availability") { Workload = workload };
-        string? doubt = run.MetricDoubts.FirstOrDefault(one => one.BearsOn(claim)) is { } gap
+        Claim claim = Claim.GoodService with { Workload = workload };
+        string? doubt = ClaimJudge.FindGap(claim, run.MetricDoubts) is { } gap
             ? $"meets a gap in the model of {gap.Component}. {gap.Because}"
             : WorkPreconditions.WhyScriptMisbehaves(plan.Cell);
         return seen with { Gap = seen.Gap ?? doubt };

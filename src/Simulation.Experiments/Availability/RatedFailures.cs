@@ -317,7 +317,7 @@ internal sealed class RatedFailures
     private string? GapAt(string level) =>
         level switch
         {
-            "node" when _cell.Options.Assumptions.Count > 0 => "a scenario with assumptions has no node rows",
+            "node" when _cell.IsImported() => "an imported scenario has no node rows",
             "zone" when _servers.Where(node => node.Place.Zone.Length == 0).ToList() is [var node, ..] =>
                 $"has a rate, but region {node.Place.Region} has no 'zones' in the topology",
             "cloud" when _servers.Where(node => node.Place.Cloud.Length == 0).ToList() is [var node, ..] =>

@@ -36,7 +36,7 @@ internal sealed record LoadSample(LoadOutcome Load, double EventsPerSecond, bool
             Assumptions = run.Assumptions,
             GapReasons = [.. run.MetricDoubts.Select(one => one.Because)],
             WhyNotApplied = EvidenceRule.WhyNoFaultWasApplied(run),
-            Gap = run.MetricDoubts.FirstOrDefault(one => one.BearsOn("availability"))?.Because,
+            Gap = ClaimJudge.FindGap(Claim.GoodService, run.MetricDoubts)?.Because,
         };
 }
 
@@ -297,6 +297,12 @@ internal sealed class DesignSearch : ILoadSearch
             (_, { Requests: 0 }, null) when IsComplete && _options.Fault is { } fault => (
                 CapacityVerdict.Unknown,
                 $"No client sent a request under the fault {fault}. Use 'clients' to place some outside its reach."
+            ),
+            (_, not null, _)
+                when IsComplete
+                    && _criterion.WhyUntested(_bracket.Points.Select(one => one.Outcome)) is { } idle => (
+                CapacityVerdict.Unknown,
+                idle
             ),
             (_, { Requests: < RequestsMin } low, _) when IsComplete => (
                 CapacityVerdict.Unknown,

@@ -136,6 +136,19 @@ internal sealed class LoadCriterion(ScenarioCell cell, CapacityOptions options)
             .FirstOrDefault();
     }
 
+    /// <summary>Returns why some runs say nothing about one of the SLOs, or null.</summary>
+    public string? WhyUntested(IEnumerable<LoadOutcome> runs) =>
+        _slos
+            .ExceptBy(
+                runs.SelectMany(run => run.Slos).Select(one => one.Name),
+                slo => slo.Name,
+                StringComparer.Ordinal
+            )
+            .FirstOrDefault()
+            is { } idle
+            ? $"The SLO {idle.Name} counted no operation. Check its 'workload' and 'good', or use --max-errors."
+            : null;
+
     /// <summary>Returns contention as the bottleneck if too many transactions abort, and null otherwise.</summary>
     public Bottleneck? ConflictsIn(LoadOutcome run) =>
         run.Workloads.FirstOrDefault(AbortsTooOften) is { } workload

@@ -244,6 +244,7 @@ internal sealed class SizingSearch : ILoadSearch
                 $"The clients sent only {CapacityText.Percent(sent / planned)} of the load. "
                     + "Set 'clients: spared' on the fault.",
             _ when sent < RequestsMin => $"Only {sent} requests were measured. Raise --for.",
+            _ when _criterion.WhyUntested([sample.Load]) is { } idle => idle,
             _ when sample.Load.Resources.All(one => one.Size == 0) => _doubts.NoLimit,
             _ when unlimited is not null => unlimited.WarningAbout("The result"),
             _ when assumed is not null =>

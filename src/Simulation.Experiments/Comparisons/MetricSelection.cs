@@ -68,15 +68,12 @@ internal sealed class MetricSelection
     /// <summary>Whether the selection needs only the standard metrics of whole runs.</summary>
     public bool IsStandard => _selected.TrueForAll(IsStandardOfWholeRun);
 
-    /// <summary>
-    /// Returns the expressions to measure in runs that have the given workloads. After <see cref="Validate"/>, they
-    /// include the counts behind percentiles.
-    /// </summary>
+    /// <summary>Returns the expressions to measure in runs that have the given workloads.</summary>
     public List<MetricRequest> RequestsFor(IEnumerable<string> workloads) =>
         [
             .. _selected
                 .SelectMany(selected => Expand(selected, [.. workloads]))
-                .SelectMany(one => SampleRequestsFor(one.Request).Prepend(one.Request))
+                .Select(one => one.Request)
                 .Distinct(),
         ];
 
@@ -142,8 +139,7 @@ internal sealed class MetricSelection
     {
         List<(string Workload, Measure Measure, double Value)> values = [];
         List<(string Workload, Measure Measure, string Reason)> gaps = [];
-        List<(Measure Measure, string Reason)> untested = [];
-        List<(string Workload, Measure Measure, LatencySample Sample)> samples = [.. run.Samples];
+        List<(string Workload, Measure Measure, MetricValue Found)> measurements = [.. run.Measurements];
         foreach (MetricRequest selected in _selected)
         {
             Measure shown = _measures[selected];
@@ -157,15 +153,10 @@ internal sealed class MetricSelection
                 MetricValue? found = isIdle
                     ? MetricValue.Missing("The workload sent no requests in the window.")
                     : measure(request);
+                measurements.AddRange(found is { } known ? [(workload, shown, known)] : []);
                 if (found?.Value is { } value)
                 {
                     values.Add((workload, shown, value));
-                    samples.AddRange(
-                        SampleOf(request, measure) is { } sample ? [(workload, shown, sample)] : []
-                    );
-                    untested.AddRange(
-                        workload.Length == 0 && found?.WhyUntested is { } reason ? [(shown, reason)] : []
-                    );
                 }
                 else if (_named.Contains(selected))
                 {
@@ -181,8 +172,7 @@ internal sealed class MetricSelection
             MissedWrites = IsAdded(Measure.MissedWrites.Name) ? run.MissedWrites : null,
             ScriptChecks = [.. run.ScriptChecks.Where(check => IsAdded(check.Name))],
             Gaps = gaps,
-            Untested = untested,
-            Samples = samples,
+            Measurements = measurements,
             IdleWorkloads =
             [
                 .. run.Workloads.Where(name =>
@@ -220,40 +210,6 @@ internal sealed class MetricSelection
     private bool IsThroughput(MetricRequest selected) =>
         _measures[selected].Claim.Metric is "throughput" or "operations"
         || _parsed.GetValueOrDefault(selected)?.Metric.Aggregate is Aggregate.Rate or Aggregate.Count;
-
-    /// <summary>Returns the request count and the availability behind a latency percentile, or else nothing.</summary>
-    private MetricRequest[] SampleRequestsFor(MetricRequest request)
-    {
-        if (
-            !_parsed.TryGetValue(request, out Expectation.Compare? parsed)
-            || Claims.Of(parsed) is not { Metric: "latency", Percentile: not null, Divisor: null }
-        )
-        {
-            return [];
-        }
-
-        string filters =
-            request.Workload is null && parsed.Metric.Filters is [_, ..] written
-                ? $"{{{string.Join(", ", written.Select(one => $"{one.Key}={one.Value}"))}}}"
-                : "";
-        return
-        [
-            request with
-            {
-                Expression = "operations" + filters,
-            },
-            request with
-            {
-                Expression = "availability" + filters,
-            },
-        ];
-    }
-
-    private LatencySample? SampleOf(MetricRequest percentile, Func<MetricRequest, MetricValue?> measure) =>
-        Array.ConvertAll(SampleRequestsFor(percentile), request => measure(request)?.Value)
-            is [{ } count, { } availability]
-            ? new LatencySample((long)Math.Round(count * availability), (long)count)
-            : null;
 
     private static bool IsStandardOfWholeRun(MetricRequest selected) =>
         !selected.HasWindow && Measure.Find(selected.Expression) is not null;

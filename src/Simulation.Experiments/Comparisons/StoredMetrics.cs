@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Simulation.Kernel.Metrics;
 using Simulation.Reports.Designs;
+using Simulation.Reports.Json;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Measuring;
@@ -18,6 +19,9 @@ internal sealed class StoredMetrics
         + "component totals for the whole run\ncompare the scenario files instead; each results folder has a copy";
 
     private const string PeakSuffix = "highest";
+
+    /// <summary>The filter that selects calls or requests. Stored windows count calls.</summary>
+    private const string UnitKey = "of";
 
     private readonly JsonElement _run;
     private readonly List<StoredSeries> _series;
@@ -75,6 +79,17 @@ internal sealed class StoredMetrics
             return MetricValue.Missing(planned.Problem!);
         }
 
+        if (
+            _run.GetProperty("faults")
+                .EnumerateArray()
+                .Any(one => Text(one, "id") == request.During && Sum([one], "activations") > 1)
+        )
+        {
+            return MetricValue.Missing(
+                "The stored window of a repeated fault includes its pauses. Compare the scenario files."
+            );
+        }
+
         MetricValue? value = ValueOf(metric.Metric, request.During);
         return metric.Divisor is not { } by ? value
             : ValueOf(by, request.During) is { } divisor ? value?.DividedBy(divisor)
@@ -112,15 +127,27 @@ internal sealed class StoredMetrics
             return Fraction(Sum(counts, "succeeded"), Sum(counts, "invoked"));
         }
 
-        return call.Filters.Any(filter => filter.Key != "workload") ? null
+        Claim claim = Claims.Of(call, MetricCatalog.Find(call.Metric)!.Unit);
+        MetricValue? value =
+            call.Filters.Any(filter => filter is not (("workload", _) or (UnitKey, "calls"))) ? null
             : call.Metric is "staleness" or "stale_reads" && !HasCheckedReads(workloads, windows)
                 ? MetricValue.Missing("No reads were checked for staleness.")
             : fault is null
             && call.Filters.Count > 0
-            && Claims.Of(call).MeasuresLosses
+            && claim.MeasuresLosses
             && HasOnlyReads(workloads, windows)
                 ? MetricValue.Missing("No write of the workload was acknowledged.")
             : OfWindows(call, windows) ?? (fault is null ? OfWholeRun(call, workloads) : null);
+        if (value is not { } known || workloads is [])
+        {
+            return value;
+        }
+
+        Evidence evidence = EvidenceJson.Read(claim, workloads, fault ?? ClientView.WholeRun);
+        return known with
+        {
+            Evidence = Filter(UnitKey) is null ? evidence : evidence with { Requests = null },
+        };
     }
 
     private static bool HasOnlyReads(List<JsonElement> workloads, List<JsonElement> windows) =>

@@ -48,7 +48,7 @@ internal static class PlaceFaults
             )
             .ToLookup(one => one.Replica.Node, StringComparer.Ordinal);
         return from node in TopologyBuilder.NodesOf(cell.Options.Topology)
-            where cell.Options.Assumptions.Count == 0 && hosted.Contains(node.Name)
+            where !cell.IsImported() && hosted.Contains(node.Name)
             let tenants = hosted[node.Name]
                 .Select(one => $"{one.Name} {string.Join('/', one.Replica.Roles)}".TrimEnd())
             group node.Name by string.Join(", ", tenants) into alike

@@ -47,9 +47,7 @@ internal static class RatedRows
                 .Where(census.IsUsed)
                 .Except(groups.SelectMany(group => group.Nodes), StringComparer.Ordinal),
         ];
-        return others.Length == 0 || cell.Options.Assumptions.Count > 0
-            ? groups
-            : groups.Append((Supporting, others));
+        return others.Length == 0 || cell.IsImported() ? groups : groups.Append((Supporting, others));
     }
 
     /// <summary>Returns the entry with a fault's rate: the one for its id, or else the one for its kind.</summary>

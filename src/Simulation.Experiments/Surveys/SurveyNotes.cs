@@ -148,7 +148,7 @@ internal static class SurveyNotes
             unhosted.Length == 0
                 ? null
                 : $"Components that run no process have no rows: {string.Join(", ", unhosted)}.",
-            cell.Options.Assumptions.Count == 0 || cell.Programs.Count > 0
+            !cell.IsImported() || cell.Programs.Count > 0
                 ? null
                 : "Nodes have no rows, because traces do not show which processes share one.",
             PlaceFaults.UnusedNote(plan.Locations.KnownTopology, census),

@@ -69,6 +69,10 @@ internal sealed class EventCounts
         );
     }
 
+    /// <summary>Returns the unscaled total count in a window that ends with the run.</summary>
+    public double TotalInWindow(long length) =>
+        (double)CountsInWindow(Seconds, length).All / _baselineSeconds;
+
     /// <summary>Returns the unscaled bad and total counts between two seconds.</summary>
     public (long Bad, long All) CountsBetween(int begin, int end) =>
         (_cumulativeBad[end] - _cumulativeBad[begin], _cumulativeAll[end] - _cumulativeAll[begin]);

@@ -118,9 +118,17 @@ public static class ExpectationEvaluator
         MetricValue Of(MetricCall call) =>
             measurements.Measure(call.Metric, call.Filters, window) switch
             {
-                Measurement.Endless => MetricValue.Missing("It had not ended when the run finished."),
+                Measurement.Endless => MetricValue.Missing("It had not ended when the run finished.") with
+                {
+                    AtLeast = double.PositiveInfinity,
+                },
                 Measurement.Untold unknown => MetricValue.Missing(unknown.Because),
-                Measurement.AtLeast least => MetricValue.Missing(least.Because),
+                Measurement.AtLeast least => MetricValue.Missing(least.Because) with
+                {
+                    AtLeast = QuantityOf(call, least, metric.Unit, window) is { } bound
+                        ? (double)(bound.Numerator / bound.Denominator)
+                        : null,
+                },
                 var known => QuantityOf(call, known, metric.Unit, window) is { } value
                     ? new MetricValue((double)(value.Numerator / value.Denominator))
                     : MetricValue.Missing(
@@ -224,6 +232,18 @@ public static class ExpectationEvaluator
                 $"The replicas agreed after {after.Delay} but diverged again. At the end of the run, one had been "
                     + $"stuck for {after.StuckFor}."
             ),
+            Convergence.After after when after.OpenFor > limit => new Evaluation(
+                Judgement.Failed,
+                "never",
+                $"The replicas had differed for {after.OpenFor} when the run ended."
+            ),
+            Convergence.After after when after.Delay <= limit && after.OpenFor > SimDuration.Zero =>
+                new Evaluation(
+                    Judgement.Unknown,
+                    "",
+                    $"The replicas still differed when the run ended, {after.OpenFor} later. "
+                        + "Extend the run, or heal the faults earlier."
+                ),
             Convergence.After after when after.Delay <= limit => new Evaluation(
                 Judgement.Held,
                 after.Delay.ToString(),

@@ -1,111 +1,162 @@
+using Simulation.Kernel.Metrics;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Expectations;
 
-/// <summary>Weighs the evidence behind the verdict on an expectation.</summary>
+/// <summary>Finds what an expectation or a gate rests on. <see cref="ClaimJudge"/> decides if that suffices.</summary>
 internal sealed class ExpectationEvidence(RunMeasurements measurements)
 {
-    /// <summary>Returns an outcome with the reads that it rests on. A pass without evidence becomes unknown.</summary>
-    public ExpectationOutcome AddTo(ExpectationOutcome outcome, Expectation expectation, Window window)
-    {
-        outcome = WithRunEvidence(outcome, expectation, window);
-        return expectation is Expectation.Compare claim && measurements.Evidence.Facts.Script is { } script
-            ? ScriptEvidence.AddTo(outcome, claim, script, window)
-            : outcome;
-    }
+    private RunEvidence Run => measurements.Evidence;
 
-    /// <summary>Returns the value of a gate's metric, with the reason why it could only be zero.</summary>
-    public MetricValue ValueOf(Expectation.Compare claim, Window window) =>
-        ExpectationEvaluator.ValueOf(claim, measurements, window) is var value && value.Value is 0
-            ? value with
-            {
-                WhyUntested = MetricEvidence.WhyUntested(
-                    measurements.Evidence,
-                    claim.Metric.Metric,
-                    new(claim.Metric.Filters, window)
-                ),
-            }
-            : value;
-
-    private ExpectationOutcome WithRunEvidence(
-        ExpectationOutcome outcome,
-        Expectation expectation,
-        Window window
-    ) =>
+    /// <summary>Returns an outcome with its evidence.</summary>
+    public ExpectationOutcome AddTo(ExpectationOutcome outcome, Expectation expectation, Window window) =>
         expectation switch
         {
-            _ when outcome.Judgement == Judgement.Failed => outcome,
-            Expectation.IsModel claim => WithModelEvidence(outcome, claim.Workload, [claim.Model]),
-            Expectation.Satisfies claim => WithModelEvidence(outcome, claim.Workload, claim.Models),
-            Expectation.Compare claim => WithMetricEvidence(outcome, claim, window),
-            _ => outcome,
+            Expectation.IsModel claim => WithModels(outcome, claim.Workload, [claim.Model]),
+            Expectation.Satisfies claim => WithModels(outcome, claim.Workload, claim.Models),
+            Expectation.Compare claim => Run.Facts.Script is { } script
+                ? ScriptEvidence.AddTo(WithMetric(outcome, claim, window), claim, script, window)
+                : WithMetric(outcome, claim, window),
+            Expectation.AlertQuiet claim => outcome with { Evidence = OfAlert(claim.Alert, window) },
+            Expectation.AlertFired claim => outcome with
+            {
+                Evidence = OfAlert(claim.Alert, window) with { WhyNone = null },
+            },
+            _ => outcome with { Evidence = new(window.Start, window.End) },
         };
 
-    private ExpectationOutcome WithModelEvidence(
+    /// <summary>Returns the value of a gate's metric, with its evidence.</summary>
+    public MetricValue ValueOf(Expectation.Compare claim, Window window) =>
+        ExpectationEvaluator.ValueOf(claim, measurements, window) with
+        {
+            Evidence = Examine(claim, window),
+        };
+
+    /// <summary>Returns the evidence of a verdict on a model. Only models of reads need requests.</summary>
+    public static Evidence OfModel(RunEvidence run, ModelOutcome model) =>
+        model is { Judgement: Judgement.Held, RestsOnRequests: true } && run.Facts.Records is [var any, ..]
+            ? Evidence.WholeRun with
+            {
+                WhyFaultUnseen = new UnseenFaults(
+                    run,
+                    new([("workload", model.Workload)], new(any.Start, any.End))
+                ).WhyAllAreUnseen(),
+            }
+            : Evidence.WholeRun;
+
+    private Evidence OfAlert(string alert, Window window) =>
+        new MetricEvidence(Run, new([("alert", alert)], window)).Of(Basis.SloEvents);
+
+    private ExpectationOutcome WithModels(
         ExpectationOutcome outcome,
         string workload,
         IReadOnlyList<string> names
     )
     {
         ModelOutcome?[] verdicts = [.. names.Select(name => measurements.VerdictOf(workload, name))];
-        ModelOutcome?[] undecided = [.. verdicts.Where(one => one?.Judgement != Judgement.Held)];
-        return undecided.Length == 0
-            ? outcome with
-            {
-                Reads = verdicts.Min(one => one?.Reads),
-            }
-            : outcome with
-            {
-                LacksEvidence = undecided.All(one => one is { LacksEvidence: true }),
-            };
-    }
-
-    private ExpectationOutcome WithMetricEvidence(
-        ExpectationOutcome outcome,
-        Expectation.Compare claim,
-        Window window
-    )
-    {
-        (string metric, MetricQuery query) = (claim.Metric.Metric, new(claim.Metric.Filters, window));
-        return (outcome.Judgement, MetricEvidence.WhyUntested(measurements.Evidence, metric, query)) switch
+        return outcome.Judgement switch
         {
-            (Judgement.Held, null) when claim.IsUpperBound => outcome with
+            Judgement.Held => outcome with
             {
-                Reads = MetricEvidence.ReadsFor(measurements.Evidence, metric, query),
+                Reads = verdicts.Min(one => one!.Reads),
+                Evidence = OfModel(Run, verdicts.MaxBy(one => one!.RestsOnRequests)!),
             },
-            (Judgement.Held, { } reason)
-                when ExpectationEvaluator.ValueOf(claim, measurements, window).Value is 0 => outcome with
+            Judgement.Unknown => outcome with
             {
-                Judgement = Judgement.Unknown,
-                Was = "",
-                Because = reason,
-                LacksEvidence = true,
-            },
-            (Judgement.Unknown, { } reason) => outcome with
-            {
-                Because = IsMeasurable(claim, window) ? $"{outcome.Because} {reason}" : outcome.Because,
-                LacksEvidence = true,
-            },
-
-            // A component's metric may have no sample because the action that it times never ended.
-            (Judgement.Unknown, null) when IsOfRequests(metric) && IsMeasurable(claim, window) => outcome with
-            {
-                LacksEvidence = true,
+                LacksEvidence = verdicts.All(one =>
+                    one is { LacksEvidence: true } or { Judgement: Judgement.Held }
+                ),
             },
             _ => outcome,
         };
     }
 
-    private static bool IsOfRequests(string metric) =>
-        Claim.OutageMetrics.Concat(Claim.ServiceMetrics).Contains(metric, StringComparer.Ordinal);
+    private ExpectationOutcome WithMetric(
+        ExpectationOutcome outcome,
+        Expectation.Compare claim,
+        Window window
+    )
+    {
+        if (outcome.Judgement == Judgement.Failed)
+        {
+            return outcome;
+        }
 
-    /// <summary>Returns whether only a lack of data can leave a comparison undecided.</summary>
-    private bool IsMeasurable(Expectation.Compare claim, Window window) =>
-        new[] { claim.Metric, claim.Divisor }.All(call =>
-            call is null
-            || measurements.Measure(call.Metric, call.Filters, window)
+        Evidence evidence = Examine(claim, window);
+        outcome = outcome with { Evidence = evidence };
+        if (outcome.Judgement == Judgement.Held)
+        {
+            return outcome with { Reads = claim.IsUpperBound ? evidence.Reads : null };
+        }
+
+        // A component's metric may have no sample because the action that it times never ended.
+        bool lacksOnlyData = claim.Calls.All(call =>
+            measurements.Measure(call.Metric, call.Filters, window)
                 is not (Measurement.Untold or Measurement.AtLeast)
         );
+        bool isOfService = MetricCatalog.Find(claim.Metric.Metric)?.Nature!.Subjects == Subjects.Service;
+        return outcome with
+        {
+            Because = lacksOnlyData ? $"{outcome.Because} {evidence.WhyNone}".TrimEnd() : outcome.Because,
+            LacksEvidence = evidence.WhyNone is not null || (isOfService && lacksOnlyData),
+        };
+    }
+
+    private Evidence Examine(Expectation.Compare claim, Window window)
+    {
+        MetricCall call = claim.Metric;
+        if (MetricCatalog.Find(call.Metric)?.Nature is not { } nature)
+        {
+            return new(window.Start, window.End) { WhyNone = WhyScriptIsUntested(claim, window) };
+        }
+
+        bool countsSamples =
+            call.Aggregate is Aggregate.Count or Aggregate.Rate && nature.Basis == Basis.Latencies;
+        Evidence evidence = new MetricEvidence(Run, new(call.Filters, window)).Of(
+            countsSamples ? Basis.Throughput : nature.Basis
+        );
+
+        // A count above zero proves that there was something to count.
+        bool hasCounted =
+            evidence.WhyNone is not null
+            && claim.Unit != MetricUnit.Ratio
+            && ExpectationEvaluator.ValueOf(claim, measurements, window).Value > 0;
+        return evidence with
+        {
+            WhyNone = (hasCounted ? null : evidence.WhyNone) ?? WhyScriptIsUntested(claim, window),
+            ValueOfRequests = evidence.Requests is { Failed: > 0 } requests
+                ? ValueOf(requests, claim, nature, window)
+                : null,
+        };
+    }
+
+    /// <summary>Returns what a fraction or an error budget would be if it counted requests, or else null.</summary>
+    private double? ValueOf(
+        RequestCounts requests,
+        Expectation.Compare claim,
+        MetricNature nature,
+        Window window
+    ) =>
+        nature switch
+        {
+            { Basis: Basis.Fractions, Better: Better.Higher } => 1 - requests.FailedFraction,
+            { Basis: Basis.Fractions } => requests.FailedFraction,
+            { Basis: Basis.SloEvents } => SloMeasurement.BudgetOfRequests(
+                Run,
+                new(claim.Metric.Filters, window),
+                requests
+            ),
+            _ => null,
+        };
+
+    private string? WhyScriptIsUntested(Expectation.Compare claim, Window window) =>
+        claim
+            .Calls.Select(call =>
+                Run.Facts.Script?.Find(call.Metric) is { } series
+                    ? ScriptMeasurement.WhyUntested(series, window)
+                    : null
+            )
+            .FirstOrDefault(reason => reason is not null);
 }

@@ -40,17 +40,16 @@ internal static class ScriptEvidence
             outcome.Judgement == Judgement.Held && HoldsWithMoreSamples(claim)
                 ? null
                 : used.Select(one => one.WhyIncomplete).FirstOrDefault(reason => reason is not null);
-        string? untested = used.Select(one => ScriptMeasurement.WhyUntested(one, window))
-            .FirstOrDefault(reason => reason is not null);
-        return (incomplete ?? untested) is not { } because
+
+        // Another trial cannot tell what an unfinished function would have found in this one.
+        return incomplete is null
             ? outcome
             : outcome with
             {
                 Judgement = Judgement.Unknown,
-                Was = untested is null ? outcome.Was : "",
-                Because = because,
-                // Another trial cannot tell what an unfinished function would have found in this one.
-                LacksEvidence = incomplete is null,
+                Was = outcome.Evidence.WhyNone is null ? outcome.Was : "",
+                Because = incomplete,
+                LacksEvidence = false,
             };
     }
 
@@ -80,7 +79,7 @@ internal static class ScriptEvidence
     {
         decimal limit = claim.Limit.Numerator / claim.Limit.Denominator;
         return count
-            .Samples.In(window.Start, count.EndOf(window))
+            .In(count.Samples, window)
             .Where((_, index) => claim.Operator == Comparison.Less ? index + 1 >= limit : index + 1 > limit)
             .Select(time => outcome with { FailedCheck = (count.Name, new SimTime(time)) })
             .FirstOrDefault(outcome);
@@ -110,7 +109,7 @@ internal static class ScriptEvidence
 
         (long held, long all) = (Measurement.Share)ScriptMeasurement.Of(check, window);
         string first =
-            at == check.FirstFailureIn(window with { Start = SimTime.Zero })
+            at == check.FirstFailureIn(new Window(SimTime.Zero, window.End))
                 ? check.FirstFailure!
                 : $"at {WriteAudit.Rounded(at)}.";
         return outcome with

@@ -11,6 +11,43 @@ public readonly record struct Window(SimTime Start, SimTime End)
 
     /// <summary>The id of the fault that <c>during:</c> names; null if the window is defined in another way.</summary>
     internal string? Fault { get; init; }
+
+    /// <summary>The periods in which a repeated <see cref="Fault"/> was active, in order. Null without gaps.</summary>
+    internal IReadOnlyList<Window>? Repetitions { get; init; }
+
+    /// <summary>The window without the gaps between its <see cref="Repetitions"/>.</summary>
+    internal IReadOnlyList<Window> Parts => Repetitions ?? [this];
+
+    /// <summary>The total duration of the <see cref="Parts"/>.</summary>
+    internal SimDuration ActiveLength => new(Parts.Sum(part => part.Length.Nanoseconds));
+
+    /// <summary>Returns whether a time is in one of the <see cref="Parts"/>.</summary>
+    internal bool Contains(SimTime time)
+    {
+        bool isInside = Start <= time && time < End;
+        if (!isInside || Repetitions is not { } parts)
+        {
+            return isInside;
+        }
+
+        (int low, int high) = (0, parts.Count - 1);
+        while (low < high)
+        {
+            int middle = (low + high) / 2;
+            (low, high) = parts[middle].End <= time ? (middle + 1, high) : (low, middle);
+        }
+
+        return parts[low].Contains(time);
+    }
+
+    /// <summary>Returns the non-empty overlaps of some periods with this window. A null end is never.</summary>
+    internal IEnumerable<Window> Overlaps(IEnumerable<(SimTime Start, SimTime? End)> periods)
+    {
+        (SimTime start, SimTime end) = (Start, End);
+        return periods
+            .Select(period => new Window(period.Start.NotBefore(start), (period.End ?? end).NotAfter(end)))
+            .Where(part => part.Start < part.End);
+    }
 }
 
 /// <summary>The measurements of a run, against which expectations are evaluated.</summary>
@@ -86,6 +123,9 @@ public abstract record Convergence
         /// nothing for that key.
         /// </summary>
         internal SimDuration StuckFor { get; init; }
+
+        /// <summary>How long replicas had differed at the end, since the last heal or a lasting fault.</summary>
+        internal SimDuration OpenFor { get; init; }
     }
 
     /// <summary>The replicas still differed at the end of the window.</summary>

@@ -21,7 +21,9 @@ internal static class MeasuredValue
             case Measurement.Levels levels when aggregate == Aggregate.Mean:
                 return levels.Highest.Count == 0
                     ? null
-                    : FromMillionths(new Quantity(unit, (decimal)levels.Area, window.Length.Nanoseconds));
+                    : FromMillionths(
+                        new Quantity(unit, (decimal)levels.Area, window.ActiveLength.Nanoseconds)
+                    );
             case Measurement.Levels levels:
                 Invariant.That(aggregate is not null);
                 return FromMillionths(OfSamples(levels.Highest, aggregate.Value, unit, window));
@@ -93,7 +95,7 @@ internal static class MeasuredValue
     }
 
     private static Quantity? PerSecond(long count, Window window) =>
-        window.Length.Nanoseconds <= 0
+        window.ActiveLength.Nanoseconds <= 0
             ? null
-            : new Quantity(MetricUnit.Rate, count * NanosecondsPerSecond, window.Length.Nanoseconds);
+            : new Quantity(MetricUnit.Rate, count * NanosecondsPerSecond, window.ActiveLength.Nanoseconds);
 }

@@ -31,7 +31,7 @@ public sealed record RunWindows(SimTime WarmupEnd, SimTime RunEnd, IReadOnlyList
         SimTime? begin =
             afterFaultId is null ? WarmupEnd
             : isFromStart ? FindFaultSpan(afterFaultId)?.Start
-            : FindFaultSpan(afterFaultId)?.End;
+            : FindFaultSpan(afterFaultId)?.OverAt;
         if (part is not { } window || begin is not { } first)
         {
             return null;
@@ -49,11 +49,24 @@ public sealed record RunWindows(SimTime WarmupEnd, SimTime RunEnd, IReadOnlyList
 
     // There is no recovery window if a fault lasts until the end of the run.
     private SimTime? LastHealTime() =>
-        Faults.Count == 0 || Faults.Any(fault => fault.End is null) ? null : Faults.Max(fault => fault.End);
+        Faults.Any(fault => fault is { HasStarted: true, OverAt: null })
+            ? null
+            : Faults.Max(fault => fault.OverAt);
 }
 
 /// <summary>The period in which a fault was active.</summary>
 /// <param name="Id">Its id in the scenario.</param>
 /// <param name="Start">When it was injected.</param>
 /// <param name="End">When it healed; null when it lasted to the end of the run.</param>
-public sealed record FaultSpan(string Id, SimTime Start, SimTime? End);
+public sealed record FaultSpan(string Id, SimTime Start, SimTime? End)
+{
+    /// <summary>Whether the fault was injected at all.</summary>
+    internal bool HasStarted { get; init; } = true;
+
+    /// <summary>When the fault healed or its action finished, or null if neither happened.</summary>
+    internal SimTime? OverAt
+    {
+        get => field ?? End;
+        init;
+    }
+}

@@ -26,6 +26,12 @@ internal sealed record ScriptRecord(
     /// <summary>The one-off jobs whose function started but did not end.</summary>
     public IReadOnlyList<string> UnfinishedJobs { get; init; } = [];
 
+    /// <summary>Why <c>verify</c> did not return and what to change, or null.</summary>
+    public string? WhyUnverified { get; init; }
+
+    /// <summary>Whether <c>verify</c> ended with a call of <c>fail</c>.</summary>
+    public bool HasVerifyRefused { get; init; }
+
     /// <summary>Returns the metric with a name such as <c>script.sold</c>, or null.</summary>
     public ScriptSeries? Find(string metric) => Metrics.FirstOrDefault(one => one.Name == metric);
 }
@@ -70,7 +76,11 @@ internal sealed record ScriptSeries(string Name, MetricUnit Unit, SampleSeries S
     /// <summary>Returns the end of the samples that belong to a window.</summary>
     public SimTime EndOf(Window window) => window.End < LoadEnd ? window.End : SimTime.MaxValue;
 
+    /// <summary>Returns those of the metric's samples or failures that belong to a window.</summary>
+    public IEnumerable<long> In(SampleSeries values, Window window) =>
+        window.Parts.SelectMany(part => values.In(part.Start, EndOf(part)));
+
     /// <summary>Returns the time of a check's first failure in a window, or null if there is none.</summary>
     public SimTime? FirstFailureIn(Window window) =>
-        Failures.In(window.Start, EndOf(window)).Select(time => (SimTime?)new SimTime(time)).FirstOrDefault();
+        In(Failures, window).Select(time => (SimTime?)new SimTime(time)).FirstOrDefault();
 }

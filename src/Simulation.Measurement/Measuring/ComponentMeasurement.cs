@@ -52,7 +52,7 @@ internal static class ComponentMeasurement
         ];
         return matching.Count == 0
             ? null
-            : new Measurement.Total(matching.Sum(series => series.SumIn(window.Start, window.End)));
+            : new Measurement.Total(matching.Sum(series => SumOf(series, window)));
     }
 
     /// <summary>
@@ -65,7 +65,7 @@ internal static class ComponentMeasurement
     )
     {
         FaultOutcome? fault = facts.Faults.FirstOrDefault(one => filters.Contains(("fault", one.Id)));
-        Window since = fault is null ? window : window with { Start = fault.Start };
+        Window since = new(fault?.Start ?? window.Start, window.End);
 
         // Most written keys are among the preloaded ones, if there are any.
         long keys = facts
@@ -112,12 +112,15 @@ internal static class ComponentMeasurement
         series[0] switch
         {
             CountSeries => new Measurement.Total(
-                series.Cast<CountSeries>().Sum(count => count.SumIn(window.Start, window.End))
+                series.Cast<CountSeries>().Sum(count => SumOf(count, window))
             ),
             LevelSeries => SumOfLevels([.. series.Cast<LevelSeries>()], window),
             SampleSeries => new Measurement.Samples(
                 NumberSorter.Sort(
-                    series.Cast<SampleSeries>().SelectMany(samples => samples.In(window.Start, window.End))
+                    from samples in series.Cast<SampleSeries>()
+                    from part in window.Parts
+                    from sample in samples.In(part.Start, part.End)
+                    select sample
                 )
             ),
             _ => throw new InvariantViolation("every series has a case"),
@@ -126,9 +129,17 @@ internal static class ComponentMeasurement
     /// <summary>Combines gauges by pooling their per-interval maxima and adding their areas.</summary>
     private static Measurement.Levels SumOfLevels(List<LevelSeries> levels, Window window)
     {
-        PooledPeaks peaks = new(levels, window.Start, window.End);
-        return new(peaks, peaks.Area);
+        PooledPeaks[] parts = [.. window.Parts.Select(part => new PooledPeaks(levels, part.Start, part.End))];
+        return parts is [var only]
+            ? new(only, only.Area)
+            : new(
+                [.. parts.SelectMany(peaks => peaks)],
+                parts.Aggregate(Int128.Zero, (area, peaks) => area + peaks.Area)
+            );
     }
+
+    private static long SumOf(CountSeries series, Window window) =>
+        window.Parts.Sum(part => series.SumIn(part.Start, part.End));
 
     /// <summary>
     /// Returns the label value with the highest series. Ties go to the series that was created first.

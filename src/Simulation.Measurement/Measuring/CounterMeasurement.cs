@@ -23,9 +23,7 @@ internal static class CounterMeasurement
 
     /// <summary>Returns how often an event occurred in a window, or null if events were not recorded.</summary>
     public static int? CountEvents(RunFacts facts, string name, Window window) =>
-        facts
-            .EventsNamed(name)
-            ?.Count(happening => happening.Time >= window.Start && happening.Time < window.End);
+        facts.EventsNamed(name)?.Count(happening => window.Contains(happening.Time));
 
     /// <summary>Counts leader elections.</summary>
     public static Measurement MeasureElections(RunFacts facts, Window window) =>
@@ -51,9 +49,11 @@ internal static class CounterMeasurement
             .Where(one => filters.All(filter => Matches(one.node, filter)))
             .Select(one => one.index);
         return new Measurement.Total(
-            areDropped
-                ? counts.DroppedIn(nodes, window.Start, window.End)
-                : counts.SentIn(nodes, window.Start, window.End)
+            window.Parts.Sum(part =>
+                areDropped
+                    ? counts.DroppedIn(nodes, part.Start, part.End)
+                    : counts.SentIn(nodes, part.Start, part.End)
+            )
         );
     }
 

@@ -1,4 +1,3 @@
-using Simulation.Checkers.Convergence;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
@@ -110,12 +109,7 @@ internal static class DurabilityMeasurement
         SimDuration longest = SimDuration.Zero;
         foreach (ShardRecord shard in written)
         {
-            ConvergenceResult result = ConvergenceTime.Measure(
-                shard.Truth,
-                question.Window.Start,
-                shard.LiveReplicas
-            );
-            if (result.Longest is not { } time)
+            if (ReplicaDisagreements.DelayFrom(shard, question.Window.Start) is not { } time)
             {
                 return new Convergence.Never();
             }

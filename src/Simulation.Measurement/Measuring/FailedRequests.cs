@@ -76,11 +76,7 @@ internal static class FailedRequests
         return (
             from pair in run.Facts.Records.Zip(run.Workloads)
             where query.Matches("workload", pair.Second.Name)
-            let failures = pair
-                .First.History.InvokedIn(window.Start, window.End)
-                .Where(one =>
-                    !one.IsAnswered && counts(one) && RunEvidence.MatchesFilters(pair.First, one, query)
-                )
+            let failures = RunEvidence.CallsOf(pair.First, query).Where(one => !one.IsAnswered && counts(one))
             let first = FailureExample.OfWorstFault(failures, run.Facts.Faults).MinBy(FailedAt)
             where first is not null
             orderby failures.Count() descending
@@ -92,7 +88,8 @@ internal static class FailedRequests
 
     private static FailureExample ToExample(Operation operation, WorkloadRecord record, string target) =>
         new(
-            $"A typical failed request was operation {operation.Index}, a {operation.Function} sent from "
+            $"A typical failed {record.Requests.Noun} was operation {operation.Index}, "
+                + $"a {operation.Function} sent from "
                 + $"{record.RegionOfProcess[operation.Process]} at {operation.Invoked}. It failed at "
                 + $"{FailedAt(operation)} ({record.FailedIn.GetValueOrDefault(operation.Index, target)}: "
                 + $"{FailureReason.Describe(operation.Error ?? "")}).",

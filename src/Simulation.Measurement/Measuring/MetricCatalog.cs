@@ -1,120 +1,139 @@
 using Simulation.Components;
 using Simulation.Kernel.Metrics;
 using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Recovery;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Measuring;
 
 /// <summary>The built-in metrics, which are available in every scenario.</summary>
 public static class MetricCatalog
 {
+    /// <summary>The name of the metric that counts the invoked operations.</summary>
+    internal const string Operations = "operations";
+
     private static readonly string[] ClientFilterKeys = ["workload", "region", "op"];
+    private static readonly string[] RequestFilterKeys = [.. ClientFilterKeys, MetricQuery.UnitKey];
     private static readonly string[] WorkloadFilterKeys = ["workload"];
     private static readonly string[] SloFilterKeys = ["slo"];
     private static readonly string[] AlertFilterKeys = ["alert"];
     private static readonly string[] LinkFilterKeys = ["region", "node"];
+    private static readonly MetricNature AlertDelay = new(Subjects.Service, Better.Lower, Basis.Activity)
+    {
+        ImprovesWithOutage = true,
+    };
 
     /// <summary>All built-in metrics, sorted by name.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } =
     [
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "aborted",
             [],
             MetricUnit.Count,
             "The number of aborted transactions.",
             ClientFilterKeys,
+            new(Subjects.None, Better.Lower, Basis.Outcomes),
             OperationMeasurement.CountAborted
         ),
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "availability",
             [],
             MetricUnit.Ratio,
             "The percentage of invoked operations that succeeded.",
-            ClientFilterKeys,
+            RequestFilterKeys,
+            new(Subjects.Service, Better.Higher, Basis.Fractions),
             OperationMeasurement.Availability
         ),
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "budget_used",
             [],
             MetricUnit.Ratio,
-            "The percentage of an SLO's error budget that is used by the end of the run.",
+            "The percentage of an SLO's error budget that is used by the end of the run, or by a window's operations.",
             SloFilterKeys,
+            new(Subjects.Service, Better.Lower, Basis.SloEvents),
             SloMeasurement.BudgetUsed
         ),
         WriteMetrics.Overwritten,
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "convergence",
             ["convergence_time"],
             MetricUnit.Duration,
             "The time from the last heal until all replicas converged.",
             WorkloadFilterKeys,
+            new(Subjects.None, Better.Lower, Basis.Activity),
             DurabilityMeasurement.ConvergenceDelay
         ),
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "cost",
             [],
             MetricUnit.Money,
             "The monthly cost of nodes and traffic at this run's rate, with the prices in "
                 + "topology.cost.",
             [],
+            new(Subjects.None, Better.Lower, Basis.Activity),
             (run, query) => CounterMeasurement.MeasureCost(run.Facts, query.Window, cost => cost.Month.Micros)
         ) with
         {
             CountsMessages = true,
         },
         WriteMetrics.Destroyed,
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "divergent_keys",
             [],
             MetricUnit.Count,
             "The number of keys in a derived store that lack the database's last write at the end "
                 + "of the run.",
             WorkloadFilterKeys,
+            new(Subjects.None, Better.Lower, Basis.AllWrites),
             DurabilityMeasurement.DivergentKeys
         ),
         WriteMetrics.Duplicates,
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "egress",
             [],
             MetricUnit.Bytes,
             "The billable bytes that left a zone.",
             [],
+            new(Subjects.None, Better.Lower, Basis.Activity),
             (run, query) => CounterMeasurement.MeasureCost(run.Facts, query.Window, cost => cost.Egress.Bytes)
         ) with
         {
             CountsMessages = true,
         },
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "elections",
             [],
             MetricUnit.Count,
             "The number of times that a leader or a new primary was elected.",
             [],
+            new(Subjects.None, Better.Lower, Basis.Activity),
             (run, query) => CounterMeasurement.MeasureElections(run.Facts, query.Window)
         ),
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "error_rate",
             [],
             MetricUnit.Ratio,
             "The percentage of invoked operations that were refused or had an unknown outcome.",
-            ClientFilterKeys,
+            RequestFilterKeys,
+            new(Subjects.Service, Better.Lower, Basis.Fractions),
             OperationMeasurement.ErrorRate
         ),
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "false_pages",
             [],
             MetricUnit.Count,
             "The number of pages with no failed request and no SLO alert in the preceding ten minutes.",
             WorkloadFilterKeys,
+            new(Subjects.None, Better.Lower, Basis.Activity),
             SloMeasurement.FalsePages
         ),
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "keys_moved",
             [],
             MetricUnit.Ratio,
             "The percentage of keys that moved to another shard, optionally since a fault such as "
                 + "add-shard.",
             ["fault"],
+            new(Subjects.None, Better.Neither, Basis.Activity),
             (run, query) => ComponentMeasurement.KeysMoved(run.Facts, query.Filters, query.Window)
         ) with
         {
@@ -125,149 +144,108 @@ public static class MetricCatalog
             ["response_time"],
             MetricUnit.Duration,
             "The response time of successful operations.",
-            ClientFilterKeys,
+            RequestFilterKeys,
+            new(Subjects.Service, Better.Lower, Basis.Latencies),
             OperationMeasurement.Latency
         ),
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "lost",
             [],
             MetricUnit.Count,
             "The number of operations whose outcome the client never learned, such as timeouts.",
-            ClientFilterKeys,
+            RequestFilterKeys,
+            new(Subjects.Service, Better.Lower, Basis.Outcomes),
             OperationMeasurement.CountLost
         ),
         WriteMetrics.Lost,
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "messages_dropped",
             [],
             MetricUnit.Count,
             "The number of messages that the network dropped. Filters select the sender.",
             LinkFilterKeys,
+            new(Subjects.None, Better.Lower, Basis.Activity),
             (run, query) =>
                 CounterMeasurement.MeasureMessages(run.Facts, query.Filters, query.Window, areDropped: true)
         ) with
         {
             CountsMessages = true,
         },
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "messages_sent",
             [],
             MetricUnit.Count,
             "The number of messages sent. Filters select the sender.",
             LinkFilterKeys,
+            new(Subjects.None, Better.Lower, Basis.Activity),
             (run, query) =>
                 CounterMeasurement.MeasureMessages(run.Facts, query.Filters, query.Window, areDropped: false)
         ) with
         {
             CountsMessages = true,
         },
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "misrouted_reads",
             [],
             MetricUnit.Count,
             "The number of responses from shards that no longer owned the key.",
             [],
+            new(Subjects.None, Better.Lower, Basis.Outcomes),
             (run, query) => ComponentMeasurement.Total(run.Facts.Series, "misrouted", query.Window)
         ) with
         {
             IsComponentMetric = true,
         },
         WriteMetrics.Missed,
-        ScalarMetric(
-            "operations",
+        MetricDefinition.BuiltIn(
+            Operations,
             [],
             MetricUnit.Count,
             "The number of operations invoked.",
-            ClientFilterKeys,
+            RequestFilterKeys,
+            new(Subjects.None, Better.Neither, Basis.Activity),
             OperationMeasurement.CountOperations
         ),
         WriteMetrics.Orphaned,
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "refused",
             [],
             MetricUnit.Count,
             "The number of operations that failed and definitely had no effect.",
-            ClientFilterKeys,
+            RequestFilterKeys,
+            new(Subjects.Service, Better.Lower, Basis.Outcomes),
             OperationMeasurement.CountRefused
         ),
         ResurrectedKeys.Metric,
         WriteMetrics.RolledBack,
-        ScalarMetric(
-            "rpo",
-            ["recovery_point"],
-            MetricUnit.Duration,
-            "The time span of acknowledged writes that a fault lost; the worst among the faults of "
-                + "the window.",
-            WorkloadFilterKeys,
-            RecoveryMeasurement.Rpo
-        ) with
-        {
-            FindLossCauses = (run, query) => DurabilityMeasurement.FindCauses(run, query),
-        },
-        ScalarMetric(
-            "rto",
-            ["recovery_time"],
-            MetricUnit.Duration,
-            "The time from a fault until at most 1% of requests fail; the worst among the faults of the window.",
-            WorkloadFilterKeys,
-            RecoveryMeasurement.Rto
-        ),
-        ScalarMetric(
-            "rto_decide",
-            [],
-            MetricUnit.Duration,
-            "The part of rto from failure detection until a new primary is chosen.",
-            WorkloadFilterKeys,
-            RecoveryMeasurement.MeasurerForPhase(RecoveryPhases.DecidePhase)
-        ),
-        ScalarMetric(
-            "rto_detect",
-            [],
-            MetricUnit.Duration,
-            "The part of rto until a component detects the failure.",
-            WorkloadFilterKeys,
-            RecoveryMeasurement.MeasurerForPhase(RecoveryPhases.DetectPhase)
-        ),
-        ScalarMetric(
-            "rto_move",
-            [],
-            MetricUnit.Duration,
-            "The part of rto from the new primary's election until it or its router serves requests.",
-            WorkloadFilterKeys,
-            RecoveryMeasurement.MeasurerForPhase(RecoveryPhases.MovePhase)
-        ),
-        ScalarMetric(
-            "rto_warm_up",
-            [],
-            MetricUnit.Duration,
-            "The remainder of rto, until clients are served again.",
-            WorkloadFilterKeys,
-            RecoveryMeasurement.MeasurerForPhase(RecoveryPhases.WarmUpPhase)
-        ),
-        ScalarMetric(
+        .. RecoveryMetrics.All,
+        MetricDefinition.BuiltIn(
             "served",
             [],
             MetricUnit.Ratio,
             "The percentage of invoked operations that succeeded before the window ended. Unlike availability, "
                 + "it excludes requests that outlast a fault. Healthy requests in flight at the end lower it too.",
-            ClientFilterKeys,
+            RequestFilterKeys,
+            new(Subjects.Service, Better.Higher, Basis.Fractions),
             OperationMeasurement.Served
         ),
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "stale_queries",
             [],
             MetricUnit.Count,
             "The number of queries that missed a key that definitely existed, or returned a "
                 + "replaced value.",
             ClientFilterKeys,
+            new(Subjects.Freshness, Better.Lower, Basis.Queries),
             StalenessMeasurement.StaleQueries
         ),
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "stale_reads",
             [],
             MetricUnit.Count,
             "The number of successful reads of an already replaced value. Unknown for transactions.",
             ClientFilterKeys,
+            new(Subjects.Freshness, Better.Lower, Basis.Reads),
             StalenessMeasurement.StaleReads
         ) with
         {
@@ -279,6 +257,7 @@ public static class MetricCatalog
             MetricUnit.Duration,
             "A lower bound on how long a query's result had been out of date when it began; 0 if fresh.",
             ClientFilterKeys,
+            new(Subjects.Freshness, Better.Lower, Basis.Queries),
             StalenessMeasurement.QueryStaleness
         ),
         SampledMetric(
@@ -287,43 +266,48 @@ public static class MetricCatalog
             MetricUnit.Duration,
             "How long the value that a read returned had been out of date when the read began.",
             ClientFilterKeys,
+            new(Subjects.Freshness, Better.Lower, Basis.Reads),
             StalenessMeasurement.Staleness
         ) with
         {
             FindExample = StalenessMeasurement.FindExample,
         },
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "throughput",
             [],
             MetricUnit.Rate,
             "The number of successful operations per second.",
-            ClientFilterKeys,
+            RequestFilterKeys,
+            new(Subjects.Service, Better.Higher, Basis.Throughput),
             OperationMeasurement.Throughput
         ),
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "time_to_alert",
             [],
             MetricUnit.Duration,
             "The time from the first fault until an alert fired.",
             AlertFilterKeys,
+            AlertDelay,
             SloMeasurement.TimeToAlert
         ),
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "time_to_page",
             [],
             MetricUnit.Duration,
             "The time from the first failed request until monitoring sent a page.",
             WorkloadFilterKeys,
+            AlertDelay,
             SloMeasurement.TimeToPage
         ),
         TwoPrimaries.Metric,
-        ScalarMetric(
+        MetricDefinition.BuiltIn(
             "unavailability",
             ["downtime"],
             MetricUnit.Duration,
-            "The longest period without a successful operation.",
-            ClientFilterKeys,
-            OperationMeasurement.Unavailability
+            "The longest period without a successful operation, apart from time without load.",
+            RequestFilterKeys,
+            new(Subjects.Service, Better.Lower, Basis.Outcomes),
+            LongestOutage.Measure
         ),
     ];
 
@@ -370,21 +354,17 @@ public static class MetricCatalog
         ));
     }
 
-    private static MetricDefinition ScalarMetric(
-        string name,
-        string[] aliases,
-        MetricUnit unit,
-        string summary,
-        string[] filterKeys,
-        Func<RunEvidence, MetricQuery, Measurement?> measure
-    ) => new(name, aliases, unit, summary, IsDistribution: false, filterKeys) { Measure = measure };
-
     private static MetricDefinition SampledMetric(
         string name,
         string[] aliases,
         MetricUnit unit,
         string summary,
         string[] filterKeys,
+        MetricNature nature,
         Func<RunEvidence, MetricQuery, Measurement?> measure
-    ) => new(name, aliases, unit, summary, IsDistribution: true, filterKeys) { Measure = measure };
+    ) =>
+        MetricDefinition.BuiltIn(name, aliases, unit, summary, filterKeys, nature, measure) with
+        {
+            IsDistribution = true,
+        };
 }

@@ -19,8 +19,11 @@ public sealed record MetricDefinition(
     IReadOnlyList<string> FilterKeys
 )
 {
+    /// <summary>The subject, direction and basis of a built-in metric. Null for any other.</summary>
+    internal MetricNature? Nature { get; private init; }
+
     /// <summary>Measures the metric in a run. Returns null if there is no data.</summary>
-    internal Func<RunEvidence, MetricQuery, Measurement?> Measure { get; init; } = (_, _) => null;
+    internal Func<RunEvidence, MetricQuery, Measurement?> Measure { get; private init; } = (_, _) => null;
 
     /// <summary>Finds an example to show with a failed expectation. Null if the metric has no examples.</summary>
     internal Func<RunEvidence, MetricQuery, FailureExample?>? FindExample { get; init; }
@@ -39,4 +42,20 @@ public sealed record MetricDefinition(
 
     /// <summary>Whether the metric needs message counts by node and time.</summary>
     internal bool CountsMessages { get; init; }
+
+    /// <summary>Defines a built-in metric with a single value. Only such a definition can be measured.</summary>
+    internal static MetricDefinition BuiltIn(
+        string name,
+        string[] aliases,
+        MetricUnit unit,
+        string summary,
+        string[] filterKeys,
+        MetricNature nature,
+        Func<RunEvidence, MetricQuery, Measurement?> measure
+    ) =>
+        new(name, aliases, unit, summary, IsDistribution: false, filterKeys)
+        {
+            Nature = nature,
+            Measure = measure,
+        };
 }

@@ -1,12 +1,14 @@
 using Simulation.Checkers.Staleness;
 using Simulation.Histories;
+using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Slo;
 
 namespace Simulation.Scenarios.Measuring;
 
-/// <summary>Decides whether a run has anything that could have made a count of anomalies exceed zero.</summary>
-internal static class MetricEvidence
+/// <summary>Finds the observations that the measurement of a built-in metric examined.</summary>
+internal sealed class MetricEvidence(RunEvidence run, MetricQuery query)
 {
     private const string NoRead =
         "No operation read a key that had been written. Use both reads and writes, on fewer keys or for longer.";
@@ -14,80 +16,221 @@ internal static class MetricEvidence
     private const string NoWrite =
         "No write of a workload was acknowledged. Add writes or a step with 'write: true', or fix their failures.";
 
+    private const string NoWriteInWindow =
+        "No matching write was acknowledged in the window. Widen the window, or extend the load.";
+
     private const string NoRequest =
         "No matching request was sent. Widen the window or the filters, or extend the load.";
 
-    private static readonly string[] WriteMetricNames =
-    [
-        "lost_writes",
-        "destroyed_writes",
-        "concurrent_overwrites",
-        "rolled_back_writes",
-        "missed_writes",
-        "orphaned_writes",
-        "duplicates",
-        "divergent_keys",
-        "rpo",
-    ];
+    private Window Window => query.Window;
 
-    /// <summary>Returns the counts of anomalies that could only be zero in a window, for the gates.</summary>
-    public static IEnumerable<MetricDoubt> DoubtsIn(RunEvidence run, Window window)
+    /// <summary>The evidence without any objection.</summary>
+    private Evidence Plain => new(Window.Start, Window.End);
+
+    /// <summary>The counts of anomalies that could only be zero in the window. Stored results keep them.</summary>
+    public IEnumerable<MetricDoubt> Doubts
     {
-        MetricQuery query = new([], window);
-        if (run.Workloads.Count > 0 && !HasWrite(run, query))
+        get
         {
-            yield return new(WriteMetricNames, NoWrite, IsModelGap: false);
-        }
+            static string[] Names(Func<MetricNature, bool> matches) =>
+                [.. MetricCatalog.All.Where(metric => matches(metric.Nature!)).Select(metric => metric.Name)];
 
-        if (
-            run.Workloads.Any(one => one.Windows[0].Reads > 0)
-            && run.Workloads.All(one => one.Windows[0].StaleReads == 0)
-            && ReadsFor(run, "stale_reads", query) == 0
-        )
-        {
-            yield return new(["stale_reads", "staleness"], NoRead, IsModelGap: false);
+            if (run.Workloads.Count > 0 && !HasWrite())
+            {
+                yield return new(Names(nature => nature.IsOfWrites), NoWrite, IsModelGap: false);
+            }
+
+            if (
+                run.Workloads.Any(one => one.Windows[0].Reads > 0)
+                && run.Workloads.All(one => one.Windows[0].StaleReads == 0)
+                && CountReads() == 0
+            )
+            {
+                yield return new(Names(nature => nature.Basis == Basis.Reads), NoRead, IsModelGap: false);
+            }
         }
     }
 
-    /// <summary>Returns why a metric could only be zero and what to change, or null if it was tested.</summary>
-    public static string? WhyUntested(RunEvidence run, string metric, MetricQuery query) =>
-        metric switch
+    /// <summary>Returns what a metric with some basis examined.</summary>
+    public Evidence Of(Basis basis) =>
+        basis switch
         {
-            _ when WriteMetricNames.Contains(metric) => HasWrite(run, query) ? null : NoWrite,
-            "aborted" or "lost" or "refused" or "misrouted_reads" => run.InvokedOperations(query).Any()
-                ? null
-                : NoRequest,
-            _ => ReadsFor(run, metric, query) == 0 ? NoRead : null,
+            Basis.Activity => Plain,
+            Basis.Throughput => Plain with { Requests = CountRequests() },
+            Basis.Outcomes or Basis.Fractions => OfOutcomes(),
+            Basis.Latencies => OfLatencies(),
+            Basis.SloEvents => OfSlos(),
+            Basis.Recoveries => OfRecoveries(),
+            Basis.Reads => OfReads(CountReads()),
+            Basis.Queries => OfReads(CountReads(QueryStaleness.IsQuery)),
+            Basis.Writes => OfWrites(hasEarlier: false),
+            Basis.WritesAtRisk => OfWrites(hasEarlier: Window.Fault is not null || HasFaultIn(Window.Start)),
+            Basis.Rollbacks => OfWrites(hasEarlier: HasFaultIn(SimTime.Zero)),
+            Basis.AllWrites => OfWrites(hasEarlier: true),
+            Basis.Deletes => Plain with
+            {
+                WhyNone = ReachesEnd() || run.InvokedOperations(query).Any() ? null : NoRequest,
+            },
+            _ => throw new ArgumentOutOfRangeException(nameof(basis), basis, "unknown basis"),
         };
 
-    /// <summary>
-    /// Counts the reads of written keys up to <see cref="ReadCounts.Enough"/>. Returns null if the metric does not
-    /// rest on reads.
-    /// </summary>
-    public static int? ReadsFor(RunEvidence run, string metric, MetricQuery query) =>
-        metric switch
+    /// <summary>Returns what keeps the requests of the window from showing how well they were served.</summary>
+    public Evidence OfService() =>
+        Plain with
         {
-            "stale_reads" or "staleness" when run.WorkloadsOf(query).All(one => one.AreReadsJudged) =>
-                CountReads(run, query, one => one.Function == Functions.Read),
-            "stale_queries" or "query_staleness" => CountReads(run, query, QueryStaleness.IsQuery),
-            _ => null,
+            WhyFaultUnseen = new UnseenFaults(run, query).WhyOneIsUnseen(),
+            WhyCutShort = WhyCutShort(),
         };
 
-    private static int CountReads(RunEvidence run, MetricQuery query, Func<Operation, bool> isRead) =>
+    private Evidence OfOutcomes() =>
+        OfService() with
+        {
+            WhyNone = run.InvokedOperations(query).Any() ? null : NoRequest,
+            Requests = CountRequests(),
+        };
+
+    private Evidence OfLatencies()
+    {
+        (long succeeded, long all) = (Measurement.Share)OperationMeasurement.Availability(run, query);
+        return OfOutcomes() with { Count = succeeded, Latencies = new(succeeded, all), WhyCutShort = null };
+    }
+
+    private Evidence OfSlos()
+    {
+        SloOutcome[] slos = [.. SloMeasurement.SlosOf(run, query)];
+        string? workload = slos.Select(slo => SloMeasurement.IndicatorOf(run, slo).Workload)
+            .Distinct(StringComparer.Ordinal)
+            .ToList()
+            is [var only]
+            ? only
+            : null;
+        bool usesFinalWindow = !query.Has("alert") && SloMeasurement.IsWholeRun(run, Window);
+        SloOutcome? idle = Array.Find(
+            slos,
+            slo =>
+                !SloMeasurement.EventsOf(run, slo, Window).Any()
+                || (usesFinalWindow && slo.AllowedBadCount == 0)
+        );
+        MetricEvidence counted = new(run, new(workload is null ? [] : [("workload", workload)], Window));
+        return slos.Length == 0
+            ? Plain
+            : counted.OfOutcomes() with
+            {
+                Workload = workload,
+                WhyNone = idle is null
+                    ? null
+                    : $"The SLO {idle.Name} counted no operation in its window. "
+                        + "Check its 'workload' and 'good', or extend the load.",
+            };
+    }
+
+    /// <summary>A recovery can outlast the window of its fault.</summary>
+    private Evidence OfRecoveries() =>
+        Plain with
+        {
+            End = run
+                .Recoveries.RepetitionsIn(Window)
+                .Select(one => one.Struck + one.Time ?? Window.End)
+                .Append(Window.End)
+                .Max(),
+            WhyFaultUnseen = new UnseenFaults(run, query).WhyOneIsUnseen(),
+        };
+
+    private Evidence OfReads(int? count) =>
+        Plain with
+        {
+            Reads = count,
+            WhyNone = count == 0 ? NoRead : null,
+            WhyFaultUnseen = new UnseenFaults(run, query).WhyAllAreUnseen(),
+        };
+
+    /// <summary>Returns what a count of writes examined.</summary>
+    /// <param name="hasEarlier">Whether the writes that were sent before the window count too.</param>
+    private Evidence OfWrites(bool hasEarlier)
+    {
+        // With an audit, a component may store a write although its request failed or was a read.
+        bool isIndirect =
+            run.Facts.Script is not null
+            || ServerMeasurement.AppliesTo(run)
+            || run.Facts.Audit?.Stores.Any(store => store.IsOfSteps) == true;
+        bool MayWrite(Operation one) =>
+            isIndirect
+            || (!one.OnlyReads && (one.Outcome == Outcome.Succeeded || run.Facts.Audit is not null));
+
+        bool coversAll = hasEarlier || (Window.Start == SimTime.Zero && ReachesEnd());
+        return Plain with
+        {
+            WhyNone =
+                !HasWrite() ? NoWrite
+                : coversAll
+                || run.InvokedOperations(query with { Window = new(Window.Start, Window.End) }).Any(MayWrite)
+                    ? null
+                : NoWriteInWindow,
+        };
+    }
+
+    private bool ReachesEnd() => run.Facts.Records.All(record => Window.End >= record.End);
+
+    private bool HasFaultIn(SimTime start) =>
+        run
+            .Facts.Faults.SelectMany(Recovery.FaultTimeline.ActivationsOf)
+            .Any(one => one.Start >= start && one.Start < Window.End);
+
+    /// <summary>Counts the requests behind a script's calls. Returns null if the query says which it means.</summary>
+    private RequestCounts? CountRequests()
+    {
+        if (
+            query.Has(MetricQuery.UnitKey)
+            || query.Has("op")
+            || !run.RecordsOf(query).Any(record => record.Requests.CountsRuns)
+        )
+        {
+            return null;
+        }
+
+        RequestCounts[] counts =
+        [
+            .. run.RecordsOf(query).Select(record => record.Requests.Count(run.RequestsOf(record, query))),
+        ];
+        return new(counts.Sum(one => one.All), counts.Sum(one => one.Failed), counts.Sum(one => one.Refused));
+    }
+
+    /// <summary>Returns a reason if the run stopped while far more requests failed than before.</summary>
+    private string? WhyCutShort()
+    {
+        double FailedIn(Window window) =>
+            OperationMeasurement.ErrorRate(run, query with { Window = window })
+                is Measurement.Share { Whole: > 0 } share
+                ? (double)share.Part / share.Whole
+                : 0;
+
+        return
+            run.Facts.StoppedBecause is not null
+            && run.Facts.Records is [{ End: var end }, ..]
+            && Window.End >= end
+            && FailedIn(new(new SimTime((end - SimTime.Zero - 1.Seconds).Nanoseconds), end))
+                > Math.Clamp(2 * FailedIn(Window), 0.1, 0.5)
+            ? "The run stopped during an outage. Remove the stop condition, or limit the check with 'during'."
+            : null;
+    }
+
+    /// <summary>Returns null if some of the workloads' reads are not checked for staleness.</summary>
+    private int? CountReads() =>
+        run.WorkloadsOf(query).All(one => one.AreReadsJudged)
+            ? CountReads(one => one.Function == Functions.Read)
+            : null;
+
+    private int CountReads(Func<Operation, bool> isRead) =>
         run.RecordsOf(query)
             .SelectMany(record =>
-                record
-                    .History.InvokedIn(query.Window.Start, query.Window.End)
-                    .Where(one =>
-                        isRead(one)
-                        && RunEvidence.MatchesFilters(record, one, query)
-                        && record.Evidence.Written.IsReadBy(one)
-                    )
+                RunEvidence
+                    .CallsOf(record, query)
+                    .Where(one => isRead(one) && record.Evidence.Written.IsReadBy(one))
             )
             .Take(ReadCounts.Enough)
             .Count();
 
-    private static bool HasWrite(RunEvidence run, MetricQuery query) =>
+    private bool HasWrite() =>
         // An application may commit during any request, and the server reports whether it saw a commit.
         ServerMeasurement.AppliesTo(run)
             ? !StartUpTraffic.IsAll(run.WorkloadsOf(query))

@@ -1,6 +1,5 @@
 using Simulation.Histories;
 using Simulation.Kernel.Archives;
-using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
 
 namespace Simulation.Scenarios.Measuring;
@@ -20,7 +19,9 @@ internal static class OperationMeasurement
     public static Measurement Served(RunEvidence run, MetricQuery question) =>
         FractionOf(
             run.InvokedOperations(question),
-            operation => operation.IsAnswered && operation.Completed < question.Window.End
+            operation =>
+                operation is { IsAnswered: true, Completed: { } completed }
+                && question.Window.Contains(completed)
         );
 
     /// <summary>Returns the fraction of operations that failed.</summary>
@@ -47,40 +48,13 @@ internal static class OperationMeasurement
     public static Measurement CountLost(RunEvidence run, MetricQuery question) =>
         CountWithOutcome(run, question, Outcome.Lost);
 
-    /// <summary>Returns the longest part of the window in which no operation succeeded.</summary>
-    public static Measurement? Unavailability(RunEvidence run, MetricQuery question)
-    {
-        if (!run.InvokedOperations(question).Any())
-        {
-            return null;
-        }
-
-        Window window = question.Window;
-        SimTime last = window.Start;
-        SimDuration longest = SimDuration.Zero;
-        foreach (
-            long success in NumberSorter.Sort(
-                run.SucceededOperations(question).Select(operation => operation.Completed!.Value.Nanoseconds)
-            )
-        )
-        {
-            var inside = new SimTime(Math.Min(success, window.End.Nanoseconds));
-            longest = inside - last > longest ? inside - last : longest;
-            last = inside;
-        }
-
-        return new Measurement.Length(window.End - last > longest ? window.End - last : longest);
-    }
-
-    private static Measurement.Total CountWithOutcome(
-        RunEvidence run,
-        MetricQuery question,
-        Outcome outcome
-    ) =>
-        new(
-            run.InvokedOperations(question)
-                .Count(operation => operation.Outcome == outcome && !operation.IsAnswered)
-        );
+    private static Measurement CountWithOutcome(RunEvidence run, MetricQuery question, Outcome outcome) =>
+        question.CountsRequests
+            ? new Measurement.Untold("Only a single call is refused or lost. Use error_rate for requests.")
+            : new Measurement.Total(
+                run.InvokedOperations(question)
+                    .Count(operation => operation.Outcome == outcome && !operation.IsAnswered)
+            );
 
     private static Measurement.Share FractionOf(
         IEnumerable<Operation> operations,

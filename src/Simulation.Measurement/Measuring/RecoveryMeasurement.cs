@@ -29,24 +29,42 @@ internal static class RecoveryMeasurement
         bool areAllObserved = recoveries
             .GroupBy(recovery => recovery.Fault, StringComparer.Ordinal)
             .All(fault => fault.Any(recovery => recovery.IsTimeKnown));
-        return areAllObserved ? longest
+        return recoveries.Any(recovery => recovery.IsLowerBound)
+                ? new Measurement.AtLeast(
+                    longest!,
+                    "The run ended during the last repetition's outage. Extend the run."
+                )
+            : areAllObserved ? longest
             : longest is null ? new Measurement.Untold(UnknownReasons.NoRequestsAtFault)
             : new Measurement.AtLeast(longest, UnknownReasons.NoRequestsAtFault);
     }
 
     /// <summary>
-    /// Returns a function that measures one phase of the RTO. Its result is null if service never resumed.
+    /// Returns a function that measures one phase of the RTO. Its result is null or a lower bound if service never
+    /// resumed after some fault.
     /// </summary>
     public static Func<RunEvidence, MetricQuery, Measurement?> MeasurerForPhase(string name) =>
         (run, question) =>
-            run.Facts.Happenings is null
-                ? new Measurement.Untold(UnknownReasons.EventsNotRecorded)
-                : ToMeasurement(
-                    RecoveriesOf(run, question)
-                        .SelectMany(recovery => recovery.Phases)
-                        .Where(phase => phase.Name == name)
-                        .Max(phase => (SimDuration?)phase.Length)
-                );
+        {
+            IReadOnlyList<RecoveryOutcome> recoveries = RecoveriesOf(run, question);
+            Measurement? longest = ToMeasurement(
+                recoveries
+                    .SelectMany(recovery => recovery.Phases)
+                    .Where(phase => phase.Name == name)
+                    .Max(phase => (SimDuration?)phase.Length)
+            );
+            return run.Facts.Happenings is null ? new Measurement.Untold(UnknownReasons.EventsNotRecorded)
+                : longest is null ? null
+                : Rto(run, question) switch
+                {
+                    Measurement.Endless => new Measurement.AtLeast(
+                        longest,
+                        "Service never resumed after one of the faults."
+                    ),
+                    Measurement.AtLeast least => least with { Known = longest },
+                    _ => longest,
+                };
+        };
 
     private static Measurement.Length? ToMeasurement(SimDuration? longest) =>
         longest is { } known ? new Measurement.Length(known) : null;
@@ -54,7 +72,7 @@ internal static class RecoveryMeasurement
     private static IReadOnlyList<RecoveryOutcome> RecoveriesOf(RunEvidence run, MetricQuery question) =>
         [
             .. run
-                .Recoveries.RecoveriesIn(question.Window)
+                .Recoveries.RepetitionsIn(question.Window)
                 .Where(recovery => question.Matches("workload", recovery.Workload)),
         ];
 }

@@ -3,6 +3,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Facts;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Measuring;
 
@@ -36,17 +37,17 @@ internal sealed class ResurrectedKeys
     }
 
     public static MetricDefinition Metric { get; } =
-        new(
+        MetricDefinition.BuiltIn(
             "resurrected_keys",
             [],
             MetricUnit.Count,
             "The number of deleted keys whose old value was read, or remains on a replica, after the delete was "
                 + "lost or its tombstone was purged.",
-            IsDistribution: false,
-            ["workload"]
-        )
+            ["workload"],
+            new(Subjects.Durability, Better.Lower, Basis.Deletes),
+            Count
+        ) with
         {
-            Measure = Count,
             FindExample = (run, query) => FindAll(run, query).MinBy(found => found.Time)?.ToExample(),
             IncludesWarmup = true,
         };

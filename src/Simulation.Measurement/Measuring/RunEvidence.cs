@@ -12,6 +12,18 @@ namespace Simulation.Scenarios.Measuring;
 /// <param name="Window">The part of the run.</param>
 internal readonly record struct MetricQuery(IReadOnlyList<(string Key, string Value)> Filters, Window Window)
 {
+    /// <summary>The filter key that says whether a script's calls or its requests count.</summary>
+    public const string UnitKey = "of";
+
+    public const string Calls = "calls";
+    public const string Requests = "requests";
+
+    /// <summary>Whether a run of a script's function counts, instead of each of its calls.</summary>
+    public bool CountsRequests => !Matches(UnitKey, Calls);
+
+    /// <summary>Returns whether the query has a filter with a key.</summary>
+    public bool Has(string key) => Filters.Any(filter => filter.Key == key);
+
     /// <summary>Returns whether a label value passes the filters.</summary>
     public bool Matches(string key, string value)
     {
@@ -37,6 +49,9 @@ internal sealed record RunEvidence(
     IReadOnlyList<SloOutcome> Slos
 )
 {
+    /// <summary>The decided runs of each workload's function, or null if its requests are its calls.</summary>
+    private readonly Dictionary<WorkloadRecord, History?> _runs = [];
+
     /// <summary>The RPO and RTO of the faults.</summary>
     public RecoveryMeasurer Recoveries { get; } = new(Facts, Workloads);
 
@@ -64,10 +79,34 @@ internal sealed record RunEvidence(
     public IEnumerable<Operation> InvokedOperations(MetricQuery question) =>
         RecordsOf(question)
             .SelectMany(record =>
-                record
-                    .History.InvokedIn(question.Window.Start, question.Window.End)
-                    .Where(operation => MatchesFilters(record, operation, question))
+                question.CountsRequests ? RequestsOf(record, question) : CallsOf(record, question)
             );
+
+    /// <summary>Returns a workload's matching calls that were invoked in the window.</summary>
+    public static IEnumerable<Operation> CallsOf(WorkloadRecord record, MetricQuery question) =>
+        question
+            .Window.Parts.SelectMany(part => record.History.InvokedIn(part.Start, part.End))
+            .Where(operation => MatchesFilters(record, operation, question));
+
+    /// <summary>Returns a workload's matching requests that began in the window. A job has none.</summary>
+    public IEnumerable<Operation> RequestsOf(WorkloadRecord record, MetricQuery question)
+    {
+        if (!_runs.TryGetValue(record, out History? runs))
+        {
+            runs = _runs[record] = record.Requests is { IsOfJob: false, CountsRuns: false }
+                ? null
+                : record.Requests.Decided();
+        }
+
+        return runs is null
+            ? CallsOf(record, question)
+            : question
+                .Window.Parts.SelectMany(part => runs.InvokedIn(part.Start, part.End))
+                .Where(run =>
+                    question.Matches("op", record.OperationName)
+                    && question.Matches("region", record.Requests.RegionOfClient[run.Process])
+                );
+    }
 
     /// <summary>Returns the matching operations that got a successful response.</summary>
     public IEnumerable<Operation> SucceededOperations(MetricQuery question) =>

@@ -53,10 +53,14 @@ internal sealed class RunMeasurements(
         var query = new MetricQuery([], window);
         Convergence convergence = DurabilityMeasurement.ConvergedAfter(Evidence, query);
         return convergence is Convergence.After after
-            ? after with
-            {
-                StuckFor = StuckReplicas.LongestStall(Evidence, query),
-            }
+            ? ReplicaDisagreements.AddTo(
+                after with
+                {
+                    StuckFor = StuckReplicas.LongestStall(Evidence, query),
+                },
+                Evidence,
+                window
+            )
             : convergence;
     }
 

@@ -13,14 +13,14 @@ internal static class ScriptMeasurement
     /// <summary>Returns the measurement in a window. An incomplete check has a value only if it failed.</summary>
     public static Measurement Of(ScriptSeries series, Window window)
     {
-        IEnumerable<long> samples = series.Samples.In(window.Start, series.EndOf(window));
+        IEnumerable<long> samples = series.In(series.Samples, window);
         if (series.Unit == MetricUnit.Duration)
         {
             return new Measurement.Samples(NumberSorter.Sort(samples));
         }
 
         long count = samples.LongCount();
-        long failed = series.Failures.In(window.Start, series.EndOf(window)).LongCount();
+        long failed = series.In(series.Failures, window).LongCount();
         return (series.IsCheck, window.End < series.LoadEnd ? null : series.WhyIncomplete) switch
         {
             (true, { } reason) when failed == 0 => new Measurement.Untold(reason),
@@ -35,7 +35,7 @@ internal static class ScriptMeasurement
     {
         SimTime end = series.EndOf(window);
         bool isTested =
-            series.Samples.In(window.Start, end).Any()
+            series.In(series.Samples, window).Any()
             || (
                 series.Unit == MetricUnit.Count
                 && series.Executions.Any(one => one.SumIn(window.Start, end) > 0)

@@ -1,6 +1,9 @@
 using Simulation.Components.Scrapes;
+using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Facts;
+using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Slo;
 
 namespace Simulation.Scenarios.Measuring;
@@ -8,12 +11,75 @@ namespace Simulation.Scenarios.Measuring;
 /// <summary>Measures error budgets, alerts and pages.</summary>
 internal static class SloMeasurement
 {
+    private const long Millionths = 1_000_000;
+
     /// <summary>Returns the highest error budget consumption among the matching SLOs.</summary>
     public static Measurement? BudgetUsed(RunEvidence run, MetricQuery question) =>
-        run.Slos.Where(slo => question.Matches("slo", slo.Name)).MaxBy(slo => slo.BudgetUsed.Millionths)
+        run
+            .Slos.Where(slo => question.Matches("slo", slo.Name))
+            .Max(slo => (long?)MillionthsUsed(run, slo, question.Window))
             is { } worst
-            ? new Measurement.Share(worst.BudgetUsed.Millionths, 1_000_000)
+            ? new Measurement.Share(worst, Millionths)
             : null;
+
+    /// <summary>Returns the SLOs that a query selects by their own name or by that of an alert.</summary>
+    public static IEnumerable<SloOutcome> SlosOf(RunEvidence run, MetricQuery question) =>
+        run.Slos.Where(slo =>
+            question.Matches("slo", slo.Name)
+            && (
+                !question.Has("alert")
+                || slo.Alerts.Any(alert => alert.Over.Count > 0 && question.Matches("alert", alert.Name))
+            )
+        );
+
+    /// <summary>Returns the operations of a window that an SLO counts.</summary>
+    public static IEnumerable<Operation> EventsOf(RunEvidence run, SloOutcome slo, Window window)
+    {
+        SloIndicator indicator = IndicatorOf(run, slo);
+        return run.Facts.Records.SelectMany(record =>
+            RunEvidence.CallsOf(record, new([], window)).Where(one => indicator.IsEligible(record, one))
+        );
+    }
+
+    public static SloIndicator IndicatorOf(RunEvidence run, SloOutcome slo) =>
+        run.Facts.Indicators.First(one => one.Name == slo.Name);
+
+    /// <summary>
+    /// Returns the highest budget that some requests would use, among the SLOs that count all calls of their workloads.
+    /// </summary>
+    public static double? BudgetOfRequests(RunEvidence run, MetricQuery question, RequestCounts requests) =>
+        SlosOf(run, question)
+            .Where(slo => IndicatorOf(run, slo).CountsAllCalls && slo.AllowedBadCount > 0)
+            .Max(slo =>
+                (double?)requests.FailedFraction
+                * EventsOf(run, slo, question.Window).LongCount()
+                / slo.AllowedBadCount
+            );
+
+    /// <summary>Returns whether a window covers everything after the warm-up.</summary>
+    public static bool IsWholeRun(RunEvidence run, Window window) =>
+        window.Repetitions is null
+        && run.Facts.Records.All(record => window.Start <= record.Start && window.End >= record.End);
+
+    /// <summary>In a part of the run, only the bad operations of that part use the budget.</summary>
+    private static long MillionthsUsed(RunEvidence run, SloOutcome slo, Window window)
+    {
+        if (IsWholeRun(run, window))
+        {
+            return slo.BudgetUsed.Millionths;
+        }
+
+        (long bad, long all) = (0, 0);
+        Func<Operation, bool> isGood = IndicatorOf(run, slo).IsGood;
+        foreach (Operation operation in EventsOf(run, slo, window))
+        {
+            (bad, all) = (bad + (isGood(operation) ? 0 : 1), all + 1);
+        }
+
+        return bad == 0
+            ? 0
+            : (long)(bad * Millionths / Math.Max(slo.AllowedBadCount, all * (1 - slo.Objective.Value)));
+    }
 
     /// <summary>Returns the time from the first fault until the first matching alert fired.</summary>
     public static Measurement? TimeToAlert(RunEvidence run, MetricQuery question)

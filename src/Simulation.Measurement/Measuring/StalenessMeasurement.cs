@@ -85,7 +85,7 @@ internal static class StalenessMeasurement
         from pair in run.Facts.Records.Zip(run.Workloads)
         where question.Matches("workload", pair.Second.Name)
         from read in stale(pair.Second)
-        where read.Read.Invoked >= question.Window.Start && read.Read.Invoked < question.Window.End
+        where question.Window.Contains(read.Read.Invoked)
         where RunEvidence.MatchesFilters(pair.First, read.Read, question)
         select read;
 

@@ -9,17 +9,17 @@ namespace Simulation.Scenarios.Measuring;
 internal static class TwoPrimaries
 {
     public static MetricDefinition Metric { get; } =
-        new(
+        MetricDefinition.BuiltIn(
             "time_with_two_primaries",
             ["time_with_two_leaders"],
             MetricUnit.Duration,
             "The total time in which two nodes of any replica group both had the primary or leader role. It includes "
                 + "a deposed or paused leader that cannot commit, so it does not imply lost writes.",
-            IsDistribution: false,
-            [AuditMeasurement.ComponentKey]
-        )
+            [AuditMeasurement.ComponentKey],
+            new(Subjects.None, Better.Lower, Basis.Activity),
+            Measure
+        ) with
         {
-            Measure = Measure,
             FindExample = (run, query) =>
                 OverlapsIn(run, query).FirstOrDefault() is { } first
                     ? new FailureExample(

@@ -2,6 +2,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Recovery;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Measuring;
 
@@ -12,6 +13,7 @@ internal static class WriteMetrics
         Create(
             "duplicates",
             "The number of writes that took effect more than once at the end of their path.",
+            new(Subjects.None, Better.Lower, Basis.Writes),
             (run, query) =>
                 ServerMeasurement.AppliesTo(run)
                     ? ServerMeasurement.Duplicates(run, query)
@@ -51,6 +53,7 @@ internal static class WriteMetrics
             "missed_writes",
             "The number of writes that a component holds and that will never be passed on to the next one, "
                 + "and of successful requests whose write step never took effect.",
+            new(Subjects.None, Better.Lower, Basis.WritesAtRisk),
             AuditMeasurement.CountMissed,
             (run, query) => AuditMeasurement.FindExample(run, query, WriteAnomaly.Missed)
         );
@@ -60,6 +63,7 @@ internal static class WriteMetrics
             "orphaned_writes",
             "The number of writes that a component holds although an earlier component on their path lost or "
                 + "never committed them.",
+            new(Subjects.Durability, Better.Lower, Basis.Writes),
             (run, query) => AuditMeasurement.Count(run, query, WriteAnomaly.Orphaned),
             (run, query) => AuditMeasurement.FindExample(run, query, WriteAnomaly.Orphaned)
         );
@@ -68,6 +72,7 @@ internal static class WriteMetrics
         Create(
             "rolled_back_writes",
             "The number of acknowledged writes that a primary had not replicated when it was replaced or lost.",
+            new(Subjects.Durability, Better.Lower, Basis.Rollbacks),
             (run, query) =>
                 ServerMeasurement.AppliesTo(run)
                     ? ServerMeasurement.RolledBack(run, query)
@@ -84,6 +89,7 @@ internal static class WriteMetrics
         Create(
             name,
             summary,
+            new(Subjects.Durability, Better.Lower, Basis.WritesAtRisk),
             (run, query) => DurabilityMeasurement.LostWrites(run, query, kind),
             (run, query) => DurabilityMeasurement.FindExample(run, query, kind)
         ) with
@@ -94,19 +100,20 @@ internal static class WriteMetrics
     private static MetricDefinition Create(
         string name,
         string summary,
+        MetricNature nature,
         Func<RunEvidence, MetricQuery, Measurement?> measure,
         Func<RunEvidence, MetricQuery, FailureExample?> findExample
     ) =>
-        new(
+        MetricDefinition.BuiltIn(
             name,
             [],
             MetricUnit.Count,
             summary,
-            IsDistribution: false,
-            ["workload", AuditMeasurement.ComponentKey]
-        )
+            ["workload", AuditMeasurement.ComponentKey],
+            nature,
+            measure
+        ) with
         {
-            Measure = measure,
             FindExample = findExample,
             IncludesWarmup = true,
         };

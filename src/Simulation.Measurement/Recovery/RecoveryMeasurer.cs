@@ -13,19 +13,37 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
 {
     private readonly Dictionary<int, ILookup<(string Fault, SimTime Struck), Operation>> _lossesByWorkload =
     [];
+    private readonly Dictionary<int, (History Requests, RecoveryTime Times)> _timesByWorkload = [];
+    private readonly Dictionary<Window, IReadOnlyList<RecoveryOutcome>> _repetitionsByWindow = [];
 
-    /// <summary>
-    /// Returns the outcomes for the fault that the window names, or else for the faults that begin in it, in order. If
-    /// no fault begins in the window, the next one counts.
-    /// </summary>
+    /// <summary>Returns the worst of <see cref="RepetitionsIn"/> for each fault and workload.</summary>
     public IReadOnlyList<RecoveryOutcome> RecoveriesIn(Window window) =>
         [
-            .. facts
-                .Faults.Where(fault => fault.Start >= window.Start && (window.Fault ?? fault.Id) == fault.Id)
-                .OrderBy(fault => fault.Start)
-                .Where((fault, index) => index == 0 || fault.Start < window.End)
-                .SelectMany(fault => workloads.Select((_, workload) => Measure(fault, workload))),
+            .. RepetitionsIn(window)
+                .GroupBy(one => (one.Fault, one.Workload))
+                .Select(same => same.MaxBy(one => (one.IsTimeKnown, one.Time ?? SimDuration.MaxValue))!),
         ];
+
+    /// <summary>
+    /// Returns the outcomes for the activations of the fault that the window names, or else for those that begin in it,
+    /// in order. If none begins in the window, the next one counts.
+    /// </summary>
+    public IReadOnlyList<RecoveryOutcome> RepetitionsIn(Window window) =>
+        _repetitionsByWindow.GetValueOrDefault(window)
+        ?? (
+            _repetitionsByWindow[window] = [
+                .. facts
+                    .Faults.Where(fault => (window.Fault ?? fault.Id) == fault.Id)
+                    .SelectMany(StrikesOf, (fault, strike) => (Fault: fault, Strike: strike))
+                    .Where(one => one.Strike.Start >= window.Start)
+                    .OrderBy(one => one.Strike.Start)
+                    .Where((one, index) => index == 0 || one.Strike.Start < window.End)
+                    .GroupBy(one => one.Fault, one => one.Strike)
+                    .SelectMany(same =>
+                        workloads.SelectMany((_, workload) => Measure(same.Key, same, workload))
+                    ),
+            ]
+        );
 
     /// <summary>Returns the writes sent before a window and destroyed by a fault that began in it.</summary>
     public IReadOnlyList<Operation> EarlierWritesLostIn(Window window, string workload)
@@ -111,48 +129,128 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
             )
         );
 
-    private RecoveryOutcome Measure(FaultOutcome fault, int index)
+    /// <summary>Returns the activations of a fault. One without effect is over at once.</summary>
+    private IEnumerable<Strike> StrikesOf(FaultOutcome fault) =>
+        FaultTimeline
+            .ActivationsOf(fault)
+            .DefaultIfEmpty((Start: fault.Start, End: fault.Start))
+            .Select(one => new Strike(
+                one.Start,
+                fault.TouchedNothing ? one.Start : one.End ?? facts.EndOf(fault) ?? SimTime.MaxValue
+            ));
+
+    /// <summary>Returns whether a fault missed a workload while another one that hit it was active.</summary>
+    private bool IsBystander(FaultOutcome fault, WorkloadRecord record) =>
+        !facts.CanAffect(fault, record)
+        && facts.Faults.Any(other =>
+            !other.TouchedNothing
+            && other.IsInForce(fault.Start, fault.Start)
+            && facts.CanAffect(other, record)
+        );
+
+    private (History Requests, RecoveryTime Times) TimesOf(int index)
     {
-        (WorkloadOutcome workload, WorkloadRecord record) = (workloads[index], facts.Records[index]);
+        if (!_timesByWorkload.TryGetValue(index, out (History Requests, RecoveryTime Times) known))
+        {
+            WorkloadRecord record = facts.Records[index];
+            History requests = record.Requests.ForRecovery();
+            Strike[] applied =
+            [
+                .. facts
+                    .Faults.Where(one => !one.TouchedNothing && !IsBystander(one, record))
+                    .SelectMany(StrikesOf)
+                    .OrderBy(one => one.Start),
+            ];
+            known = _timesByWorkload[index] = (
+                requests,
+                new(requests, record.End, applied) { OnsetOf = record.Requests.OnsetOf }
+            );
+        }
+
+        return known;
+    }
+
+    /// <summary>Returns the recovery from each activation, unless it begins in an earlier one's outage.</summary>
+    private IEnumerable<RecoveryOutcome> Measure(FaultOutcome fault, IEnumerable<Strike> strikes, int index)
+    {
+        (WorkloadRecord record, RecoveryOutcome losses) = (facts.Records[index], LossesOf(fault, index));
+        (History requests, RecoveryTime times) = TimesOf(index);
+        bool isHarmless = fault.TouchedNothing
+            ? facts.Faults.Any(other => !other.TouchedNothing)
+            : IsBystander(fault, record);
+        (SimTime busyUntil, SimDuration longest) = (SimTime.Zero, SimDuration.Zero);
+        foreach (Strike strike in strikes.Where(one => one.Start >= busyUntil))
+        {
+            SimTime? restored = isHarmless ? strike.Start : times.RestoreTimeOf(strike);
+
+            // The end of the run may cut off an outage from which earlier repetitions needed as long to recover.
+            if (
+                restored is null
+                && longest > SimDuration.Zero
+                && record.End - strike.Start <= (longest * 2) + RecoveryTime.QuietPeriod
+            )
+            {
+                SimDuration open = record.End - strike.Start - RecoveryTime.QuietPeriod;
+                if (open > longest)
+                {
+                    yield return losses with
+                    {
+                        Struck = strike.Start,
+                        Time = open,
+                        IsLowerBound = true,
+                    };
+                }
+
+                yield break;
+            }
+
+            bool isKnown = restored != strike.Start || WasObserved(record, requests, strike.Start);
+            busyUntil = restored ?? SimTime.MaxValue;
+            longest = restored - strike.Start is { } length && length > longest ? length : longest;
+            yield return losses with
+            {
+                Struck = strike.Start,
+                Time = isKnown ? restored - strike.Start : null,
+                IsTimeKnown = isKnown,
+                Phases = isKnown && restored is { } time ? PhasesOf(index, strike.Start, time) : [],
+            };
+        }
+    }
+
+    private IReadOnlyList<RecoveryPhase> PhasesOf(int index, SimTime struck, SimTime restored) =>
+        facts.Happenings?.SkipWhile(one => one.Time < struck).TakeWhile(one => one.Time <= restored)
+            is { } happenings
+            ? RecoveryPhases.Of(
+                [.. happenings.Where(facts.IsEventBehind(workloads[index].Target))],
+                facts.Recovery,
+                struck,
+                restored
+            )
+            : [];
+
+    /// <summary>Returns an outcome with the losses of all activations, and without a recovery time.</summary>
+    private RecoveryOutcome LossesOf(FaultOutcome fault, int index)
+    {
+        WorkloadOutcome workload = workloads[index];
         IGrouping<(string Fault, SimTime Struck), Operation>[] own =
         [
             .. LossesOf(index).Where(loss => loss.Key.Fault == fault.Id),
         ];
         Operation[] lost = [.. own.SelectMany(loss => loss).DistinctBy(write => write.Index)];
-        SimTime struck = fault.Start;
-        History requests = record.Requests.ForRecovery();
-        SimTime? restored = RecoveryTime.FindRestoreTime(
-            requests,
-            record.Requests.OnsetOf(struck),
-            record.End,
-            [.. facts.Faults.SelectMany(FaultTimeline.ActivationsOf)]
-        );
-        restored = restored < struck ? struck : restored;
-        bool isTimeKnown = restored != struck || WasObserved(record, requests, struck);
-        restored = isTimeKnown ? restored : null;
         return new RecoveryOutcome
         {
             Workload = workload.Name,
             Fault = fault.Id,
-            Struck = struck,
+            Struck = fault.Start,
             LostWrites = lost.Length,
             LossSplit = workload.SplitOf(lost),
             Point =
                 workload.AcknowledgedWrites == 0 || !workload.AreAllLossesKnown
                     ? null
                     : own.Select(loss => RecoveryPoint.Of([.. loss], loss.Key.Struck)).DefaultIfEmpty().Max(),
-            Time = restored is { } time ? time - struck : null,
-            IsTimeKnown = isTimeKnown,
+            Time = null,
             AreAllLossesKnown = workload.AreAllLossesKnown,
-            Phases =
-                restored is { } known && facts.Happenings is { } happenings
-                    ? RecoveryPhases.Of(
-                        [.. happenings.Where(facts.IsEventBehind(workload.Target))],
-                        facts.Recovery,
-                        struck,
-                        known
-                    )
-                    : [],
+            Phases = [],
         };
     }
 }

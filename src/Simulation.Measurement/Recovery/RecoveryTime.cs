@@ -1,97 +1,213 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Recovery;
 
+/// <summary>One activation of a fault, as a possible cause of outages.</summary>
+/// <param name="Start">When it began.</param>
+/// <param name="End">When it was over, or <see cref="SimTime.MaxValue"/>.</param>
+internal readonly record struct Strike(SimTime Start, SimTime End);
+
 /// <summary>Finds the instant at which clients were served again after a fault.</summary>
-internal static class RecoveryTime
+/// <param name="history">The clients' requests.</param>
+/// <param name="end">When the load ended.</param>
+/// <param name="strikes">The activations of all faults that took place, ordered by their start.</param>
+internal sealed class RecoveryTime(History history, SimTime end, Strike[] strikes)
 {
     /// <summary>The short period in which at most 1% of the requests may fail after a recovery.</summary>
     public static readonly SimDuration QuietPeriod = 5.Seconds;
 
-    /// <summary>The time after a fault within which failures must begin to be attributed to it.</summary>
+    /// <summary>The time after its start within which a fault that is over can still begin an outage.</summary>
     public static readonly SimDuration OnsetWindow = 60.Seconds;
 
     /// <summary>The long period in which at most 1% may fail, so that a gap between failures is no recovery.</summary>
     private static readonly SimDuration SustainedPeriod = 60.Seconds;
 
     private static readonly SimDuration EdgePeriod = 1.Seconds;
-
     private const int RequestsPerAllowedFailure = 100;
 
+    /// <summary>The fewest failures that begin an outage after the <see cref="OnsetWindow"/>.</summary>
+    private const int LateFailuresMin = 3;
+
+    /// <summary>The number of requests before a fault that show the usual latency.</summary>
+    private const int LatencySampleSize = 100;
+
+    private readonly SimTime[] _starts = [.. strikes.Select(one => one.Start).Distinct()];
+    private readonly SimTime[] _ends = [.. strikes.Select(one => one.End).Distinct().Order()];
+    private readonly Dictionary<Strike, SimTime?> _restoreTimes = [];
+
+    /// <summary>Returns the start of a fault, or of an earlier request that it ended. By default, the former.</summary>
+    public Func<SimTime, SimTime> OnsetOf { get; init; } = start => start;
+
     /// <summary>
-    /// Returns the time of the first response after the outage, or of the last response to a client that had to wait.
-    /// Returns <paramref name="faultStart"/> if there was no outage, and null if it lasted to the end of the run.
+    /// Returns the time of the first response after a fault's last outage, or of the last response to a client that had
+    /// to wait. Returns the fault's start if there was no outage, and null if it lasted to the end of the run.
     /// </summary>
-    /// <param name="history">The clients' requests.</param>
-    /// <param name="faultStart">When the fault began.</param>
-    /// <param name="end">When the load ended.</param>
-    /// <param name="faults">When each fault of the run began and ended. Later failures may be due to those.</param>
-    public static SimTime? FindRestoreTime(
-        History history,
-        SimTime faultStart,
-        SimTime end,
-        IReadOnlyList<(SimTime Start, SimTime? End)>? faults = null
-    )
+    public SimTime? RestoreTimeOf(Strike fault)
     {
-        faults ??= [];
-        SimTime nextFault = FirstAtOrAfter(faults.Select(fault => fault.Start), faultStart + QuietPeriod);
-        if (OutageStart(history, faultStart, nextFault) is not { } start)
+        if (_restoreTimes.TryGetValue(fault, out SimTime? restored))
         {
-            return faultStart;
+            return restored;
         }
 
-        SimTime[] changes = [.. faults.SelectMany(fault => new[] { fault.Start, fault.End ?? end })];
-        SimTime nextChange = start;
-        using var quiet = new FailureCount(history, start);
-        using var sustained = new FailureCount(history, start);
-        foreach (Operation candidate in history.InvokedIn(start, SimTime.MaxValue))
+        restored = fault.Start;
+        SimTime? start = OutageStart(fault, OnsetOf(fault.Start), isFirst: true);
+        while (start is not null)
         {
-            SimTime since = candidate.Invoked;
-            if (since + QuietPeriod > end)
+            restored = OutageEnd(start.Value)?.NotBefore(fault.Start);
+            start = restored is { } time
+                ? OutageStart(fault, time.NotBefore(start.Value + EdgePeriod), isFirst: false)
+                : null;
+        }
+
+        return _restoreTimes[fault] = restored;
+    }
+
+    private static SimTime OnsetEnd(Strike fault) => fault.End.NotBefore(fault.Start + OnsetWindow);
+
+    private static SimTime FirstAtOrAfter(SimTime[] times, SimTime from) =>
+        (Array.BinarySearch(times, from) is var found && found < 0 ? ~found : found) is var index
+        && index < times.Length
+            ? times[index]
+            : SimTime.MaxValue;
+
+    /// <summary>
+    /// Returns when the first failed request of a fault's next outage was sent, or null if there is none. A later fault
+    /// gets the outages that begin in its own time.
+    /// </summary>
+    private SimTime? OutageStart(Strike fault, SimTime from, bool isFirst)
+    {
+        SimTime until = isFirst ? OnsetEnd(fault) : fault.End;
+        SimTime? Search(SimTime limit) =>
+            FirstFailure(from, limit.NotAfter(until), isFirst ? fault.Start : null);
+
+        foreach (
+            Strike later in strikes.SkipWhile(one => one.Start <= fault.Start).TakeWhile(_ => from < until)
+        )
+        {
+            if (later.Start < fault.Start + QuietPeriod && !TakesOver(later, fault))
+            {
+                continue;
+            }
+
+            if (Search(EdgeOf(later.Start)) is { } start)
+            {
+                return start;
+            }
+
+            if (OnsetEnd(later) >= until || RestoreTimeOf(later) is not { } restored)
             {
                 return null;
             }
 
-            nextChange =
-                nextChange >= since + QuietPeriod ? nextChange : FirstAtOrAfter(changes, since + QuietPeriod);
-            quiet.ExtendTo(since + QuietPeriod);
-            sustained.ExtendTo(nextChange < since + SustainedPeriod ? nextChange : since + SustainedPeriod);
-            if (candidate.IsAnswered && quiet.IsHealthy && sustained.IsHealthy)
+            from = from.NotBefore(OnsetEnd(later)).NotBefore(restored);
+        }
+
+        return Search(until);
+    }
+
+    /// <summary>Returns whether clients were served after a fault, and failed as soon as the next one struck.</summary>
+    private bool TakesOver(Strike later, Strike fault)
+    {
+        if (later.Start < fault.Start + EdgePeriod)
+        {
+            return false;
+        }
+
+        SimTime edge = EdgeOf(later.Start);
+        return history.InvokedIn(fault.Start, edge).Any(one => one.IsAnswered)
+            && history
+                .InvokedIn(edge, later.Start + EdgePeriod)
+                .Concat(history.InvokedIn(later.Start, end).Take(1))
+                .Any(one => !one.IsAnswered);
+    }
+
+    /// <summary>
+    /// Returns the start of a fault, or when the first request was sent that was in flight at that time and failed. A
+    /// request that had already taken twice as long as usual was in trouble before the fault.
+    /// </summary>
+    private SimTime EdgeOf(SimTime fault)
+    {
+        int count = history.CountBefore(fault);
+        SimDuration usual = Enumerable
+            .Range(Math.Max(0, count - LatencySampleSize), Math.Min(count, LatencySampleSize))
+            .Select(index => history.Operations[index])
+            .Where(one => one.IsAnswered && one.Completed <= fault)
+            .Select(LatencyOf)
+            .DefaultIfEmpty()
+            .Max();
+        SimTime earliest = new(Math.Max(0, fault.Nanoseconds - (2 * usual.Nanoseconds)));
+        return history
+                .InvokedIn(earliest, fault)
+                .FirstOrDefault(one => !one.IsAnswered && !(one.Completed < fault))
+                ?.Invoked
+            ?? fault;
+    }
+
+    /// <summary>
+    /// Returns when the first failed request of a period was sent that begins an outage. The longer after the fault it
+    /// was sent, the more failures must follow it.
+    /// </summary>
+    /// <param name="faultStart">The start of the fault, or null if clients have already recovered from it once.</param>
+    private SimTime? FirstFailure(SimTime from, SimTime until, SimTime? faultStart)
+    {
+        using var quiet = new FailureCount(history, from, until);
+        using var sustained = new FailureCount(history, from, until);
+        foreach (Operation operation in history.InvokedIn(from, until))
+        {
+            SimTime sent = operation.Invoked;
+            quiet.ExtendTo(sent + QuietPeriod);
+            sustained.ExtendTo(sent + SustainedPeriod);
+            bool isLasting =
+                sent < faultStart + OnsetWindow
+                || sustained is { IsHealthy: false, Failures: >= LateFailuresMin };
+            if (!operation.IsAnswered && (sent < faultStart + QuietPeriod || (!quiet.IsHealthy && isLasting)))
             {
-                return FirstServedAt([.. history.InvokedIn(since, since + QuietPeriod)], since);
+                return sent;
             }
 
-            quiet.Remove(candidate);
-            sustained.Remove(candidate);
+            quiet.Remove(operation);
+            sustained.Remove(operation);
         }
 
         return null;
     }
 
-    private static SimTime FirstAtOrAfter(IEnumerable<SimTime> times, SimTime from) =>
-        times.Where(time => time >= from).DefaultIfEmpty(SimTime.MaxValue).Min();
-
-    /// <summary>
-    /// Returns when the first failed request of the outage was sent. A failure long after the fault starts an outage
-    /// only if more than 1% of the requests fail from then on.
-    /// </summary>
-    private static SimTime? OutageStart(History history, SimTime faultStart, SimTime nextFault)
+    /// <summary>Returns when clients were served again after a failed request, or null if they never were.</summary>
+    private SimTime? OutageEnd(SimTime start)
     {
-        SimTime until = nextFault < faultStart + OnsetWindow ? nextFault : faultStart + OnsetWindow;
-        using var following = new FailureCount(history, faultStart);
-        foreach (Operation operation in history.InvokedIn(faultStart, until))
+        (SimTime nextFault, SimTime edge) = (start, start);
+        using var quiet = new FailureCount(history, start, SimTime.MaxValue);
+        using var sustained = new FailureCount(history, start, SimTime.MaxValue);
+        foreach (Operation candidate in history.InvokedIn(start, SimTime.MaxValue))
         {
-            following.ExtendTo(operation.Invoked + QuietPeriod);
-            if (
-                !operation.IsAnswered
-                && (operation.Invoked < faultStart + QuietPeriod || !following.IsHealthy)
-            )
+            (SimTime since, SimTime quietEnd) = (candidate.Invoked, candidate.Invoked + QuietPeriod);
+            if (quietEnd > end)
             {
-                return operation.Invoked;
+                return null;
             }
 
-            following.Remove(operation);
+            if (nextFault < quietEnd)
+            {
+                nextFault = FirstAtOrAfter(_starts, quietEnd);
+                edge = nextFault < end ? EdgeOf(nextFault) : nextFault;
+            }
+
+            quiet.ExtendTo(quietEnd);
+            sustained.ExtendTo(
+                (since + SustainedPeriod)
+                    .NotAfter(edge)
+                    .NotAfter(FirstAtOrAfter(_ends, quietEnd))
+                    .NotBefore(quietEnd)
+            );
+            if (candidate.IsAnswered && quiet.IsHealthy && sustained.IsHealthy)
+            {
+                return FirstServedAt([.. history.InvokedIn(since, quietEnd)], since);
+            }
+
+            quiet.Remove(candidate);
+            sustained.Remove(candidate);
         }
 
         return null;
@@ -123,17 +239,22 @@ internal static class RecoveryTime
     private sealed class FailureCount : IDisposable
     {
         private readonly IEnumerator<Operation> _upcomingOperations;
+        private readonly SimTime _until;
         private bool _hasMore;
         private long _requestCount;
-        private long _failureCount;
 
-        public FailureCount(History history, SimTime start)
+        /// <summary>Creates an empty window.</summary>
+        /// <param name="until">The time from which failures are those of another fault.</param>
+        public FailureCount(History history, SimTime start, SimTime until)
         {
+            _until = until;
             _upcomingOperations = history.InvokedIn(start, SimTime.MaxValue).GetEnumerator();
             _hasMore = _upcomingOperations.MoveNext();
         }
 
-        public bool IsHealthy => _failureCount * RequestsPerAllowedFailure <= _requestCount;
+        public long Failures { get; private set; }
+
+        public bool IsHealthy => Failures * RequestsPerAllowedFailure <= _requestCount;
 
         public void ExtendTo(SimTime end)
         {
@@ -144,14 +265,17 @@ internal static class RecoveryTime
             )
             {
                 _requestCount++;
-                _failureCount += _upcomingOperations.Current.IsAnswered ? 0 : 1;
+                Failures +=
+                    _upcomingOperations.Current is { IsAnswered: false } failed && failed.Invoked < _until
+                        ? 1
+                        : 0;
             }
         }
 
         public void Remove(Operation oldest)
         {
             _requestCount--;
-            _failureCount -= oldest.IsAnswered ? 0 : 1;
+            Failures -= oldest.IsAnswered ? 0 : 1;
         }
 
         public void Dispose() => _upcomingOperations.Dispose();

@@ -1,6 +1,7 @@
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Tracing;
 using Simulation.Reports.Designs;
+using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Statistics;
 
 namespace Simulation.Reports.Comparisons;
@@ -28,9 +29,6 @@ public sealed record ComparedValue(
 {
     /// <summary>Why there is no value or no conclusion, as a sentence. Null if there is nothing to explain.</summary>
     internal string? Reason { get; init; }
-
-    /// <summary>The smallest sample from which a percentile is unreliable, or null if there is none.</summary>
-    internal LatencySample? ThinSample { get; init; }
 }
 
 /// <summary>One metric of one workload across all designs.</summary>
@@ -193,7 +191,9 @@ public sealed class Comparison
                     select (
                         "",
                         check,
-                        run.MetricDoubts.FirstOrDefault(one => one.BearsOn(check.Claim))?.Because
+                        run.MetricDoubts.FirstOrDefault(one =>
+                            one.BearsOn(check.Claim, Evidence.WholeRun)
+                        )?.Because
                             ?? "The run has no such check."
                     ),
                 ],
@@ -256,7 +256,6 @@ public sealed class Comparison
                     )
                     {
                         Reason = reason.Length == 0 ? null : reason,
-                        ThinSample = thin,
                     };
                 }),
             ]

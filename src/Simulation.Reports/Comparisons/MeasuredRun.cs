@@ -63,12 +63,23 @@ public sealed record MeasuredRun
     /// <summary>The selected metrics that have no value in this run, each with a sentence on why.</summary>
     internal IReadOnlyList<(string Workload, Measure Measure, string Reason)> Gaps { get; init; } = [];
 
-    /// <summary>The selected expressions that could only be zero in this run, each with a sentence on why.</summary>
-    internal IReadOnlyList<(Measure Measure, string Reason)> Untested { get; init; } = [];
+    /// <summary>The measurement of each metric that has evidence, or only a lower bound.</summary>
+    internal IReadOnlyList<(
+        string Workload,
+        Measure Measure,
+        MetricValue Found
+    )> Measurements { get; init; } = [];
 
     /// <summary>The requests behind each latency percentile.</summary>
-    internal IReadOnlyList<(string Workload, Measure Measure, LatencySample Sample)> Samples { get; init; } =
-    [];
+    internal IEnumerable<(string Workload, Measure Measure, LatencySample Sample)> Samples =>
+        from one in Measurements
+        where
+            one
+                is {
+                    Measure.Claim: { Percentile: not null, Divisor: null },
+                    Found.Evidence.Latencies: not null
+                }
+        select (one.Workload, one.Measure, one.Found.Evidence!.Latencies!.Value);
 
     /// <summary>The writes that never reached a component on their path, or null if they are not compared.</summary>
     internal int? MissedWrites { get; init; }
@@ -103,7 +114,10 @@ public sealed record MeasuredRun
     {
         List<JsonElement> workloads = [.. run.GetProperty("workloads").EnumerateArray()];
         double operationCount = workloads.Sum(workload => workload.GetProperty("operations").GetDouble());
-        List<(string, Measure, double)> values = [.. workloads.SelectMany(one => MetricsOf(run, one))];
+        List<(string Workload, Measure Measure, double Value)> values =
+        [
+            .. workloads.SelectMany(one => MetricsOf(run, one)),
+        ];
         bool isSimulated = !run.TryGetProperty("world", out _);
         if (operationCount > 0 && workloads.Count > 0 && isSimulated)
         {
@@ -141,12 +155,7 @@ public sealed record MeasuredRun
             MissedWrites = isSimulated ? MissedWritesOf(run) : null,
             ScriptChecks = [.. ScriptChecksOf(run)],
             Failures = FailuresOf(run, workloads),
-            Samples =
-            [
-                .. from workload in workloads
-                from measure in new[] { Measure.LatencyP50, Measure.LatencyP99 }
-                select (ReadString(workload, "name"), measure, SampleOf(WholeRunOf(workload))),
-            ],
+            Measurements = [.. workloads.SelectMany(workload => WithEvidence(workload, values))],
             Workloads = [.. workloads.Select(workload => ReadString(workload, "name"))],
             ServedWorkloads =
             [
@@ -156,6 +165,15 @@ public sealed record MeasuredRun
             ],
         };
     }
+
+    private static IEnumerable<(string, Measure, MetricValue)> WithEvidence(
+        JsonElement workload,
+        List<(string Workload, Measure Measure, double Value)> values
+    ) =>
+        from one in values
+        where one.Workload == ReadString(workload, "name")
+        let evidence = EvidenceJson.Read(one.Measure.Claim, [workload], ClientView.WholeRun)
+        select (one.Workload, one.Measure, new MetricValue(one.Value) { Evidence = evidence });
 
     private static IEnumerable<(string, double)> ScriptChecksOf(JsonElement run) =>
         from metric in run.TryGetProperty("script", out _)
@@ -177,35 +195,8 @@ public sealed record MeasuredRun
 
     private static MetricDoubt[] DoubtsOf(JsonElement run) =>
         run.TryGetProperty("metric_doubts", out JsonElement doubts)
-            ? [.. doubts.EnumerateArray().Select(DoubtOf)]
+            ? [.. doubts.EnumerateArray().Select(EvidenceJson.ReadDoubt)]
             : [];
-
-    private static MetricDoubt DoubtOf(JsonElement stored)
-    {
-        string[] Names(string key) =>
-            stored.TryGetProperty(key, out JsonElement names)
-                ? [.. names.EnumerateArray().Select(name => name.GetString()!)]
-                : [];
-        MetricDoubt doubt = new(
-            Names("metrics"),
-            ReadString(stored, "because"),
-            stored.GetProperty("model_gap").GetBoolean()
-        )
-        {
-            Component = stored.TryGetProperty("component", out JsonElement component)
-                ? component.GetString()
-                : null,
-            UnaffectedWorkloads = Names("unaffected_workloads"),
-        };
-
-        // Earlier releases named no component, and omitted that a lost write also makes reads stale.
-        return doubt is { IsModelGap: true, Component: null } && doubt.BearsOn("lost_writes")
-            ? doubt with
-            {
-                Metrics = [.. doubt.Metrics, .. Claim.StalenessMetrics],
-            }
-            : doubt;
-    }
 
     private static MeasuredFault FaultOf(JsonElement fault) =>
         new(

@@ -23,7 +23,7 @@ public sealed record Finding(
         var open = (
             from one in report.Checks
             from check in one.Checks
-            where check.Judgement != Judgement.Held && !EvidenceRule.IsWithheld(one.Run, check)
+            where check.Judgement != Judgement.Held && !check.IsWithheld
             select (one.Run, Check: check)
         ).ToLookup(one => ExpectationKey.Of(one.Check));
         return

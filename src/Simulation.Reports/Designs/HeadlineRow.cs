@@ -114,6 +114,12 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
     public static bool IsFailedCheck(HeadlineOutcome? outcome) =>
         outcome is { IsOfScript: true, Unit: MetricUnit.Ratio, Value: < 1 };
 
+    /// <summary>Explains the mark of values in doubt, or returns an empty string if some rows have none.</summary>
+    public static string LegendOf(IEnumerable<HeadlineRow> rows) =>
+        rows.SelectMany(row => row.Values).Any(one => one is { IsInDoubt: true, Value: not null })
+            ? "'?' marks a value in doubt. A check of it may be unknown."
+            : "";
+
     /// <summary>Replaces the mean of a client latency percentile with the percentile of all requests.</summary>
     private static HeadlineOutcome? WithPooledLatency(HeadlineOutcome? mean, Design design)
     {
@@ -204,6 +210,7 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
                     : "varies by seed",
                 Value = texts.Length > 0 || numbers.Length == 0 ? null : numbers.Average(),
                 IsLowerBound = seeds.Any(seed => seed.IsLowerBound),
+                IsInDoubt = seeds.Any(seed => seed.IsInDoubt),
             };
     }
 
@@ -220,6 +227,7 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
                             ? FormatCount(value)
                             : Format(value, outcome.Unit)
                     )
+                    + (outcome.IsInDoubt ? "?" : "")
             ),
             _ => new(Figures.Nothing),
         };

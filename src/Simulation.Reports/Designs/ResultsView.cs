@@ -43,6 +43,7 @@ internal sealed class ResultsView
             .. Ranked
                 .Where(row =>
                     row.Metric.IsVerdict
+                    || row is { Metric.CountsRuns: true, HasContent: true }
                     || row.Metric.IsOfScript
                     || harmRows.Contains(row)
                     || (HasDifferences ? row.Differs || IsProblem(row) : IsNotable(row))
@@ -118,11 +119,16 @@ internal sealed class ResultsView
             ? $"Same in every design: {string.Join("; ", parts)}."
             : null;
 
-    /// <summary>The limit of the first table's observed consistency, or null if it shows none.</summary>
-    public string? Caveat =>
-        Shown.Any(row => HeadlineRow.IsObservedConsistency(row.Metric))
-            ? "Observed consistency describes these runs. A design may guarantee less."
-            : null;
+    /// <summary>The limits of the first table's values, or an empty string.</summary>
+    public string Caveat =>
+        (
+            $"{HeadlineRow.LegendOf(Shown)} "
+            + (
+                Shown.Any(row => HeadlineRow.IsObservedConsistency(row.Metric))
+                    ? "Observed consistency describes these runs. A design may guarantee less."
+                    : ""
+            )
+        ).Trim();
 
     /// <summary>Returns the view, or null if the runs have no headline metrics.</summary>
     public static ResultsView? Of(Report report) =>
@@ -169,6 +175,7 @@ internal sealed class ResultsView
             { IsAnomaly: true } when IsProblem(row) || row.Differs => 0,
             _ when Harms.Any(one => one.Row == row) => 1,
             { IsExpected: true } => 2,
+            { CountsRuns: true } when row.HasContent => 2,
             { IsAnomaly: true } when row.HasContent => 3,
             { SeriesKey: { } key } when row.HasContent && Disturbance.Affects(_report, key) => 4,
             { SeriesKey: not null } when row.HasContent => ChartedRank,

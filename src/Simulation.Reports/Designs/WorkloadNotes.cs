@@ -55,8 +55,8 @@ public static class WorkloadNotes
             let outcomes = ClientView.OutcomesOf(design, workload).FindAll(one => one.Requests.CountsRuns)
             let counts = outcomes.ConvertAll(one => one.Requests.CountFrom(one.Windows[0].Start))
             let runs = (
-                Good: counts.Sum(one => one.Requests - one.Failed),
-                All: counts.Sum(one => one.Requests)
+                Good: counts.Sum(one => one.All - one.Failed - one.Refused),
+                All: counts.Sum(one => one.All)
             )
             let windows = outcomes.ConvertAll(one => one.Windows[0])
             let calls = (

@@ -15,6 +15,7 @@ public static class SummaryMarkdown
         + $"{MarkdownText.CodeSpan(report.Scenario)} - exit {(int)report.Exit}: "
         + $"{Verdicts.DescribeExitCode(report.Exit, report.Runs)} {Figures.Some(report.Runs.Count, "run")}, "
         + $"seeds {string.Join(' ', report.Seeds)}.\n\n"
+        + string.Concat(VerdictLimits.Of(report).Select(sentence => MarkdownText.Of(sentence) + "\n\n"))
         + MarkdownRenderer.Render(
             RunDocument.Of(
                 report,

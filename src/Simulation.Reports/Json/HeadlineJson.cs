@@ -13,7 +13,8 @@ internal static class HeadlineJson
             .With("unit", NameOf(headline.Unit))
             .With("value", headline.Value)
             .WithOnly(headline.Text is not null, "text", headline.Text)
-            .WithOnly(headline.IsLowerBound, "is_lower_bound", true);
+            .WithOnly(headline.IsLowerBound, "is_lower_bound", true)
+            .WithOnly(headline.IsInDoubt, "is_in_doubt", true);
 
     public static JsonMap Of(FailureOutcome failure) =>
         new JsonMap()

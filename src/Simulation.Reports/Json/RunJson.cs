@@ -16,7 +16,7 @@ public static class RunJson
 {
     /// <summary>Returns the run's verdict, expectations and metrics, with their sample counts.</summary>
     public static JsonMap Of(RunResult run) =>
-        new JsonMap()
+        EnvironmentOf(run)
             .With("cell", CellJson(run))
             .With("cost", run.Cost is { } cost ? CostJson(cost) : null)
             .With("duration_ns", run.Duration.Nanoseconds)
@@ -52,7 +52,12 @@ public static class RunJson
                 ToJsonList([.. EvidenceRule.Obstacles(run)], ExpectationJson)
             )
             .WithOnly(run.Notes.Count > 0, "notes", run.Notes)
-            .WithOnly(run.MetricDoubts.Count > 0, "metric_doubts", ToJsonList(run.MetricDoubts, DoubtJson))
+            .WithOnly(
+                run.MetricDoubts.Count > 0,
+                "metric_doubts",
+                ToJsonList(run.MetricDoubts, EvidenceJson.Of)
+            )
+            .WithOnly(run.Ignored.Count > 0, "ignored", run.Ignored)
             .WithOnly(run.Unlimited.Count > 0, HardwareJson.Key, HardwareJson.Of(run))
             .WithOnly(run.Script is not null, "script", ScriptJson.Of(run.Script))
             .WithOnly(run.Headlines.Count > 0, "headlines", ToJsonList(run.Headlines, HeadlineJson.Of))
@@ -68,7 +73,10 @@ public static class RunJson
                 "assumptions",
                 ToJsonList(run.Assumptions, AssumptionView.Json)
             )
-            .WithOnly(run.Writes.Count > 0, "writes", ToJsonList(run.Writes, WritesJson.Of))
+            .WithOnly(run.Writes.Count > 0, "writes", ToJsonList(run.Writes, WritesJson.Of));
+
+    private static JsonMap EnvironmentOf(RunResult run) =>
+        new JsonMap()
             .WithOnly(run.Applications is not null, "start_date", run.Applications?.StartDate)
             .WithOnly(run.Applications is { Servers.Count: > 0 }, "servers", run.Applications?.Servers)
             .WithOnly(run.Applications is not null, "unknown_hosts", run.Applications?.UnknownHosts)
@@ -142,14 +150,6 @@ public static class RunJson
                 "explanation",
                 ScriptJson.Of(expectation.Explanation)
             );
-
-    private static JsonMap DoubtJson(MetricDoubt doubt) =>
-        new JsonMap()
-            .With("because", doubt.Because)
-            .With("metrics", doubt.Metrics)
-            .With("model_gap", doubt.IsModelGap)
-            .WithOnly(doubt.Component is not null, "component", doubt.Component)
-            .WithOnly(doubt.UnaffectedWorkloads.Count > 0, "unaffected_workloads", doubt.UnaffectedWorkloads);
 
     private static JsonMap FaultJson(FaultOutcome fault) =>
         new JsonMap()
@@ -277,6 +277,11 @@ public static class RunJson
                 workload.Requests.CountsRuns
                     ? ScriptJson.Counts(workload.Requests.CountFrom(WarmupEnd(run)))
                     : null
+            )
+            .WithOnly(
+                EvidenceJson.UnobservedIn(workload) is not null,
+                EvidenceJson.UnobservedKey,
+                EvidenceJson.UnobservedIn(workload)
             )
             .WithOnly(!workload.IsKept, "stores_data", false)
             .WithOnly(!workload.IsConvergenceKnown, "is_convergence_known", false);

@@ -16,6 +16,10 @@ internal static class ScriptJson
     public static JsonMap Counts((long All, long Failed) counts) =>
         new JsonMap().With("count", counts.All).With("failed", counts.Failed);
 
+    public static JsonMap Counts(RequestCounts counts) =>
+        Counts((counts.All, counts.Failed + counts.Refused))
+            .WithOnly(counts.Refused > 0, "refused", counts.Refused);
+
     public static JsonMap? Of(ScriptExplanation? explanation) =>
         explanation is null
             ? null

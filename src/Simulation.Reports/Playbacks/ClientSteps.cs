@@ -66,21 +66,22 @@ internal sealed class ClientSteps(WorkloadOutcome workload, string region, Playb
     private static ClientSteps[] Of(WorkloadOutcome workload, PlaybackClock clock)
     {
         OrderedDictionary<string, ClientSteps> regions = new(StringComparer.Ordinal);
-        ClientSteps ClientsOf(Operation operation)
+        ClientSteps Find(IReadOnlyList<string> regionOfProcess, Operation operation)
         {
-            string name =
-                operation.Process < workload.RegionOfProcess.Count
-                    ? workload.RegionOfProcess[operation.Process]
-                    : "";
+            string name = regionOfProcess.ElementAtOrDefault(operation.Process) ?? "";
             return regions.TryGetValue(name, out ClientSteps? known)
                 ? known
                 : regions[name] = new(workload, name, clock);
         }
 
+        ClientSteps ClientsOf(Operation call) => Find(workload.RegionOfProcess, call);
         int StepOf(Operation operation) => clock.StepOf(operation.Completed ?? clock.End);
-        foreach (Operation operation in workload.History.Lend().Where(one => one.Invoked < clock.End))
+        (History requests, IReadOnlyList<string> senders) = workload.Requests.CountsRuns
+            ? (workload.Requests.Decided(), workload.Requests.RegionOfClient)
+            : (workload.History, workload.RegionOfProcess);
+        foreach (Operation request in requests.Lend().Where(one => one.Invoked < clock.End))
         {
-            ClientsOf(operation).Add(operation, StepOf(operation));
+            Find(senders, request).Add(request, StepOf(request));
         }
 
         foreach (Operation write in workload.LostWrites)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Surveys;
 

@@ -36,9 +36,12 @@ internal static class BriefTable
             return null;
         }
 
-        IEnumerable<HeadlineRow> rows = view.IsChosen ? view.Shown : Select(report, view);
+        HeadlineRow[] rows = [.. view.IsChosen ? view.Shown : Select(report, view)];
         MetricGrid grid = new(report.Designs, [.. rows.Select(row => ToRow(report, row))]);
-        return new Section("Results", [grid.ToTable("metric")])
+        return new Section(
+            "Results",
+            [grid.ToTable("metric"), new Paragraph(HeadlineRow.LegendOf(rows), Tone.Quiet)]
+        )
         {
             Subtitle =
                 report.Seeds.Count > 1 ? $"over {report.Seeds.Count} seeds; counts are means per run" : "",
@@ -66,6 +69,7 @@ internal static class BriefTable
                 _ when ResultsView.IsProblem(row) => Relevance.Correctness,
                 { IsExpected: true } when row.Differs => Relevance.ExpectedAndDifferent,
                 _ when view.Harms.Any(one => one.Row == row) => Relevance.Harm,
+                { CountsRuns: true } when row.HasContent => Relevance.Harm,
                 { IsExpected: true } => Relevance.Expected,
                 _ => row.Differs ? Relevance.Different : Relevance.Default,
             };

@@ -27,6 +27,7 @@ internal static class ClosingSection
                         ? $" They allow the {harm}."
                         : ""
                 )
+                + string.Concat(VerdictLimits.Of(report).Select(sentence => " " + sentence))
                 + (
                     report.Runs.All(run => run.IsRepeatable)
                         ? ""

@@ -5,6 +5,9 @@ namespace Simulation.Scenarios.Recovery;
 /// <summary>The data loss (RPO) and downtime (RTO) that a fault caused for one workload.</summary>
 public sealed record RecoveryOutcome
 {
+    /// <summary>Whether the run ended before clients had recovered from the last repetition.</summary>
+    internal bool IsLowerBound { get; init; }
+
     /// <summary>The workload's name.</summary>
     public required string Workload { get; init; }
 

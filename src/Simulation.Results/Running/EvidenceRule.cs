@@ -6,7 +6,7 @@ namespace Simulation.Scenarios.Running;
 /// </summary>
 internal static class EvidenceRule
 {
-    /// <summary>The end of the claim of a written fault's precondition.</summary>
+    /// <summary>The end of a written fault's key in <see cref="UntestedIn"/>. Stored sweeps have these keys.</summary>
     public const string TakesPlace = " takes place";
 
     /// <summary>Returns the unmet preconditions that keep a single run from passing.</summary>
@@ -39,6 +39,7 @@ internal static class EvidenceRule
                                 Judgement = Judgement.Unknown,
                                 Because = because,
                                 LacksEvidence = true,
+                                IsWithheld = true,
                             }
                             : one
                     ),
@@ -52,26 +53,12 @@ internal static class EvidenceRule
                                 Judgement = Judgement.Unknown,
                                 Because = because,
                                 LacksEvidence = true,
+                                IsWithheld = true,
                             }
                             : one
                     ),
                 ],
             };
-
-    /// <summary>Withholds a pass of the user's own check if a server kept writes that it could have lost.</summary>
-    public static ExpectationOutcome WithholdIfLossIsHidden(ExpectationOutcome check, RunResult run) =>
-        check.Judgement == Judgement.Held
-        && run.MetricDoubts.FirstOrDefault(one => one.IsModelGap && one.BearsOn("lost_writes")) is { } gap
-            ? check with
-            {
-                Judgement = Judgement.Unknown,
-                Because = gap.Because,
-            }
-            : check;
-
-    /// <summary>Returns whether a verdict is unknown only because of one of the run's obstacles.</summary>
-    public static bool IsWithheld(RunResult run, ExpectationOutcome check) =>
-        check.LacksEvidence && Obstacles(run).Any(one => one.Because == check.Because);
 
     /// <summary>Returns a trial as it counts if other trials provide the evidence that it lacks.</summary>
     public static RunResult WithEvidenceAssumed(RunResult run) =>
@@ -97,7 +84,7 @@ internal static class EvidenceRule
         run
             .UnmetPreconditions.Concat(
                 run.Expectations.Concat(run.Models.Select(model => model.ToExpectation()))
-                    .Where(one => one is { LacksEvidence: true, IsWarning: false } && !IsWithheld(run, one))
+                    .Where(one => one is { LacksEvidence: true, IsWarning: false, IsWithheld: false })
             )
             .GroupBy(one => $"{one.That} {one.Part}".TrimEnd(), StringComparer.Ordinal)
             .ToDictionary(same => same.Key, same => same.First().Because, StringComparer.Ordinal);

@@ -41,6 +41,12 @@ public sealed record HeadlineOutcome(string Key, string Label, MetricUnit Unit)
     /// <summary>What is measured.</summary>
     internal Claim Claim { get; init; } = new();
 
+    /// <summary>Whether the real value may differ, or the run did not observe enough for a check of it.</summary>
+    internal bool IsInDoubt { get; init; }
+
+    /// <summary>Whether the value counts a script's failed requests, which its availability hides.</summary>
+    internal bool CountsRuns { get; init; }
+
     /// <summary>The component whose metric or events are measured, or null.</summary>
     internal string? Component { get; init; }
 

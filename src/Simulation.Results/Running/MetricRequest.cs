@@ -42,8 +42,18 @@ internal sealed record MetricRequest(string Expression, string? During = null, s
 /// <param name="WhyMissing">The reason why there is no value, or an empty string.</param>
 internal readonly record struct MetricValue(double? Value, string WhyMissing = "")
 {
-    /// <summary>Why nothing in the run could have raised a value of zero, or null.</summary>
-    public string? WhyUntested { get; init; }
+    /// <summary>A lower bound of a missing value, or null. It is infinite for a duration that never ended.</summary>
+    public double? AtLeast { get; init; }
+
+    /// <summary>What the measurement examined, or null if that is not known.</summary>
+    public Evidence? Evidence { get; init; }
+
+    /// <summary>Compares the value with a limit that it may reach, but not pass.</summary>
+    public Judgement Against(bool isUpper, double limit) =>
+        Value is { } value ? ((isUpper ? value > limit : value < limit) ? Judgement.Failed : Judgement.Held)
+        : isUpper ? (AtLeast > limit ? Judgement.Failed : Judgement.Unknown)
+        : AtLeast >= limit ? Judgement.Held
+        : Judgement.Unknown;
 
     /// <summary>Creates a missing value.</summary>
     public static MetricValue Missing(string reason) => new(null, reason);
@@ -52,9 +62,9 @@ internal readonly record struct MetricValue(double? Value, string WhyMissing = "
     public MetricValue DividedBy(MetricValue divisor) =>
         (Value, divisor.Value) switch
         {
-            (null, _) => this,
-            (_, null) => divisor,
+            (null, _) => Missing(WhyMissing),
+            (_, null) => Missing(divisor.WhyMissing),
             (_, 0) => Missing("The divisor is zero."),
-            _ => new MetricValue(Value / divisor.Value),
+            _ => new MetricValue(Value / divisor.Value) { Evidence = Evidence },
         };
 }

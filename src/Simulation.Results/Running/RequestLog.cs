@@ -16,6 +16,9 @@ internal sealed record RequestLog(History Calls)
     /// </summary>
     public History? Runs { get; init; }
 
+    /// <summary>The region of each client. The process of a run is its client's number.</summary>
+    public IReadOnlyList<string> RegionOfClient { get; init; } = [];
+
     /// <summary>When each failed call began that a run repeated for longer than the timeout until it worked.</summary>
     public IReadOnlyList<SimTime> Stalls { get; init; } = [];
 
@@ -27,6 +30,9 @@ internal sealed record RequestLog(History Calls)
 
     /// <summary>Whether the requests are runs. If the function never ends, its calls count instead.</summary>
     public bool CountsRuns => !IsOfJob && Runs?.Lend().Any(run => run.Completed is not null) == true;
+
+    /// <summary>What reports call one of <see cref="Calls"/>.</summary>
+    public string Noun => Runs is null ? "request" : "call";
 
     /// <summary>Returns the requests whose outcome is evidence.</summary>
     /// <param name="repairs">The times, in order, at which an experiment cut a longer failure short.</param>
@@ -58,14 +64,34 @@ internal sealed record RequestLog(History Calls)
         return new History(decided.Name, [.. decided.Operations.Concat(stalls).OrderBy(one => one.Invoked)]);
     }
 
-    /// <summary>Returns how many decided requests started from a time on, and how many of them failed.</summary>
-    public (int Requests, int Failed) CountFrom(SimTime start) =>
-        (CountsRuns ? WithCutOff(Runs!, Runs!.Lend(), ReadAt) : Decided().Lend())
-            .Where(one => one.Invoked >= start)
-            .Aggregate(
-                (Requests: 0, Failed: 0),
-                (sum, one) => (sum.Requests + 1, sum.Failed + (one.IsAnswered ? 0 : 1))
-            );
+    /// <summary>Counts the decided requests that started from a time on.</summary>
+    public RequestCounts CountFrom(SimTime start) =>
+        Count(
+            (CountsRuns ? WithCutOff(Runs!, Runs!.Lend(), ReadAt) : Decided().Lend()).Where(one =>
+                one.Invoked >= start
+            )
+        );
+
+    /// <summary>Counts some of the decided requests by their outcome.</summary>
+    public RequestCounts Count(IEnumerable<Operation> requests)
+    {
+        (long all, long failed, long refused, bool areRuns) = (0, 0, 0, CountsRuns);
+        foreach (Operation request in requests)
+        {
+            bool isRefusal =
+                areRuns
+                && !request.IsAnswered
+                && (
+                    request.Outcome == Outcome.Refused
+                    || (request with { Outcome = Outcome.Refused }).IsAnswered
+                );
+            all++;
+            refused += isRefusal ? 1 : 0;
+            failed += request.IsAnswered || isRefusal ? 0 : 1;
+        }
+
+        return new(all, failed, refused);
+    }
 
     /// <summary>Returns the start of a fault, or of the first run that was then in progress and failed.</summary>
     public SimTime OnsetOf(SimTime fault) =>

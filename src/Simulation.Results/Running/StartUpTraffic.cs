@@ -10,7 +10,7 @@ internal static class StartUpTraffic
         workloads.Any()
         && !workloads.Any(workload => workload.History.Lend().Any(one => one.Outcome == Outcome.Succeeded));
 
-    /// <summary>Returns an invariant's pass, or unknown after only start-up traffic or a hidden loss.</summary>
+    /// <summary>Returns an invariant's pass, or unknown after only start-up traffic or a gap of a model.</summary>
     public static ExpectationOutcome Weigh(ExpectationOutcome held, RunResult run) =>
         IsAll(run.Workloads)
             ? held with
@@ -21,5 +21,5 @@ internal static class StartUpTraffic
                     + "Fix the cause of the failures, or run longer.",
                 LacksEvidence = true,
             }
-            : EvidenceRule.WithholdIfLossIsHidden(held, run);
+            : ClaimJudge.Apply(held, run, Claim.OfProgram);
 }

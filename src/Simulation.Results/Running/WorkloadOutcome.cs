@@ -71,6 +71,12 @@ public sealed record WorkloadOutcome
     /// <summary>The failed requests after the warm-up by component and error, most common first.</summary>
     public IReadOnlyList<FailureOutcome> Failures { get; init; } = [];
 
+    /// <summary>What the availability of the whole run rests on, without the counts of requests.</summary>
+    internal Evidence ServiceEvidence { get; init; } = Evidence.WholeRun;
+
+    /// <summary>Why the reads of the whole run do not show the effect of its faults, or null.</summary>
+    internal string? WhyReadsMissedFaults { get; init; }
+
     /// <summary>The acknowledged writes that were lost.</summary>
     public required IReadOnlyList<Operation> LostWrites { get; init; }
 

@@ -25,7 +25,11 @@ public sealed record SloOutcome(
     long Count,
     BudgetShare BudgetUsed,
     IReadOnlyList<AlertOutcome> Alerts
-);
+)
+{
+    /// <summary>The number of bad operations that use up the budget of the window that ends with the run.</summary>
+    internal double AllowedBadCount { get; init; }
+}
 
 /// <summary>A fraction of an error budget, in millionths.</summary>
 public readonly record struct BudgetShare(long Millionths)

@@ -14,18 +14,20 @@ internal static class FaultPreconditions
     public static IReadOnlyList<ExpectationOutcome> UnmetIn(ScenarioCell cell, RunResult run) =>
         [
             .. cell
-                .Faults.Where(fault =>
-                    !fault.IsOptional && !SwarmExpansion.IsDrawn(fault.Id, fault.Kind.Name)
-                )
+                .Faults.Where(IsRequired)
                 .Select(fault => Check(cell, run, fault))
                 .Append(CheckSwarm(cell, run))
                 .OfType<ExpectationOutcome>(),
         ];
 
+    /// <summary>Returns whether a pass needs a fault to take place.</summary>
+    public static bool IsRequired(PlannedFault fault) =>
+        !fault.IsOptional && !SwarmExpansion.IsDrawn(fault.Id, fault.Kind.Name);
+
     /// <summary>Returns a warning for each unfinished action that counts because the scenario observes it.</summary>
     public static IEnumerable<string> StallsIn(ScenarioCell cell, RunResult run) =>
         from fault in cell.Faults
-        where !fault.IsOptional && !SwarmExpansion.IsDrawn(fault.Id, fault.Kind.Name)
+        where IsRequired(fault)
         join action in run.Faults on fault.Id equals action.Id
         where
             action.Status == FaultStatus.Unfinished

@@ -28,6 +28,15 @@ internal static class WorkPreconditions
                 LineOf(cell, job.Name),
                 $"{job.Problem} To get a verdict, {job.Remedy}, or check the outcome in verify()."
             ),
+            .. facts.Script is { WhyUnverified: { } reason } script && !VerifiesOutcome(cell)
+                ?
+                [
+                    Unmet("verify() finishes", "", 0, reason) with
+                    {
+                        Claim = script.HasVerifyRefused ? Claim.OfProgram : new(),
+                    },
+                ]
+                : (ExpectationOutcome[])[],
         ];
 
     /// <summary>
@@ -37,7 +46,11 @@ internal static class WorkPreconditions
     public static string? WhyCopyCannotPass(ScenarioCell original, RunResult copy) =>
         original.Script?.Doubts is [var doubt, ..]
             ? doubt.Because
-            : copy.UnmetPreconditions.FirstOrDefault(one => one.Claim.Workload is not null)?.Because;
+            : copy
+                .UnmetPreconditions.FirstOrDefault(one =>
+                    one.Claim.Workload is not null || one.Claim == Claim.OfProgram
+                )
+                ?.Because;
 
     /// <summary>Returns why even a command that evaluates no checks cannot rely on a cell's script, or null.</summary>
     public static string? WhyScriptMisbehaves(ScenarioCell cell) =>

@@ -31,7 +31,7 @@ internal sealed class ClientHeadlines(WorkloadOutcome workload, bool isOnlyWorkl
         [
             .. Consistency(),
             Create("availability", "availability", MetricUnit.Ratio, whole.Succeeded / requests),
-            Count("failed requests", "failed_requests", failed),
+            .. Failures(failed),
             Latency("p50 latency", Aggregate.P50, whole.LatencyP50),
             Latency("p99 latency", Aggregate.P99, whole.LatencyP99),
             .. workload.AreReadsJudged && whole.Reads > 0
@@ -40,6 +40,25 @@ internal sealed class ClientHeadlines(WorkloadOutcome workload, bool isOnlyWorkl
             .. HasScript && workload.Aborted == 0
                 ? (HeadlineOutcome[])[]
                 : [Count("aborted transactions", "aborted", workload.Aborted)],
+        ];
+    }
+
+    /// <summary>The key <c>failed_requests</c> counts calls, so the requests of a script have their own.</summary>
+    private HeadlineOutcome[] Failures(int failedCalls)
+    {
+        if (!workload.Requests.CountsRuns)
+        {
+            return [Count($"failed {workload.Requests.Noun}s", "failed_requests", failedCalls)];
+        }
+
+        RequestCounts runs = workload.Requests.CountFrom(workload.Windows[0].Start);
+        return
+        [
+            Count("failed requests", "failed_runs", (int)(runs.Failed + runs.Refused)) with
+            {
+                CountsRuns = true,
+            },
+            Count("failed calls", "failed_requests", failedCalls),
         ];
     }
 
@@ -114,7 +133,7 @@ internal sealed class ClientHeadlines(WorkloadOutcome workload, bool isOnlyWorkl
         return new HeadlineOutcome(key, isOnlyWorkload ? label : $"{workload.Name}: {label}", unit)
         {
             Value = value,
-            Claim = Claims.Of(call) with { Workload = workload.Name },
+            Claim = Claims.Of(call, unit) with { Workload = workload.Name },
         };
     }
 }

@@ -29,6 +29,7 @@ internal sealed class HeadlineMeasurer
     private readonly RunResult _result;
     private readonly Window _measured;
     private readonly SeriesSampler _sampler;
+    private readonly HeadlineDoubts _doubts;
     private readonly RunMeasurements _builtIn;
     private readonly ILookup<string, MetricSeries> _seriesByMetric;
     private readonly OrderedDictionary<string, HeadlineOutcome> _values = new(StringComparer.Ordinal);
@@ -43,6 +44,7 @@ internal sealed class HeadlineMeasurer
         (_cell, _facts, _result) = (cell, facts, result);
         _measured = new Window(SimTime.Zero + cell.Options.Warmup, cell.End);
         _sampler = new SeriesSampler(_measured, facts.Script);
+        _doubts = new(cell, result);
         _builtIn = new RunMeasurements(facts, result.Models, result.Workloads, result.Slos);
         _seriesByMetric = facts.Series.ToLookup(
             series => $"{series.Identity.Component}.{series.Identity.Metric}",
@@ -93,10 +95,9 @@ internal sealed class HeadlineMeasurer
 
     private IEnumerable<HeadlineOutcome> MeasureWorkload(WorkloadOutcome workload, int index)
     {
-        var client = new ClientHeadlines(workload, _result.Workloads.Count == 1)
-        {
-            HasScript = _facts.Script is not null,
-        };
+        bool hasScript = _facts.Script is not null;
+        ClientHeadlines client = new(workload, _result.Workloads.Count == 1) { HasScript = hasScript };
+        IEnumerable<HeadlineOutcome> values = _doubts.Mark(client.Measure(), workload);
         return _cell.Workloads.FirstOrDefault(one => one.Name == workload.Name) is { Lease: not null } options
             ? LockHeadlines
                 .Measure(
@@ -105,8 +106,8 @@ internal sealed class HeadlineMeasurer
                     EvidenceRule.Obstacles(_result).Any(),
                     client
                 )
-                .Concat(client.Measure())
-            : client.Measure();
+                .Concat(values)
+            : values;
     }
 
     private void AddScriptMetric(ScriptSeries series)
@@ -229,7 +230,7 @@ internal sealed class HeadlineMeasurer
 
     private HeadlineOutcome Measure(MetricExpression expression, Window? window, HeadlineOutcome outcome)
     {
-        Claim claim = Claims.Of(expression.Call, expression.Divisor);
+        Claim claim = Claims.Of(expression.Call, expression.Unit, expression.Divisor);
         (double? value, Measurement? measured) =
             window is { } known && known.Start < known.End
                 ? expression.Evaluate(MeasurementsFor(expression), known)
@@ -248,6 +249,7 @@ internal sealed class HeadlineMeasurer
             Text = measured is Measurement.Endless ? DeclaredHeadline.Never : null,
             IsLowerBound = measured is Measurement.AtLeast,
             IsTotal = expression.IsTotal,
+            IsInDoubt = _doubts.BearOn(claim, window),
         };
     }
 
@@ -263,6 +265,11 @@ internal sealed class HeadlineMeasurer
             Expectation.AlertQuiet quiet => AddAlert(quiet.Alert, expectation.Window, part),
             _ => [],
         };
+        if (keys is [.., string measured] && _doubts.BearOn(expectation.Expectation))
+        {
+            _values[measured] = _values[measured] with { IsInDoubt = true };
+        }
+
         if (expectation.Label is { } label && keys is [.., string own])
         {
             _values[own] = _values[own] with { TableRow = (_tableRowCount++, label) };
@@ -448,10 +455,8 @@ internal sealed class HeadlineMeasurer
     /// <summary>Returns measurements with only the series that an expression needs, so that sampling is fast.</summary>
     private RunMeasurements MeasurementsFor(MetricExpression expression)
     {
-        string[] names =
-        [
-            .. new[] { expression.Call.Metric, expression.Divisor?.Metric }.OfType<string>().Distinct(),
-        ];
+        string?[] both = [expression.Call.Metric, expression.Divisor?.Metric];
+        string[] names = [.. both.OfType<string>().Distinct()];
         RunFacts facts = _facts with { Series = [.. names.SelectMany(name => _seriesByMetric[name])] };
         return names.Any(name => MetricCatalog.Find(name) is not null)
             ? _builtIn

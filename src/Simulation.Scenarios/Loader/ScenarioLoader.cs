@@ -151,7 +151,10 @@ public sealed class ScenarioLoader
         bool isPart = sets.Length > 0 || map[ScriptReader.Key] is YamlMap;
         bool MayRunElsewhere(string function) => isPart && UnusedScriptCheck.MayRun(map, function);
         bound = bound.ConvertAll(cell => _unusedScripts.WithUnreachableChecks(cell, MayRunElsewhere));
-        return CreateResult((map["name"] as YamlScalar)?.Text ?? "", bound);
+        return CreateResult(
+            (map["name"] as YamlScalar)?.Text ?? "",
+            IgnoredInput.AddTo(bound, unused, isWholeMatrix)
+        );
     }
 
     private LoadResult CreateResult(string name, List<ScenarioCell> bound)
@@ -293,10 +296,10 @@ public sealed class ScenarioLoader
             Written = whole,
             ExtensionFiles = _extensions.Files,
             UserCode = _extensions.Gate,
-            Resolved = ResolvedScenario.Of(plain.Without("swarm"), bound.Seed, settings.Values, script),
+            Resolved = ResolvedScenario.Of(plain.Without("swarm"), bound.Seed, settings, script),
             ResolveWithSeed = plain["swarm"] is not null
                 ? null
-                : other => ResolvedScenario.Of(plain, other, settings.Values, script),
+                : other => ResolvedScenario.Of(plain, other, settings, script),
         };
     }
 

@@ -58,6 +58,23 @@ internal static class Assumptions
             ),
         ];
 
+    /// <summary>
+    /// Returns whether an importer chose which processes share a node. Imported files record that only as these
+    /// entries, whose wording is therefore part of the format.
+    /// </summary>
+    public static bool IsImported(this ScenarioCell cell) =>
+        cell.Options.Assumptions.Any(one =>
+            one.Marks == AssumptionMark.Location
+            || (
+                one is { Id: "A6", Path: null }
+                && one.Reason.StartsWith("Start-up time, placement", StringComparison.Ordinal)
+            )
+            || (
+                one is { Id: "A1", Path: null }
+                && one.Reason.Contains("its own node, keeps its", StringComparison.Ordinal)
+            )
+        );
+
     private static AssumptionOutcome ToOutcome(AssumptionOptions one) =>
         new(
             one.Id,

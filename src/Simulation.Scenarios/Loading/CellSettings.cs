@@ -1,3 +1,5 @@
+using Simulation.Kernel.Quantities;
+using Simulation.Kernel.Time;
 using Simulation.Scenarios.Matrix;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
@@ -30,11 +32,29 @@ internal sealed record CellSettings(IReadOnlyList<CellValue> Values, ILookup<str
                 .Union(MatrixValues.Select(values => values.Key), StringComparer.Ordinal),
         ];
 
+    /// <summary>Returns whether two texts are the same value, such as <c>1s</c> and <c>1000ms</c>.</summary>
+    public static bool AreEqual(string one, string other) => ValueOf(one).Equals(ValueOf(other));
+
+    /// <summary>Returns whether a condition holds. A matrix may tell two spellings of a value apart.</summary>
+    public bool Matches(CellValue condition) =>
+        MatrixValues[condition.Key].Contains(condition.Value, StringComparer.Ordinal)
+            ? Values.Contains(condition)
+            : Values.Any(one => one.Key == condition.Key && AreEqual(one.Value, condition.Value));
+
     /// <summary>Returns the distinct values of each matrix key, which all cells share.</summary>
     public static ILookup<string, string> ValuesByKey(YamlNode? matrix) =>
         ReadMatrixValues(matrix as YamlMap)
             .Distinct()
             .ToLookup(one => one.Key, one => one.Value, StringComparer.Ordinal);
+
+    private static object ValueOf(string text) =>
+        QuantityText.TryNumber(text, out decimal number) ? number
+        : QuantityText.TryDuration(text, out SimDuration duration, out _) ? duration
+        : QuantityText.TryRatio(text, out Ratio ratio, out _) ? ratio.Millionths / 1_000_000m
+        : QuantityText.TrySize(text, out ByteSize size, out _) ? size
+        : QuantityText.TryRate(text, out Rate rate, out _) ? rate.PerSecond
+        : bool.TryParse(text, out bool flag) ? flag
+        : text;
 
     private static IEnumerable<CellValue> ReadMatrixValues(YamlMap? matrix)
     {

@@ -1,5 +1,7 @@
+using Simulation.Checkers;
 using Simulation.Kernel.Metrics;
 using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Loading;
@@ -7,30 +9,75 @@ namespace Simulation.Scenarios.Loading;
 /// <summary>Reduces parsed expressions to the claims that results carry.</summary>
 internal static class Claims
 {
-    public static Claim Of(Expectation.Compare compare) =>
-        Of(compare.Metric, compare.Divisor) with
+    /// <summary>The strongest models that a lost write does not violate.</summary>
+    private static readonly string[] LossTolerantModels = ["at-most-once", "in-order", "strong-eventual"];
+
+    /// <summary>The strongest models that a briefly lagging replica does not violate.</summary>
+    private static readonly string[] LagTolerantModels =
+    [
+        .. LossTolerantModels,
+        "exactly-once",
+        "serializable",
+        "bounded-staleness",
+        "consistent-prefix",
+        "monotonic-writes",
+    ];
+
+    public static Claim Of(Expectation expectation) =>
+        expectation switch
         {
-            LimitsOutages =
-                compare.Operator is Comparison.Greater or Comparison.GreaterOrEqual
-                || compare is { Operator: Comparison.Equal, Limit.Numerator: > 0 }
-                    ? Claim.ServiceMetrics.Contains(compare.Metric.Metric, StringComparer.Ordinal)
-                    : compare.IsUpperBound
-                        && Claim.OutageMetrics.Contains(compare.Metric.Metric, StringComparer.Ordinal),
-            IsExact =
-                compare is { Operator: Comparison.Equal, Limit: { Unit: MetricUnit.Count } limit }
-                && (limit.Numerator == 0 || limit.Numerator == limit.Denominator),
+            Expectation.Compare compare => Of(compare),
+            Expectation.IsModel one => OfModels(one.Workload, [one.Model]),
+            Expectation.Satisfies several => OfModels(several.Workload, several.Models),
+            Expectation.Never never => new() { Forbidden = never.EventName },
+            Expectation.AlertQuiet => Claim.GoodService,
+            Expectation.AlertFired => Claim.GoodService with { Bounds = Bounds.Lower },
+            _ => new(),
         };
 
-    public static Claim Of(MetricCall call, MetricCall? divisor = null)
+    public static Claim Of(Expectation.Compare compare)
     {
-        // A quotient is limited to a workload or component only if both of its parts are.
-        string? Filter(string key) =>
-            call
-                .Filters.FirstOrDefault(one => one.Key == key && divisor?.Filters.Contains(one) != false)
-                .Value;
+        double limit = (double)(compare.Limit.Numerator / compare.Limit.Denominator);
+        bool isAll = compare.Limit.Unit == MetricUnit.Ratio && limit is 1;
+        return Of(compare.Metric, compare.Unit, compare.Divisor) with
+        {
+            Bounds = compare.Operator switch
+            {
+                Comparison.Less or Comparison.LessOrEqual => Bounds.Upper,
+                Comparison.Greater or Comparison.GreaterOrEqual => Bounds.Lower,
+                Comparison.Equal when limit is 0 || isAll => isAll ? Bounds.Lower : Bounds.Upper,
+                Comparison.NotEqual when limit is 0 || isAll => isAll ? Bounds.Upper : Bounds.Lower,
+                _ => Bounds.Both,
+            },
+            Limit = limit,
+            IsExact =
+                compare is { Operator: Comparison.Equal, Limit.Unit: MetricUnit.Count } && limit is 0 or 1,
+        };
+    }
+
+    /// <summary>Returns a claim without a bound.</summary>
+    /// <param name="unit">The unit of the metric and its divisor, after aggregation.</param>
+    public static Claim Of(MetricCall call, MetricUnit unit, MetricCall? divisor = null)
+    {
+        string? Filter(string key) => call.Filters.FirstOrDefault(one => one.Key == key).Value;
+
+        MetricNature? nature = MetricCatalog.Find(call.Metric)?.Nature;
+        bool countsSamples =
+            call.Aggregate is Aggregate.Count or Aggregate.Rate
+            && MetricCatalog.Find(call.Metric) is { IsDistribution: true };
         return new(call.Metric)
         {
-            Divisor = divisor?.Metric,
+            // Each successful request gives one sample.
+            Subjects = countsSamples ? Subjects.Service : nature?.Subjects ?? Subjects.None,
+            Better = nature switch
+            {
+                { ImprovesWithOutage: true } => Better.Higher,
+                not null => countsSamples ? Better.Higher : nature.Better,
+                _ when unit == MetricUnit.Ratio && ScriptOutcome.IsMetric(call.Metric) => Better.Higher,
+                _ => unit == MetricUnit.Duration ? Better.Lower : Better.Neither,
+            },
+            IsDuration = unit == MetricUnit.Duration && divisor is null,
+            Divisor = divisor is null ? null : OfDivisor(divisor, unit),
             Workload = Filter("workload"),
             Component = Filter("component"),
             IsPartial = call.Filters.Any(one => one.Key != "workload"),
@@ -45,4 +92,34 @@ internal static class Claims
             },
         };
     }
+
+    /// <summary>Returns the claim that a workload's history satisfies some models.</summary>
+    public static Claim OfModels(string workload, IReadOnlyList<string> names)
+    {
+        ConsistencyModel[] models = [.. names.Select(ConsistencyModels.Find).OfType<ConsistencyModel>()];
+        bool AllFollowFrom(string[] kept) =>
+            models.All(model =>
+                kept.Any(one => ConsistencyModels.Implies(ConsistencyModels.Find(one)!, model))
+            );
+
+        return new()
+        {
+            Workload = workload,
+            Subjects =
+                (AllFollowFrom(LossTolerantModels) ? Subjects.None : Subjects.Durability)
+                | (AllFollowFrom(LagTolerantModels) ? Subjects.None : Subjects.Freshness),
+            Better = Better.Lower,
+            Bounds = Bounds.Upper,
+            IsOfOwnData = models.All(model => model.Scope != ModelScope.Messages),
+        };
+    }
+
+    /// <summary>A number of samples only scales a quotient, which stays about the subject of its dividend.</summary>
+    private static Claim OfDivisor(MetricCall call, MetricUnit unit) =>
+        call.Aggregate is Aggregate.Count or Aggregate.Rate
+            ? Of(call, unit) with
+            {
+                Subjects = Subjects.None,
+            }
+            : Of(call, unit);
 }

@@ -21,6 +21,11 @@ internal static class IgnoredOptionCheck
     public static IEnumerable<string> NotesOf(ScenarioCell cell) =>
         Find(cell.Written, cell.Components).Select(one => $"In {one.Component}, {one.Option.Message}.");
 
+    /// <summary>Returns the same warnings as short clauses for the verdict.</summary>
+    public static IEnumerable<string> ClausesOf(ScenarioCell cell) =>
+        Find(cell.Written, cell.Components)
+            .Select(one => $"'{one.Option.Key}' of {one.Component} is not simulated (line {one.Span.Line})");
+
     private static IEnumerable<(string Component, IgnoredOption Option, SourceSpan Span)> Find(
         YamlMap? root,
         IReadOnlyList<PlannedComponent> components

@@ -10,12 +10,7 @@ internal static class ResolvedScenario
     /// <param name="plain">The scenario after parameter substitution.</param>
     /// <param name="seed">The cell's seed.</param>
     /// <param name="settings">The values that <c>when:</c> and <c>unless:</c> test.</param>
-    public static string Of(
-        YamlMap plain,
-        ulong seed,
-        IReadOnlyList<CellValue> settings,
-        LoadedScript? script
-    )
+    public static string Of(YamlMap plain, ulong seed, CellSettings settings, LoadedScript? script)
     {
         YamlScalar key = plain.EntryOf("seed")?.Key ?? new YamlScalar(plain.Span, "seed", IsPlain: true);
         YamlMap seeded = plain.With(key, new YamlScalar(plain.Span, $"{seed}", IsPlain: true));
@@ -28,17 +23,11 @@ internal static class ResolvedScenario
     }
 
     /// <summary>Returns whether an expectation's <c>when:</c> and <c>unless:</c> select a cell.</summary>
-    public static bool Applies(YamlMap expectation, IReadOnlyList<CellValue> settings) =>
-        ConditionValues(expectation["when"]).All(pair => settings.Contains(pair))
-        && (
-            expectation["unless"] is null
-            || !ConditionValues(expectation["unless"]).All(pair => settings.Contains(pair))
-        );
+    public static bool Applies(YamlMap expectation, CellSettings settings) =>
+        ConditionValues(expectation["when"]).All(settings.Matches)
+        && (expectation["unless"] is null || !ConditionValues(expectation["unless"]).All(settings.Matches));
 
-    private static YamlList ApplicableExpectations(
-        YamlList expectations,
-        IReadOnlyList<CellValue> settings
-    ) =>
+    private static YamlList ApplicableExpectations(YamlList expectations, CellSettings settings) =>
         expectations with
         {
             Items =

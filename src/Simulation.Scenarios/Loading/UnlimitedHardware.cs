@@ -30,22 +30,6 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
     /// <summary>The load that takes about a quarter of a core at the typical costs of Redis.</summary>
     private const double HeavyCacheRate = 20_000;
 
-    /// <summary>The built-in metrics that overload makes worse.</summary>
-    private static readonly string[] OverloadMetrics =
-    [
-        "availability",
-        "budget_used",
-        "error_rate",
-        "latency",
-        "lost",
-        "operations",
-        "refused",
-        "rto",
-        "served",
-        "throughput",
-        "unavailability",
-    ];
-
     /// <summary>The workloads that reach each component.</summary>
     private ILookup<string, WorkloadOptions> Callers =>
         field ??= cell
@@ -166,7 +150,10 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
                 call.Filters.All(filter => filter.Key != "workload" || filter.Value == workload.Name)
                 && (!Callers.Contains(owner) || Callers[owner].Contains(workload))
             );
-        bool showsOverload = OverloadMetrics.Contains(call.Metric, StringComparer.Ordinal);
+        bool showsOverload =
+            call.Metric == MetricCatalog.Operations
+            || MetricCatalog.Find(call.Metric)?.Nature
+                is { Subjects: Subjects.Service, ImprovesWithOutage: false };
         bool isCustom = MetricCatalog.Find(call.Metric) is null;
         bool isTimed = showsOverload || (isCustom && compare.Unit is MetricUnit.Duration or MetricUnit.Rate);
         return isRelated

@@ -49,7 +49,10 @@ internal static class FormerLossVerdicts
             [
                 .. result.Notes,
                 .. from check in checks
-                let before = ExpectationChecker.Check(cell, former, measurements, check.Planned)
+                let before = ClaimJudge.Apply(
+                    ExpectationChecker.Check(cell, former, measurements, check.Planned),
+                    result
+                )
                 where before.Judgement != check.Outcome.Judgement
                 select $"'{before.That}' counts {check.Outcome.Was}, but earlier releases counted {before.Was}. "
                     + "See 'simlab explain lost-writes'.",

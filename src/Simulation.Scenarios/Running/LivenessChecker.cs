@@ -10,11 +10,31 @@ namespace Simulation.Scenarios.Running;
 /// <summary>Checks that every workload is served again within the deadline after all faults have healed.</summary>
 internal static class LivenessChecker
 {
-    /// <summary>Returns one outcome per workload, or none if the scenario has no <c>liveness:</c>.</summary>
-    public static IEnumerable<ExpectationOutcome> Check(ScenarioCell cell, RunFacts facts) =>
-        cell.Options.Liveness is { } liveness
-            ? facts.Records.Select(record => Check(cell, liveness, record))
-            : [];
+    /// <summary>Returns one outcome per workload that has work left, or none without <c>liveness:</c>.</summary>
+    public static IEnumerable<ExpectationOutcome> Check(ScenarioCell cell, RunFacts facts)
+    {
+        if (cell.Options.Liveness is not { } liveness)
+        {
+            return [];
+        }
+
+        SimTime heal = SimTime.Zero + liveness.HealAt;
+        bool IsOver(WorkloadRecord record) =>
+            !record.History.Lend().Any(one => one.Invoked >= heal)
+            && (
+                record.Requests.IsOfJob
+                    ? !facts.Script!.UnfinishedJobs.Contains(record.History.Name, StringComparer.Ordinal)
+                    : facts.LoadPeriodOf(record).End <= heal
+            );
+
+        WorkloadRecord[] active = [.. facts.Records.Where(record => !IsOver(record))];
+        return from record in active is [] ? facts.Records : active
+            select Check(cell, liveness, record) with
+            {
+                Claim = Claim.GoodService with { Workload = record.History.Name },
+                Evidence = new(heal, heal + liveness.MustProgressWithin),
+            };
+    }
 
     /// <summary>Checks the workload as a whole, and then each kind of operation on each shard.</summary>
     private static ExpectationOutcome Check(

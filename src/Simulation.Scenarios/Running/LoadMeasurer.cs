@@ -107,19 +107,14 @@ internal static class LoadMeasurer
 
     private static Tally Count(ScenarioCell cell, RunFacts facts, WorkloadRecord record, Window window)
     {
-        List<SloTally> slos = [];
-        string name = record.History.Name;
-        foreach (SloOptions slo in cell.Options.Slo.Where(slo => (slo.Workload ?? name) == name))
-        {
-            GoodEvent good = GoodEvent.Parse(slo.Good, out _)!;
-            bool isOwnName = facts.Records.Any(one => one.OperationName == good.Function);
-            if (!isOwnName || record.OperationName == good.Function)
-            {
-                slos.Add(new SloTally(slo.Name, isOwnName ? good with { Function = null } : good));
-            }
-        }
-
-        var tally = new Tally(name, window, slos);
+        List<SloTally> slos =
+        [
+            .. from slo in cell.Options.Slo
+            let selection = SloMeasurer.SelectionOf(slo, facts.Records)
+            where selection.Includes(record)
+            select new SloTally(slo.Name, selection.Good),
+        ];
+        var tally = new Tally(record.History.Name, window, slos);
         if (!record.Requests.IsOfJob)
         {
             tally.AddAll(record.History);

@@ -190,7 +190,8 @@ internal static class ModelChecker
             verdicts = Checkers.Judge.CheckAll(retained, models, options);
         }
 
-        return verdicts
+        return CasMismatches
+            .Recheck(record, history, verdicts, options)
             .Select(found => WithFinalReads(found, ConvergenceOf(record.Final, options)))
             .Select(found =>
                 ToOutcome(
@@ -248,7 +249,11 @@ internal static class ModelChecker
                     LacksEvidence = true,
                     Reads = evidence.ReadsFor(model),
                 }
-            : outcome with { Reads = evidence.ReadsFor(model) };
+            : outcome with
+            {
+                Reads = evidence.ReadsFor(model),
+                RestsOnRequests = evidence.ReadsFor(model) is not null && !IsEventual(outcome.Model),
+            };
     }
 
     /// <summary>A class whose writes never return satisfies every model without storing anything.</summary>

@@ -1,4 +1,5 @@
 using Simulation.Checkers;
+using Simulation.Components.Workloads;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -30,6 +31,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
     /// <summary>Evaluates a run's recorded data.</summary>
     public RunResult Judge(RunFacts facts)
     {
+        facts = WithPlan(facts);
         RunResult result = Evaluate(facts);
         if (IsCut)
         {
@@ -37,6 +39,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         }
 
         RunEvidence evidence = new(facts, result.Workloads, result.Slos);
+        MetricDoubt[] gaps = result.IsRepeatable ? [.. KnownGaps.DoubtsIn(cell, facts)] : [];
         result = result with
         {
             HasSwarm = cell.Options.Swarm is not null,
@@ -46,12 +49,22 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             ],
             MetricDoubts =
             [
-                .. MetricEvidence.DoubtsIn(evidence, Measured),
+                .. new MetricEvidence(evidence, new([], Measured)).Doubts,
                 .. ScriptMeasurement.DoubtsIn(facts.Script),
+                .. gaps,
+            ],
+            Ignored = cell.Ignored,
+        };
+        result = FormerLossVerdicts.AddNotes(RunVerdicts.Decide(cell, evidence, result), cell, facts);
+        result = result with
+        {
+            Notes =
+            [
+                .. result.Notes,
+                .. gaps.Select(gap => $"Known gap in the model of {gap.Component}: {gap.Because}"),
+                .. ClosedLoopWaits.NotesOn(cell, result),
             ],
         };
-        result = FormerLossVerdicts.AddNotes(result, cell, facts);
-        result = KnownGaps.Apply(cell, facts, result);
         result = UnlimitedHardware.AddTo(result, cell);
         result = EvidenceRule.WithholdPasses(
             result with
@@ -67,6 +80,39 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         return namesObserved
             ? HeadlineMeasurer.AddTo(result, cell, facts, ExpectationChecker.WindowsOfAll(cell, facts))
             : result;
+    }
+
+    /// <summary>Adds what the scenario meant to happen, against which the evidence is weighed.</summary>
+    private RunFacts WithPlan(RunFacts facts)
+    {
+        Dictionary<string, WorkloadOptions> loads = cell.Workloads.ToDictionary(
+            one => one.Name,
+            StringComparer.Ordinal
+        );
+        Dictionary<string, IReadOnlyList<string>> used = new(StringComparer.Ordinal);
+        IReadOnlyList<string> FindUsed(WorkloadOptions workload) =>
+            cell.HasPrograms
+                ? [.. cell.Components.Select(one => one.Name)]
+                :
+                [
+                    .. workload
+                        .Callees.SelectMany(facts.ReachableFrom)
+                        .SelectMany(name => new[] { name, ComponentGraph.RootOf(cell.Components, name) }),
+                ];
+
+        return facts with
+        {
+            Loads = loads,
+            ChecksLosses = cell.Expectations.Any(one => Claims.Of(one.Expectation).MeasuresLosses),
+            RequiredFaults =
+            [
+                .. cell
+                    .Faults.Where(one => FaultPreconditions.IsRequired(one) && !one.IsAutomation)
+                    .Select(one => one.Id),
+            ],
+            Indicators = [.. cell.Options.Slo.Select(slo => SloMeasurer.IndicatorOf(slo, facts.Records))],
+            UsedBy = name => used.GetValueOrDefault(name) ?? (used[name] = FindUsed(loads[name])),
+        };
     }
 
     private RunResult Evaluate(RunFacts facts)

@@ -35,20 +35,47 @@ internal static class SloMeasurer
                 ),
         ];
 
-    private static SloOutcome Measure(
-        ScenarioCell cell,
+    /// <summary>Returns what an SLO counts.</summary>
+    public static SloIndicator IndicatorOf(SloOptions slo, IReadOnlyList<WorkloadRecord> records)
+    {
+        (GoodEvent good, Func<WorkloadRecord, bool> includes) = SelectionOf(slo, records);
+        return new(
+            slo.Name,
+            slo.Workload,
+            (record, one) => includes(record) && good.IsEligible(one),
+            good.IsGood
+        )
+        {
+            CountsAllCalls = good.Function is null,
+        };
+    }
+
+    /// <summary>Returns the operations and the workloads of an SLO. The name of an 'op' selects workloads.</summary>
+    public static (GoodEvent Good, Func<WorkloadRecord, bool> Includes) SelectionOf(
         SloOptions slo,
         IReadOnlyList<WorkloadRecord> records
     )
     {
         GoodEvent good = GoodEvent.Parse(slo.Good, out _)!;
         bool isOwnName = records.Any(record => record.OperationName == good.Function);
-        var counts = EventCounts.Of(
-            records
-                .Where(record => slo.Workload is null || record.History.Name == slo.Workload)
-                .Where(record => !isOwnName || record.OperationName == good.Function)
-                .SelectMany(record => record.History.Operations),
+        return (
             isOwnName ? good with { Function = null } : good,
+            record =>
+                (slo.Workload ?? record.History.Name) == record.History.Name
+                && (!isOwnName || record.OperationName == good.Function)
+        );
+    }
+
+    private static SloOutcome Measure(
+        ScenarioCell cell,
+        SloOptions slo,
+        IReadOnlyList<WorkloadRecord> records
+    )
+    {
+        (GoodEvent good, Func<WorkloadRecord, bool> includes) = SelectionOf(slo, records);
+        var counts = EventCounts.Of(
+            records.Where(includes).SelectMany(record => record.History.Operations),
+            good,
             (int)ToSeconds(cell.Options.Duration),
             (int)ToSeconds(cell.Options.Warmup)
         );
@@ -66,7 +93,11 @@ internal static class SloMeasurer
             all,
             BudgetUsed(counts, slo),
             [.. slo.Alerts.Select(alert => EvaluateAlert(counts, alert, BudgetMillionths(slo)))]
-        );
+        )
+        {
+            AllowedBadCount =
+                counts.TotalInWindow(ToSeconds(slo.Window)) * BudgetMillionths(slo) / Millionths,
+        };
     }
 
     private static BudgetShare BudgetUsed(EventCounts counts, SloOptions slo)

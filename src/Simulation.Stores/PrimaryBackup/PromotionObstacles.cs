@@ -12,6 +12,8 @@ namespace Simulation.Components.Stores.PrimaryBackup;
 internal sealed class PromotionObstacles(World world, string name, PrimaryBackupGroup group, bool hasOperator)
 {
     private readonly Dictionary<int, string> _obstacleByReplica = [];
+    private const int NotesMax = 8;
+
     private readonly SortedSet<string> _notes = new(StringComparer.Ordinal);
     private SimTime _postponedSince;
 
@@ -44,8 +46,12 @@ internal sealed class PromotionObstacles(World world, string name, PrimaryBackup
             );
             string reason = string.Join("; ", reasons);
             string note = $"'{name}' could not promote a standby: {reason}.";
-            _notes.Add(note);
-            RunNotes.Of(world).Add(note);
+            if (_notes.Count < NotesMax)
+            {
+                _notes.Add(note);
+                RunNotes.Of(world).Add(note);
+            }
+
             Inactions.Of(world).Record(name, "could not promote a standby", reason);
         }
     }

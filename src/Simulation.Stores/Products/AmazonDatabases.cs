@@ -235,7 +235,6 @@ internal static class AmazonDatabases
                         + "Set the crash's 'for' to that time.",
                     AmazonGaps.Replacement
                 ),
-                Conditional("The restart of the other readers during a failover.", AmazonGaps.ReaderRestart),
                 AmazonGaps.PageCache,
             ],
             Validate = values => values.CheckReplicas(1, 16, "an Aurora cluster has at most 15 readers"),

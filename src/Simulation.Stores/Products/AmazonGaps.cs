@@ -23,21 +23,6 @@ internal static class AmazonGaps
                     .Min(one => (SimTime?)(one.Start + ReplacedAfter))
         );
 
-    public static GapCondition ReaderRestart { get; } =
-        new(
-            "Aurora's readers can restart when the writer fails over. In the model they kept serving.",
-            "Read from the primary",
-            GapClaims.GoodService,
-            run =>
-                run.FirstEvent("failover") is { } time
-                && (
-                    run.FirstTimeOf(Circumstance.StandbyRead) < time
-                    || run.Workloads.Any(one => one is { ReadsReplicas: true, HasReads: true })
-                )
-                    ? StoreGaps.FirstUnplannedOutage(run) ?? time
-                    : null
-        );
-
     public static GapCondition StrongMember { get; } =
         new(
             "DynamoDB keeps a region's replica in three zones, so it survives the loss of a node or zone. "

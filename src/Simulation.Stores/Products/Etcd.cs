@@ -115,7 +115,10 @@ internal static class Etcd
             "Use a faster disk, or write less often",
             GapClaims.GoodService,
             run => run.FirstTimeOf(Circumstance.BoundBySyncs)
-        );
+        )
+        {
+            EndsAt = run => run.TimesOf(Circumstance.BoundBySyncs)?.Last,
+        };
 
     private static IEnumerable<(string Key, string Message)> Validate(ProductValues values)
     {

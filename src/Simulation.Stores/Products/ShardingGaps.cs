@@ -18,7 +18,7 @@ internal static class ShardingGaps
             "MongoDB's balancer moves nothing while the shards differ by less than 384 MiB. The model "
                 + "evened them out anyway, as an operator can with moveRange.",
             "Preload more data",
-            GapClaims.Named,
+            GapClaims.LowerBounds,
             run => run.FirstTimeOf(Circumstance.BelowBalanceThreshold)
         )
         {
@@ -42,7 +42,7 @@ internal static class ShardingGaps
             "Cassandra waits at least 30 s for gossip before it streams. In the model, all nodes learn of a "
                 + "ring change at once.",
             "Add 30 s to the time of each move",
-            GapClaims.Named,
+            GapClaims.UpperBounds,
             run => run.FirstEvent("resharding-begun")
         )
         {
@@ -54,7 +54,7 @@ internal static class ShardingGaps
             "redis-cli makes several round trips for each slot, so a slower network delays a move in "
                 + "proportion. The model ignores faults when it times them.",
             "Set the latency on a link of the topology",
-            GapClaims.Named,
+            GapClaims.UpperBounds,
             SlowNetworkDuringMove
         )
         {
@@ -83,7 +83,7 @@ internal static class ShardingGaps
                 "The real product copies between several pairs of shards at once. The model copies one at a "
                     + "time, so a single link or disk limited the move.",
                 "Lower 'move.rate' to what one link and disk sustain",
-                GapClaims.Named,
+                GapClaims.LowerBounds,
                 run => run.FirstTimeOf(Circumstance.CopyLimitedByHardware)
             )
             {
@@ -99,7 +99,7 @@ internal static class ShardingGaps
                 "A move waited for the Raft group that stores the model's shard map. The real product has no "
                     + "such group.",
                 "Keep a majority of the map keepers running",
-                GapClaims.Named,
+                GapClaims.LowerBounds,
                 run => run.FirstTimeOf(Circumstance.MoveWithoutMapKeeper)
             )
             {
@@ -129,9 +129,14 @@ internal static class ShardingGaps
                     + "leaders with it. The model has one range.",
                 SetShards,
                 GapClaims.GoodService,
+                // If the failed node was the leader, one range is the worst case.
                 run =>
                     ShardsOf(run) == 1
-                    && StoreGaps.FirstUnplannedOutage(run) is { } time
+                    && StoreGaps
+                        .UnplannedOutages(run)
+                        .Where(one => !one.WasLeading)
+                        .Min(one => (SimTime?)one.Start)
+                        is { } time
                     && run.CountPreloadedBytes() > RangeBytesMax
                         ? time
                         : null

@@ -11,6 +11,11 @@ namespace Simulation.Components.Stores.Products;
 /// <summary>The conditions under which a run meets a known gap of a database product.</summary>
 internal static class StoreGaps
 {
+    private const long Gigabyte = 1_000_000_000;
+
+    /// <summary>A generous estimate of the time that a restarted Redis needs to load its data.</summary>
+    private static readonly SimDuration RedisLoadingPerGigabyte = 30.Seconds;
+
     /// <summary>CockroachDB's default <c>server.time_until_store_dead</c>.</summary>
     private static readonly SimDuration StoreDeadAfter = 300.Seconds;
 
@@ -96,7 +101,7 @@ internal static class StoreGaps
                 + "unavailable until an operator reassigns them. In the model it serves them again.",
             "Keep the node down for longer than cluster-node-timeout",
             GapClaims.GoodService,
-            run => PrimaryRestart(run, cause => cause == Wipe.Kind)
+            run => PrimaryRestarts(run, cause => cause == Wipe.Kind).Min()
         );
 
     public static GapCondition SentinelFailover { get; } =
@@ -179,7 +184,13 @@ internal static class StoreGaps
                 && (interval > 5.Seconds || interval <= SimDuration.Zero)
                     ? run.FirstTimeOf(Circumstance.PreparedAtFailover)
                     : null
-        );
+        )
+        {
+            EndsAt = run =>
+                run.Product!.Duration(Citus.RecoveryInterval) is { Nanoseconds: > 0 } interval
+                    ? run.TimesOf(Circumstance.PreparedAtFailover)?.Last + interval
+                    : null,
+        };
 
     public static GapCondition RedisLoading { get; } =
         new(
@@ -189,11 +200,16 @@ internal static class StoreGaps
             GapClaims.GoodService,
             run =>
                 SettingsOf(run).PrimaryBackup.Persistence != Persistence.None
-                && PrimaryRestart(run, cause => cause != Wipe.Kind) is { } time
-                && run.CountPreloadedBytes() > 1_000_000_000
+                && PrimaryRestarts(run, cause => cause != Wipe.Kind).Min() is { } time
+                && run.CountPreloadedBytes() > Gigabyte
                     ? time
                     : null
-        );
+        )
+        {
+            EndsAt = run =>
+                PrimaryRestarts(run, cause => cause != Wipe.Kind).Max()
+                + RedisLoadingPerGigabyte.Scale(run.CountPreloadedBytes(), Gigabyte),
+        };
 
     public static GapCondition RedisReplicaMigration { get; } =
         new(
@@ -204,11 +220,12 @@ internal static class StoreGaps
             FailureAfterMigration
         );
 
-    /// <summary>Returns the start of the first outage that is not a restart, or null if there is none.</summary>
-    public static SimTime? FirstUnplannedOutage(ComponentRun run) =>
-        run
-            .Outages.Where(one => one.Cause != Restart.Kind && one.Cause != RollingRestart.Kind)
-            .Min(one => (SimTime?)one.Start);
+    /// <summary>Returns the outages that are not restarts.</summary>
+    public static IEnumerable<ReplicaOutage> UnplannedOutages(ComponentRun run) =>
+        run.Outages.Where(one => one.Cause != Restart.Kind && one.Cause != RollingRestart.Kind);
+
+    private static SimTime? FirstUnplannedOutage(ComponentRun run) =>
+        UnplannedOutages(run).Min(one => (SimTime?)one.Start);
 
     private static SimTime? FirstClockFaultWithWrites(ComponentRun run, Func<ClockFault, bool> matches) =>
         run
@@ -288,15 +305,16 @@ internal static class StoreGaps
     private static SimTime? CrashWithLog(ComponentRun run) =>
         SettingsOf(run).PrimaryBackup.Persistence == Persistence.None
             ? null
-            : PrimaryRestart(
-                run,
-                cause => cause != Wipe.Kind && cause != Restart.Kind && cause != RollingRestart.Kind
-            );
+            : PrimaryRestarts(
+                    run,
+                    cause => cause != Wipe.Kind && cause != Restart.Kind && cause != RollingRestart.Kind
+                )
+                .Min();
 
-    private static SimTime? PrimaryRestart(ComponentRun run, Func<FaultKind, bool> isCause) =>
+    private static IEnumerable<SimTime?> PrimaryRestarts(ComponentRun run, Func<FaultKind, bool> isCause) =>
         run
             .Outages.Where(one => one is { IsOfReturningPrimary: true, Cause: { } cause } && isCause(cause))
-            .Min(one => one.End);
+            .Select(one => one.End);
 
     private static SimTime? FirstFault(ComponentRun run, Func<FaultKind, bool> matches) =>
         run.Faults.Where(one => matches(one.Kind)).Min(one => (SimTime?)one.Start);

@@ -12,8 +12,16 @@ public sealed class RecoveryEvidenceTests
     public void A_window_counts_the_earlier_writes_that_its_fault_destroyed() =>
         new RecoveryScenario(Raft, LoseAll).Expect(
             "lost_writes > 150, during: out",
-            "lost_writes > 150, during: 9s..11s",
-            "lost_writes == 0, during: 11s..14s"
+            "lost_writes > 150, during: 9s..11s"
+        );
+
+    [Fact]
+    public void A_later_window_without_writes_neither_counts_those_losses_nor_passes() =>
+        Assert.Equal(
+            Judgement.Unknown,
+            Run(new RecoveryScenario(Raft, LoseAll).Text("lost_writes == 0, during: 11s..14s"))
+                .Expectations[0]
+                .Judgement
         );
 
     [Fact]

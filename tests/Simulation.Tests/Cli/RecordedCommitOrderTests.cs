@@ -175,7 +175,7 @@ public sealed class RecordedCommitOrderTests
         Assert.Equal(0, run.Script!.Errors);
         return (
             new(Measured("mean(script.commit)") / 1e6, Percent("stale"), Percent("later")),
-            run.MetricDoubts.Any(one => one.IsModelGap && one.BearsOn("latency"))
+            ClaimJudge.FindGap(Claim.GoodService, run.MetricDoubts) is not null
         );
     }
 

@@ -56,6 +56,7 @@ public sealed class SlowPeerTests
             $"it: {{kind: database, {Limited}, query-timeout: 2s}}",
             $"rate: 100/s, lasts: 8s, timeout: 30s, mix: {{write: 100%}}, {Keys}",
             "",
+            "availability < 50%",
             "max(latency) > 1900ms",
             "max(latency) < 2100ms"
         );

@@ -35,6 +35,7 @@ public sealed class DisplayTextTests
         ExpectationOutcome expectation = run.Expectations[0] with
         {
             That = $"history({model.Workload}) is {model.Model}",
+            Claim = model.ToExpectation().Claim,
             Judgement = Judgement.Unknown,
         };
 

@@ -30,7 +30,7 @@ internal sealed class SlowSyncWatch
 
         _count = now - _lastEnd <= PauseMax ? _count + 1 : 1;
         _lastEnd = now + left;
-        if (_count == SeriesMin)
+        if (_count >= SeriesMin)
         {
             CircumstanceLog.Record(leader, Circumstance.BoundBySyncs);
         }

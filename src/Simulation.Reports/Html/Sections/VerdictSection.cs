@@ -30,9 +30,14 @@ internal static class VerdictSection
             .Raw("</p>\n")
             .Element("p", SummaryParagraph(report), "tally");
         WriteFindings(html, report);
-        foreach (string sentence in StoppedRuns.Of(report))
+        foreach (
+            string sentence in StoppedRuns
+                .Of(report)
+                .Select(one => "Stopped early: " + one)
+                .Concat(VerdictLimits.Of(report))
+        )
         {
-            html.Element("p", "Stopped early: " + sentence);
+            html.Element("p", sentence);
         }
 
         html.Raw("<div class=\"answer\">\n");

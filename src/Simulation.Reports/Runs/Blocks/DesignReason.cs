@@ -103,6 +103,12 @@ internal sealed record DesignReason(IReadOnlyList<Design> Designs, string Text)
             isClean
             && requests.Any(one => one.Succeeded > 0)
             && requests.All(one => one.Refused + one.Lost == 0)
+            && design
+                .Runs.SelectMany(run => run.Workloads)
+                .All(one =>
+                    !one.Requests.CountsRuns
+                    || one.Requests.CountFrom(one.Windows[0].Start) is { Failed: 0, Refused: 0 }
+                )
             ? "No request or check failed."
             : null;
     }

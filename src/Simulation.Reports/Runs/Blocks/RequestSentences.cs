@@ -43,10 +43,11 @@ internal static class RequestSentences
         );
         string requests =
             (
-                !(isSlow ? chain.HasManySlow : chain.HasManyFailed) ? "a few requests"
-                : 2 * CountOf(causes) < CountSent(chain.Run, workload, region, start, end) ? "some requests"
-                : "requests"
+                !(isSlow ? chain.HasManySlow : chain.HasManyFailed) ? "a few "
+                : 2 * CountOf(causes) < CountSent(chain.Run, workload, region, start, end) ? "some "
+                : ""
             )
+            + (AreCalls(chain.Run, causes) ? "calls" : "requests")
             + (workload is null || chain.Run.Workloads.Count == 1 ? "" : $" of {workload}")
             + (region is null ? "" : $" in region {region}");
         string result = isSlow ? $"took over {Figures.Length(main.First().SlowAfter)}" : "failed";
@@ -68,7 +69,8 @@ internal static class RequestSentences
         // A sample has only a suspect, which the count of all requests must confirm.
         bool isBlamed = cause.Fault is not null && run.Causes.Any(one => one.Fault == cause.Fault);
         string first =
-            $"Requests took over {Figures.Length(cause.SlowAfter)}{Extent(delay.Fraction)} because "
+            (AreCalls(run, [cause]) ? "Calls" : "Requests")
+            + $" took over {Figures.Length(cause.SlowAfter)}{Extent(delay.Fraction)} because "
             + Because(cause, [cause])
             + (isBlamed ? $", during fault '{cause.Fault}'." : ".");
         MechanismOutcome[] mechanisms =
@@ -95,6 +97,12 @@ internal static class RequestSentences
         double total = byName.Sum(same => same.Sum());
         return byName.FirstOrDefault(same => same.Sum() > DominantFraction * total)?.Key;
     }
+
+    /// <summary>Returns whether some causes count a script's calls, of which a request may have several.</summary>
+    private static bool AreCalls(RunResult run, CauseOutcome[] causes) =>
+        run.Workloads.Any(one =>
+            one.Requests.Runs is not null && causes.Any(cause => cause.Workload == one.Name)
+        );
 
     private static string Extent(double fraction) =>
         fraction >= DominantFraction ? ""

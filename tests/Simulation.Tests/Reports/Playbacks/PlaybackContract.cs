@@ -16,22 +16,9 @@ internal static class PlaybackContract
         PlayerEngine player = AssertDraws(PlaybackJson.Write(run), times: 1);
         foreach (WorkloadOutcome workload in run.Workloads)
         {
-            WindowOutcome measured = workload.Windows[0];
-            bool[] warmup =
-            [
-                .. workload
-                    .History.Lend()
-                    .TakeWhile(one => one.Invoked < measured.Start)
-                    .Select(one => one.IsAnswered),
-            ];
-            Assert.Equal(
-                measured.Succeeded + warmup.Count(isAnswered => isAnswered),
-                player.Total(workload.Name, "ok")
-            );
-            Assert.Equal(
-                measured.Refused + measured.Lost + warmup.Count(isAnswered => !isAnswered),
-                player.Total(workload.Name, "failed")
-            );
+            (long all, long failed) = CountRequests(workload);
+            Assert.Equal(all - failed, player.Total(workload.Name, "ok"));
+            Assert.Equal(failed, player.Total(workload.Name, "failed"));
             Assert.Equal(workload.LostWrites.Count, player.Total(workload.Name, "lost"));
             Assert.Equal(workload.StaleReads.Count, player.Total(workload.Name, "stale"));
         }
@@ -54,5 +41,29 @@ internal static class PlaybackContract
             stages.Descendants("rect").Count(shape => (string?)shape.Attribute("class") == "body")
         );
         return player;
+    }
+
+    /// <summary>Returns the reported counts, plus those of the warm-up. A script's request is one run.</summary>
+    private static (long All, long Failed) CountRequests(WorkloadOutcome workload)
+    {
+        if (workload.Requests.CountsRuns)
+        {
+            RequestCounts runs = workload.Requests.CountFrom(default);
+            return (runs.All, runs.Failed + runs.Refused);
+        }
+
+        WindowOutcome measured = workload.Windows[0];
+        bool[] warmup =
+        [
+            .. workload
+                .History.Lend()
+                .TakeWhile(one => one.Invoked < measured.Start)
+                .Select(one => one.IsAnswered),
+        ];
+        long failed = measured.Refused + measured.Lost;
+        return (
+            measured.Succeeded + failed + warmup.Length,
+            failed + warmup.Count(isAnswered => !isAnswered)
+        );
     }
 }

@@ -79,9 +79,10 @@ public sealed class UndeliveredWriteTests
         );
 
         Assert.Equal(
-            [Judgement.Failed, Judgement.Failed, Judgement.Held],
+            [Judgement.Failed, Judgement.Failed, Judgement.Unknown],
             run.Expectations.Select(one => one.Judgement)
         );
+        Assert.StartsWith("No matching write", run.Expectations[2].Because, StringComparison.Ordinal);
         Assert.Equal($"{Row(run, "broker").Lost}", run.Expectations[0].Was);
     }
 

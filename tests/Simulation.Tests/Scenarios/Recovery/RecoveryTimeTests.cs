@@ -22,7 +22,7 @@ public sealed class RecoveryTimeTests
     {
         History history = WritesEverySecond(60, second => second is < 10 or >= 25);
 
-        SimTime? restored = RecoveryTime.FindRestoreTime(history, FaultStart, At(60));
+        SimTime? restored = RestoreTimeIn(history);
 
         Assert.Equal(At(25) + 1.Milliseconds, restored);
     }
@@ -47,7 +47,7 @@ public sealed class RecoveryTimeTests
             );
         }
 
-        SimTime? restored = RecoveryTime.FindRestoreTime(recorder.ToHistory(), FaultStart, At(60));
+        SimTime? restored = RestoreTimeIn(recorder.ToHistory());
 
         Assert.Equal(At(25), restored);
     }
@@ -57,7 +57,7 @@ public sealed class RecoveryTimeTests
     {
         History history = WritesEverySecond(60, second => second is < 10 or 15 or 16 or >= 25);
 
-        SimTime? restored = RecoveryTime.FindRestoreTime(history, FaultStart, At(60));
+        SimTime? restored = RestoreTimeIn(history);
 
         Assert.Equal(At(25) + 1.Milliseconds, restored);
     }
@@ -67,7 +67,7 @@ public sealed class RecoveryTimeTests
     {
         History history = WritesEverySecond(60, _ => true);
 
-        SimTime? restored = RecoveryTime.FindRestoreTime(history, FaultStart, At(60));
+        SimTime? restored = RestoreTimeIn(history);
 
         Assert.Equal(FaultStart, restored);
     }
@@ -79,7 +79,7 @@ public sealed class RecoveryTimeTests
     {
         History history = WritesEverySecond(60, second => second < 10 || second >= servedFrom);
 
-        SimTime? restored = RecoveryTime.FindRestoreTime(history, FaultStart, At(60));
+        SimTime? restored = RestoreTimeIn(history);
 
         Assert.Null(restored);
     }
@@ -132,6 +132,12 @@ public sealed class RecoveryTimeTests
     private static SimTime At(int second) => SimTime.Zero + second.Seconds;
 
     /// <summary>Creates a history with one write per second, each taking one millisecond.</summary>
+    private static SimTime? RestoreTimeIn(History history)
+    {
+        Strike fault = new(FaultStart, SimTime.MaxValue);
+        return new RecoveryTime(history, At(60), [fault]).RestoreTimeOf(fault);
+    }
+
     private static History WritesEverySecond(int seconds, Func<int, bool> isAnswered)
     {
         var recorder = new HistoryRecorder("test");

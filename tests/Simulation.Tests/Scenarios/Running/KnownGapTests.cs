@@ -147,13 +147,14 @@ public sealed class KnownGapTests
 
     [Theory]
     [InlineData("journal", Judgement.Unknown)]
-    [InlineData("each quorum", Judgement.Held)]
-    public void A_users_own_check_is_unknown_only_if_a_loss_is_hidden(string name, Judgement expected)
+    [InlineData("each quorum", Judgement.Unknown)]
+    [InlineData("mysql", Judgement.Held)]
+    public void A_users_own_check_is_unknown_if_a_loss_or_an_outage_is_hidden(string name, Judgement expected)
     {
         RunResult run = Run(Cases[name]);
         ExpectationOutcome own = run.Expectations[0] with { Judgement = Judgement.Held };
 
-        Assert.Equal(expected, EvidenceRule.WithholdIfLossIsHidden(own, run).Judgement);
+        Assert.Equal(expected, ClaimJudge.Apply(own, run, Claim.OfProgram).Judgement);
     }
 
     [Theory]

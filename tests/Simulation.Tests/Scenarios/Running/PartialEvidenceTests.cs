@@ -65,7 +65,7 @@ public sealed class PartialEvidenceTests
                 expect: [{that: {{claim}} }]
                 """
             );
-        (RunResult idle, RunResult busy) = (CrashAt("1s"), CrashAt("3500ms"));
+        (RunResult idle, RunResult busy) = (CrashAt("1s"), CrashAt("2800ms"));
 
         Assert.Equal(Judgement.Unknown, idle.Expectations[0].Judgement);
         TestScenario.AssertHeld(EvidenceRule.WithEvidenceAssumed(idle));

@@ -1,4 +1,6 @@
-namespace Simulation.Reports;
+using System.Globalization;
+
+namespace Simulation.Scenarios.Running;
 
 /// <summary>The requests behind a latency percentile, which covers only the successful ones.</summary>
 /// <param name="Succeeded">The number of successful requests.</param>
@@ -8,7 +10,8 @@ internal readonly record struct LatencySample(long Succeeded, long Requests)
     /// <summary>The smallest number of successes that can show that a p99 is below a limit.</summary>
     public const int SuccessesForP99 = 100;
 
-    private const int SuccessesMin = 20;
+    /// <summary>The smallest number of successes that describes the latency of a workload.</summary>
+    public const int SuccessesMin = 20;
 
     /// <summary>Whether most requests failed.</summary>
     public bool IsMinority => Succeeded * 2 < Requests;
@@ -17,5 +20,6 @@ internal readonly record struct LatencySample(long Succeeded, long Requests)
     public bool IsRepresentative => Succeeded >= SuccessesMin && !IsMinority;
 
     /// <summary>The counts as text, such as <c>2 of 997 requests succeeded</c>.</summary>
-    public string Text => $"{Figures.Count(Succeeded)} of {Figures.Count(Requests)} requests succeeded";
+    public string Text =>
+        string.Create(CultureInfo.InvariantCulture, $"{Succeeded:N0} of {Requests:N0} requests succeeded");
 }

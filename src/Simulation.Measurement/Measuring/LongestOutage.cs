@@ -1,0 +1,117 @@
+using Simulation.Histories;
+using Simulation.Kernel.Archives;
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Facts;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Scenarios.Measuring;
+
+/// <summary>Measures the longest period without a successful operation, apart from time without load.</summary>
+internal sealed class LongestOutage
+{
+    /// <summary>A shorter run of failures at the end of a load may be chance.</summary>
+    private static readonly SimDuration OpenOutageMin = 1.Seconds;
+
+    private readonly WorkloadRecord[] _records;
+    private readonly IReadOnlyList<long> _starts;
+    private readonly IReadOnlyList<long> _successEnds;
+    private readonly IReadOnlyList<long> _failureStarts;
+    private readonly IReadOnlyList<long> _failureEnds;
+
+    private LongestOutage(RunEvidence run, MetricQuery query)
+    {
+        static long EndOf(Operation operation) => (operation.Completed ?? operation.Invoked).Nanoseconds;
+
+        IEnumerable<Operation> all = run.InvokedOperations(query);
+        IEnumerable<Operation> failures = all.Where(operation => !operation.IsAnswered);
+        _records = [.. run.RecordsOf(query)];
+        _starts = NumberSorter.Sort(all.Select(operation => operation.Invoked.Nanoseconds));
+        _successEnds = NumberSorter.Sort(run.SucceededOperations(query).Select(EndOf));
+        failures = _successEnds.Count == _starts.Count ? [] : failures;
+        _failureStarts = NumberSorter.Sort(failures.Select(operation => operation.Invoked.Nanoseconds));
+        _failureEnds = NumberSorter.Sort(failures.Select(EndOf));
+    }
+
+    /// <summary>Returns the duration, or a lower bound if the load or the run ended during the outage.</summary>
+    public static Measurement? Measure(RunEvidence run, MetricQuery query)
+    {
+        (SimDuration? longest, string? whyOpen) = (null, null);
+        foreach (Window part in query.Window.Parts)
+        {
+            LongestOutage outages = new(run, query with { Window = part });
+            if (outages._starts.Count > 0)
+            {
+                (SimDuration length, string? reason) = outages.Measure(run.Facts, part);
+                (longest, whyOpen) = (longest > length ? longest : length, whyOpen ?? reason);
+            }
+        }
+
+        return longest is not { } known ? null
+            : whyOpen is null ? new Measurement.Length(known)
+            : new Measurement.AtLeast(new Measurement.Length(known), whyOpen);
+    }
+
+    /// <summary>Returns the number of sorted times that are before a limit.</summary>
+    private static int CountBefore(IReadOnlyList<long> times, long limit)
+    {
+        (int low, int high) = (0, times.Count);
+        while (low < high)
+        {
+            int middle = low + ((high - low) / 2);
+            (low, high) = times[middle] < limit ? (middle + 1, high) : (low, middle);
+        }
+
+        return low;
+    }
+
+    private (SimDuration Length, string? WhyOpen) Measure(RunFacts facts, Window window)
+    {
+        SimTime last = _records.Min(record => facts.LoadPeriodOf(record).Start).NotBefore(window.Start);
+        SimTime end = _records.Max(record => facts.LoadPeriodOf(record).End).NotAfter(window.End);
+        SimDuration longest = SimDuration.Zero;
+        foreach (long success in _successEnds)
+        {
+            SimTime next = new SimTime(success).NotAfter(window.End);
+            longest =
+                next - last > longest && OutageIn(last, next) is var length && length > longest
+                    ? length
+                    : longest;
+            last = next;
+        }
+
+        SimDuration final = end > last ? OutageIn(last, end) : SimDuration.Zero;
+        bool isOpen = end > last && HasFailure(last, end);
+        string? whyOpen =
+            isOpen && facts.StoppedBecause is not null && end >= _records[0].End
+                ? "The run stopped during an outage. Remove the stop condition, or limit the check with 'during'."
+            : isOpen && end < window.End && final > longest && final >= OpenOutageMin
+                ? "The load ended during an outage. Let it run longer, or limit the check with 'during'."
+            : null;
+        return (final > longest ? final : longest, whyOpen);
+    }
+
+    /// <summary>
+    /// Returns the outage between two successes. That is all of the time if an operation failed, a client was down or
+    /// an operation waited for most of it. Otherwise the clients were idle, and only the wait counts.
+    /// </summary>
+    private SimDuration OutageIn(SimTime start, SimTime end)
+    {
+        int sent = CountBefore(_starts, start.Nanoseconds + 1);
+        int ended =
+            CountBefore(_successEnds, start.Nanoseconds + 1)
+            + CountBefore(_failureEnds, start.Nanoseconds + 1);
+        SimTime waitStart =
+            sent > ended ? start
+            : sent < _starts.Count ? new SimTime(_starts[sent]).NotAfter(end)
+            : end;
+        bool isOutage =
+            (end - waitStart) * 2 >= end - start
+            || HasFailure(start, end)
+            || _records.Any(record => record.HasClientOutageIn(start, end));
+        return end - (isOutage ? start : waitStart);
+    }
+
+    private bool HasFailure(SimTime start, SimTime end) =>
+        CountBefore(_failureStarts, end.Nanoseconds) > CountBefore(_failureEnds, start.Nanoseconds + 1);
+}

@@ -1,0 +1,126 @@
+using System.Globalization;
+
+namespace Simulation.Scenarios.Running;
+
+/// <summary>Why a value within its bound is not a pass.</summary>
+internal enum Objection
+{
+    None,
+
+    /// <summary>Nothing was observed that could have violated the claim.</summary>
+    Untested,
+
+    /// <summary>The observations leave out much of what the claim is about. Another seed may have them.</summary>
+    Incomplete,
+
+    /// <summary>The value hides failures that the run has.</summary>
+    Misleading,
+
+    /// <summary>The real product may differ from its model.</summary>
+    Gap,
+}
+
+/// <summary>The verdict on a claim.</summary>
+/// <param name="Because">The reason and the remedy for an objection, in full sentences.</param>
+internal sealed record Ruling(Judgement Judgement, Objection Objection = Objection.None, string Because = "");
+
+/// <summary>The observations that a command requires for a pass.</summary>
+/// <param name="Count">The smallest <see cref="Evidence.Count"/>.</param>
+/// <param name="NeedsMostCalls">Whether a latency requires that at least half of the calls succeeded.</param>
+internal readonly record struct SampleMinimum(int Count, bool NeedsMostCalls = false);
+
+/// <summary>Turns a claim, its measurement and the doubts of a run into a verdict, for every command.</summary>
+internal static class ClaimJudge
+{
+    private const string Meanings =
+        "To limit the requests, add the filter 'of=requests', as in 'availability(of=requests)'. "
+        + "To limit single calls, add 'of=calls'.";
+
+    /// <summary>Returns the verdict. Only a pass can change, and only to unknown.</summary>
+    /// <param name="measured">The result of comparing the measured value with the claim's bound.</param>
+    public static Ruling Decide(
+        Claim claim,
+        Judgement measured,
+        Evidence evidence,
+        IEnumerable<MetricDoubt> doubts,
+        SampleMinimum minimum = default
+    )
+    {
+        if (measured != Judgement.Held)
+        {
+            return new(measured);
+        }
+
+        MetricDoubt[] bearing = [.. doubts.Where(doubt => doubt.BearsOn(claim, evidence))];
+        return Object(Objection.Gap, Array.Find(bearing, doubt => doubt.IsModelGap)?.Because)
+            ?? Object(Objection.Untested, evidence.WhyNone ?? bearing.FirstOrDefault()?.Because)
+            ?? Object(Objection.Misleading, claim.LimitsHarm ? WhyMisleading(claim, evidence) : null)
+            ?? Object(Objection.Incomplete, claim.LimitsHarm ? WhyIncomplete(evidence) : null)
+            ?? Object(Objection.Incomplete, WhyTooFew(evidence, minimum))
+            ?? new(Judgement.Held);
+    }
+
+    /// <summary>Returns a check of a run with the verdict of <see cref="Decide"/>.</summary>
+    /// <param name="claim">The claim, if the outcome does not have one.</param>
+    public static ExpectationOutcome Apply(ExpectationOutcome check, RunResult run, Claim? claim = null) =>
+        Decide(claim ?? check.Claim, check.Judgement, check.Evidence, run.Gaps)
+            is { Objection: not Objection.None } ruling
+            ? check with
+            {
+                Judgement = ruling.Judgement,
+                Objection = ruling.Objection,
+                Was = ruling.Objection == Objection.Untested ? "" : check.Was,
+                Because =
+                    ruling.Objection == Objection.Gap
+                    && (check.WindowStart is not null || check.Claim.Model is not null)
+                        ? $"{ruling.Because.TrimEnd('.')}, or add 'severity: warn' to accept the gap."
+                        : ruling.Because,
+                LacksEvidence = ruling.Objection is Objection.Untested or Objection.Incomplete,
+            }
+            : check;
+
+    /// <summary>Returns the gap that would keep a claim about a whole run from passing, or null.</summary>
+    public static MetricDoubt? FindGap(Claim claim, IEnumerable<MetricDoubt> doubts) =>
+        doubts.FirstOrDefault(doubt => doubt.IsModelGap && doubt.BearsOn(claim, Evidence.WholeRun));
+
+    private static Ruling? Object(Objection objection, string? because) =>
+        because is null ? null : new(Judgement.Unknown, objection, because);
+
+    private static string? WhyMisleading(Claim claim, Evidence evidence)
+    {
+        bool violatesBound =
+            claim.Better == Better.Higher
+                ? evidence.ValueOfRequests < claim.Limit
+                : evidence.ValueOfRequests > claim.Limit;
+        return evidence switch
+        {
+            { Requests: { Failed: > 0 } requests } when violatesBound && claim.Divisor is null =>
+                $"The bound holds for the script's calls, but not for its requests: {Format(requests.Failed)} of "
+                    + $"{Format(requests.All)} failed because of a failed call. {Meanings}",
+            { IsOutageExpected: false, Requests: { Refused: > 0 } requests }
+                when requests.Failed + requests.Refused == requests.All =>
+                $"The bound holds for the script's calls, but none of its {Format(requests.All)} requests succeeded. "
+                    + Meanings,
+            _ => evidence.WhyCutShort,
+        };
+    }
+
+    private static string? WhyIncomplete(Evidence evidence)
+    {
+        LatencySample? requests = evidence is { Latencies: not null, Requests: { } runs }
+            ? new(runs.All - runs.Failed, runs.All)
+            : evidence.Latencies;
+        return requests is { IsMinority: true } few && !evidence.IsOutageExpected
+            ? $"Only {few.Text}, and latency covers only those. Limit the check to another window, or expect the "
+                + $"outage, as in 'availability{(evidence.Requests is null ? "" : "(of=requests)")} < 50%'."
+            : evidence.WhyFaultUnseen;
+    }
+
+    private static string? WhyTooFew(Evidence evidence, SampleMinimum minimum) =>
+        evidence.Count < minimum.Count
+        || (minimum.NeedsMostCalls && evidence.Latencies is { IsMinority: true })
+            ? $"Only {evidence.Latencies?.Text ?? $"{evidence.Count} requests were measured"}."
+            : null;
+
+    private static string Format(long count) => count.ToString("N0", CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,104 @@
+using Simulation.Kernel.Time;
+using Simulation.Scenarios.Expectations;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Measuring;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Scenarios.Evidence;
+
+/// <summary>Submits every pass of a run to <see cref="ClaimJudge"/>.</summary>
+internal static class RunVerdicts
+{
+    /// <summary>Returns a run whose expectations, models and observed models have their final verdicts.</summary>
+    public static RunResult Decide(ScenarioCell cell, RunEvidence evidence, RunResult run) =>
+        run with
+        {
+            Expectations =
+            [
+                .. run.Expectations.Select(one =>
+                    ClaimJudge.Apply(
+                        one with
+                        {
+                            Evidence = one.Evidence with
+                            {
+                                IsOutageExpected = run.Expectations.Any(other => ExpectsOutage(other, one)),
+                            },
+                        },
+                        run
+                    )
+                ),
+            ],
+            Models = [.. run.Models.Select(one => Decide(cell, evidence, run, one))],
+            Workloads = [.. run.Workloads.Select(one => WithEvidence(evidence, run, one))],
+        };
+
+    /// <summary>Returns whether one expectation asserts that most of the requests of another one fail.</summary>
+    private static bool ExpectsOutage(ExpectationOutcome outage, ExpectationOutcome check)
+    {
+        long half = (check.Evidence.End - check.Evidence.Start).Nanoseconds / 2;
+        SimDuration overlap =
+            outage.Evidence.End.NotAfter(check.Evidence.End)
+            - outage.Evidence.Start.NotBefore(check.Evidence.Start);
+        return outage
+                is {
+                    Judgement: Judgement.Held,
+                    Evidence.Latencies: null,
+                    Claim: { Subjects: Subjects.Service, RequiresHarm: true, Divisor: null } claim
+                }
+            && overlap.Nanoseconds >= half
+            && (
+                claim.Workload is null
+                || check.Claim.Workload is null
+                || claim.Workload == check.Claim.Workload
+            )
+            && claim switch
+            {
+                { IsDuration: true } => claim is { Better: Better.Lower } && claim.Limit >= half,
+                { Better: Better.Higher } => claim.Limit <= 0.5,
+                _ => claim.Limit >= 0.5
+                    && MetricCatalog.Find(claim.Metric ?? "")?.Nature!.Basis == Basis.Fractions,
+            };
+    }
+
+    private static ModelOutcome Decide(
+        ScenarioCell cell,
+        RunEvidence evidence,
+        RunResult run,
+        ModelOutcome model
+    ) =>
+        ClaimJudge.Apply(
+            model.ToExpectation() with
+            {
+                Evidence = ExpectationEvidence.OfModel(evidence, model),
+            },
+            run,
+            Claims.OfModels(model.Workload, [model.Model])
+        )
+            is { Objection: not Objection.None } check
+            ? model with
+            {
+                Judgement = check.Judgement,
+                Because = check.Because,
+                LacksEvidence = check.LacksEvidence,
+                IsWarning = model.IsWarning || !cell.Requires(model),
+            }
+            : model;
+
+    /// <summary>Adds what the metrics of the whole run rest on, which a stored result needs for later gates.</summary>
+    private static WorkloadOutcome WithEvidence(RunEvidence evidence, RunResult run, WorkloadOutcome workload)
+    {
+        MetricQuery query = new(
+            [("workload", workload.Name)],
+            new(workload.Windows[0].Start, workload.Windows[0].End)
+        );
+        Claim observed = Claims.OfModels(workload.Name, [.. workload.ObservedModels.Names]);
+        return workload with
+        {
+            ServiceEvidence = new MetricEvidence(evidence, query).OfService(),
+            WhyReadsMissedFaults = new UnseenFaults(evidence, query).WhyAllAreUnseen(),
+            ObservedModels = ClaimJudge.FindGap(observed, run.Gaps) is null
+                ? workload.ObservedModels
+                : ObservedModels.Unknown,
+        };
+    }
+}

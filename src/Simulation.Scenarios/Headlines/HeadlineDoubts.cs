@@ -1,0 +1,42 @@
+using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Scenarios.Headlines;
+
+/// <summary>Finds the values of a run on which a bound might not pass, although they satisfy it.</summary>
+internal sealed class HeadlineDoubts(ScenarioCell cell, RunResult run)
+{
+    /// <summary>Marks a workload's metrics over the whole run.</summary>
+    public IEnumerable<HeadlineOutcome> Mark(IEnumerable<HeadlineOutcome> values, WorkloadOutcome workload) =>
+        values.Select(one => Mark(one, workload));
+
+    /// <summary>Returns whether a gap bears on a metric in a window.</summary>
+    public bool BearOn(Claim claim, Window? window) =>
+        window is { } period && ObjectsTo(claim, new(period.Start, period.End));
+
+    /// <summary>Returns whether the judge withheld the pass of an expectation.</summary>
+    public bool BearOn(Expectation expectation) =>
+        cell
+            .Expectations.Zip(run.Expectations)
+            .Any(one =>
+                ReferenceEquals(one.First.Expectation, expectation) && one.Second.Objection != Objection.None
+            );
+
+    private HeadlineOutcome Mark(HeadlineOutcome value, WorkloadOutcome workload)
+    {
+        WindowOutcome whole = workload.Windows[0];
+        LatencySample calls = new(whole.Succeeded, whole.Succeeded + whole.Refused + whole.Lost);
+        Running.Evidence evidence =
+            value.Claim.Subjects == Subjects.Service
+                ? workload.ServiceEvidence with
+                {
+                    Latencies = value.Claim.IsDuration ? calls : null,
+                }
+                : new(whole.Start, whole.End);
+        return value with { IsInDoubt = ObjectsTo(value.Claim, evidence) };
+    }
+
+    private bool ObjectsTo(Claim claim, Running.Evidence evidence) =>
+        ClaimJudge.Decide(claim, Judgement.Held, evidence, run.Gaps).Objection != Objection.None;
+}
