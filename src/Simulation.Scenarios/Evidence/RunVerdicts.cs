@@ -1,5 +1,6 @@
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expectations;
+using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Running;
@@ -13,21 +14,7 @@ internal static class RunVerdicts
     public static RunResult Decide(ScenarioCell cell, RunEvidence evidence, RunResult run) =>
         run with
         {
-            Expectations =
-            [
-                .. run.Expectations.Select(one =>
-                    ClaimJudge.Apply(
-                        one with
-                        {
-                            Evidence = one.Evidence with
-                            {
-                                IsOutageExpected = run.Expectations.Any(other => ExpectsOutage(other, one)),
-                            },
-                        },
-                        run
-                    )
-                ),
-            ],
+            Expectations = [.. run.Expectations.Select(one => Decide(cell, run, one))],
             Models = [.. run.Models.Select(one => Decide(cell, evidence, run, one))],
             Workloads = [.. run.Workloads.Select(one => WithEvidence(evidence, run, one))],
         };
@@ -58,6 +45,18 @@ internal static class RunVerdicts
                 _ => claim.Limit >= 0.5
                     && MetricCatalog.Find(claim.Metric ?? "")?.Nature!.Basis == Basis.Fractions,
             };
+    }
+
+    private static ExpectationOutcome Decide(ScenarioCell cell, RunResult run, ExpectationOutcome check)
+    {
+        // A scenario that expects to be stopped asks only about the time until then.
+        bool expectsStop = cell.Expectations.Any(one => one.Expectation is Expectation.RunStopped);
+        Running.Evidence evidence = check.Evidence with
+        {
+            IsOutageExpected = run.Expectations.Any(other => ExpectsOutage(other, check)),
+            WhyCutShort = expectsStop ? null : check.Evidence.WhyCutShort,
+        };
+        return ClaimJudge.Apply(check with { Evidence = evidence }, run);
     }
 
     private static ModelOutcome Decide(

@@ -15,7 +15,7 @@ internal sealed class HeadlineDoubts(ScenarioCell cell, RunResult run)
     public bool BearOn(Claim claim, Window? window) =>
         window is { } period && ObjectsTo(claim, new(period.Start, period.End));
 
-    /// <summary>Returns whether the judge withheld the pass of an expectation.</summary>
+    /// <summary>Returns whether the pass of an expectation became unknown.</summary>
     public bool BearOn(Expectation expectation) =>
         cell
             .Expectations.Zip(run.Expectations)

@@ -35,7 +35,7 @@ internal sealed record CellSettings(IReadOnlyList<CellValue> Values, ILookup<str
     /// <summary>Returns whether two texts are the same value, such as <c>1s</c> and <c>1000ms</c>.</summary>
     public static bool AreEqual(string one, string other) => ValueOf(one).Equals(ValueOf(other));
 
-    /// <summary>Returns whether a condition holds. A matrix may tell two spellings of a value apart.</summary>
+    /// <summary>Returns whether a condition holds. A matrix may distinguish two spellings of a value.</summary>
     public bool Matches(CellValue condition) =>
         MatrixValues[condition.Key].Contains(condition.Value, StringComparer.Ordinal)
             ? Values.Contains(condition)

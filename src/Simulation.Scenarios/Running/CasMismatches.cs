@@ -57,7 +57,7 @@ internal static class CasMismatches
         );
     }
 
-    /// <summary>A history does not tell a preloaded value or a tombstone from an absent one, but a store may.</summary>
+    /// <summary>A history records a preloaded value or a tombstone as absent, unlike some stores.</summary>
     private static bool IsObservation(Operation operation) =>
         operation
             is {

@@ -19,6 +19,7 @@ internal static class LivenessChecker
         }
 
         SimTime heal = SimTime.Zero + liveness.HealAt;
+        SimTime deadline = heal + liveness.MustProgressWithin;
         bool IsOver(WorkloadRecord record) =>
             !record.History.Lend().Any(one => one.Invoked >= heal)
             && (
@@ -32,7 +33,9 @@ internal static class LivenessChecker
             select Check(cell, liveness, record) with
             {
                 Claim = Claim.GoodService with { Workload = record.History.Name },
-                Evidence = new(heal, heal + liveness.MustProgressWithin),
+
+                // A gap that ends before the deadline still leaves time for progress.
+                Evidence = new(deadline, deadline),
             };
     }
 
