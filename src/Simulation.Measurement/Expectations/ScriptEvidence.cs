@@ -41,7 +41,7 @@ internal static class ScriptEvidence
                 ? null
                 : used.Select(one => one.WhyIncomplete).FirstOrDefault(reason => reason is not null);
 
-        // Another trial cannot tell what an unfinished function would have found in this one.
+        // Another trial cannot show what an unfinished function would have found in this one.
         return incomplete is null
             ? outcome
             : outcome with

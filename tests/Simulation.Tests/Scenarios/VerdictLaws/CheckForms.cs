@@ -3,7 +3,7 @@ using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
-namespace Simulation.Tests.Scenarios.Judging;
+namespace Simulation.Tests.Scenarios.VerdictLaws;
 
 /// <summary>Writes a check of every built-in metric, so that the laws cover a new metric without a change.</summary>
 internal static class CheckForms

@@ -5,7 +5,7 @@ using Simulation.Testing;
 using Simulation.Tests.Cli;
 using Simulation.Tests.Guards;
 
-namespace Simulation.Tests.Scenarios.Judging;
+namespace Simulation.Tests.Scenarios.VerdictLaws;
 
 /// <summary>Runs the scenarios in tests/data/evidence, whose first lines give the right result.</summary>
 public sealed class EvidenceCaseTests

@@ -2,7 +2,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Running;
 
-namespace Simulation.Tests.Scenarios.Judging;
+namespace Simulation.Tests.Scenarios.VerdictLaws;
 
 /// <summary>Laws of verdicts, over the whole catalogue of metrics and the other forms of checks.</summary>
 public sealed class EvidenceLawTests
