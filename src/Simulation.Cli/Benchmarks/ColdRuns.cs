@@ -1,16 +1,15 @@
 using System.Diagnostics;
-using Simulation.Cli.Invocation;
 using Simulation.Reports;
 using Simulation.Reports.Benchmarks;
 
 namespace Simulation.Cli.Benchmarks;
 
 /// <summary>Measures what a user waits for: commands of the installed tool, each in a new process.</summary>
-/// <param name="shell">Receives progress messages.</param>
-/// <param name="root">The root of the clone.</param>
+/// <param name="sampler">Runs the commands.</param>
+/// <param name="tool">The simlab to measure.</param>
 /// <param name="rounds">The number of samples.</param>
 /// <param name="isQuick">Whether to run only the first scenario.</param>
-internal sealed class ColdRuns(Shell shell, string root, int rounds, bool isQuick)
+internal sealed class ColdRuns(ProcessSampler sampler, MeasuredTool tool, int rounds, bool isQuick)
 {
     private const int SweepSeeds = 20;
 
@@ -25,69 +24,34 @@ internal sealed class ColdRuns(Shell shell, string root, int rounds, bool isQuic
         "node-lost",
     ];
 
-    private readonly ProcessSampler _sampler = new(shell, root);
-
     /// <summary>Measures the bundled scenarios and a sweep.</summary>
-    /// <param name="installs">Whether to pack and install the clone's tool. If false, this simlab is measured.</param>
-    public IReadOnlyList<ProcessFigure> Run(bool installs)
+    /// <param name="folder">A temporary folder for their results.</param>
+    public IReadOnlyList<ProcessFigure> Run(string folder)
     {
-        DirectoryInfo folder = Directory.CreateTempSubdirectory("simlab-bench-");
-        try
-        {
-            string? tool = installs ? Install(folder.FullName) : null;
-            List<(string What, string[] Words)> commands =
-            [
-                .. Scenarios.Select(name => (name, (string[])["run", name])),
-            ];
-            commands.Add(("a sweep of swarm", ["sweep", "swarm", "--seeds", $"1..{SweepSeeds}"]));
-            return
-            [
-                .. commands
-                    .Take(isQuick ? 1 : commands.Count)
-                    .Select(command => Measure(command.What, tool, command.Words, folder)),
-            ];
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
-        }
-    }
-
-    /// <summary>Returns the path of the installed executable.</summary>
-    private string Install(string folder)
-    {
-        string packages = Path.Combine(folder, "packages");
-        string tool = Path.Combine(folder, "tool");
-        string[] pack =
+        List<(string What, string[] Words)> commands =
         [
-            "pack",
-            "src/Simulation.Cli",
-            "-c",
-            "Release",
-            "-o",
-            packages,
-            "--disable-build-servers",
+            .. Scenarios.Select(name => (name, (string[])["run", name])),
+            ("a sweep of swarm", ["sweep", "swarm", "--seeds", $"1..{SweepSeeds}"]),
         ];
-        string[] install = ["tool", "install", "simlab", "--tool-path", tool, "--source", packages];
-        _sampler.Measure("packing the tool", () => new ProcessStartInfo("dotnet", pack), 1);
-        _sampler.Measure("installing the tool", () => new ProcessStartInfo("dotnet", install), 1);
-        return Path.Combine(tool, "simlab");
+        return
+        [
+            .. commands
+                .Take(isQuick ? 1 : commands.Count)
+                .Select(command => Measure(command.What, command.Words, folder)),
+        ];
     }
 
-    private ProcessFigure Measure(string what, string? tool, string[] words, DirectoryInfo folder)
+    private ProcessFigure Measure(string what, string[] words, string folder)
     {
         // Each sample gets an empty folder, because a sweep would otherwise resume.
         string results = "";
         ProcessStartInfo Start()
         {
-            results = Path.Combine(folder.FullName, Path.GetRandomFileName());
-            string[] arguments = [.. words[1..], "--out", results];
-            return tool is null
-                ? SimlabExecutable.CreateStartInfo(words[0], arguments)
-                : new ProcessStartInfo(tool, [words[0], .. arguments]);
+            results = Path.Combine(folder, Path.GetRandomFileName());
+            return tool.CreateStartInfo(words[0], [.. words[1..], "--out", results]);
         }
 
-        List<FinishedProcess> runs = _sampler.Measure(what, Start, rounds, ExitCode.Failed);
+        List<FinishedProcess> runs = sampler.Measure(what, Start, rounds, ExitCode.Failed);
         EnumerationOptions withoutLinks = new()
         {
             RecurseSubdirectories = true,
@@ -95,7 +59,7 @@ internal sealed class ColdRuns(Shell shell, string root, int rounds, bool isQuic
         };
         long bytes = new DirectoryInfo(results).EnumerateFiles("*", withoutLinks).Sum(file => file.Length);
         return new ProcessFigure(
-            BenchmarkTable.ColdRuns,
+            "Cold runs of the installed tool",
             what,
             $"simlab {string.Join(' ', words)}",
             [
@@ -103,6 +67,9 @@ internal sealed class ColdRuns(Shell shell, string root, int rounds, bool isQuic
                 ProcessMeasure.Of("CPU seconds", [.. runs.Select(run => run.ProcessorSeconds)]),
                 ProcessMeasure.Of("MB written", [bytes / 1e6]),
             ]
-        );
+        )
+        {
+            Build = tool.Build,
+        };
     }
 }

@@ -27,7 +27,7 @@ internal sealed record FinishedProcess(
     /// <summary>
     /// The time after which a process is killed, so that one hung tool does not block the rest.
     /// </summary>
-    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(30);
 
     /// <summary>
     /// Runs a program until it exits. It must not leave children that keep its output open.

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Runtime.InteropServices;
 using Simulation.Cli.Invocation;
 using Simulation.Reports;
 using Simulation.Reports.Benchmarks;
@@ -8,23 +7,17 @@ using Simulation.Reports.Benchmarks;
 namespace Simulation.Cli.Benchmarks;
 
 /// <summary>Runs the repository's microbenchmarks in several processes and merges the results.</summary>
-internal sealed class Microbenchmarks(Shell shell, string glob, int rounds, bool builds)
+internal sealed class Microbenchmarks(Shell shell, string glob, int rounds)
 {
     private const string ProjectPath = "tests/Simulation.Benchmarks";
 
-    /// <summary>Builds and runs the benchmarks.</summary>
+    /// <summary>Runs the benchmarks, which must be built.</summary>
     /// <param name="launches">The number of processes to run in sequence.</param>
-    /// <exception cref="CommandFailure">There is no repository, the build fails, or no benchmark
-    /// matches.</exception>
+    /// <exception cref="CommandFailure">There is no repository, or no benchmark matches.</exception>
     public BenchmarkRecord Measure(int launches)
     {
         string project = Path.Combine(FindRepositoryRoot(), ProjectPath);
-        if (builds)
-        {
-            Build(project);
-        }
-
-        string before = ReadLoadAverage();
+        ConditionsWatch watch = new();
         List<IReadOnlyList<BenchmarkFigure>> all = [];
         for (int launch = 1; launch <= launches; launch++)
         {
@@ -36,11 +29,7 @@ internal sealed class Microbenchmarks(Shell shell, string glob, int rounds, bool
             }
         }
 
-        string load = $"the load average was {before} before and {ReadLoadAverage()} after";
-        return BenchmarkRecord.Of(
-            new BenchmarkConditions(DescribeMachine(), DescribeRuntime(), rounds, load),
-            all
-        );
+        return BenchmarkRecord.Of(watch.Stop(rounds), all);
     }
 
     /// <summary>Returns the root of the simlab clone that contains the current folder.</summary>
@@ -65,8 +54,11 @@ internal sealed class Microbenchmarks(Shell shell, string glob, int rounds, bool
         );
     }
 
-    private void Build(string project)
+    /// <summary>Builds the benchmark project.</summary>
+    /// <exception cref="CommandFailure">There is no repository, or the build fails.</exception>
+    public void Build()
     {
+        string project = Path.Combine(FindRepositoryRoot(), ProjectPath);
         shell.Say("building the benchmarks");
 
         // Build servers outlive the build and would keep the output pipe open.
@@ -124,28 +116,5 @@ internal sealed class Microbenchmarks(Shell shell, string glob, int rounds, bool
         {
             throw new CommandFailure(ExitCode.WrongCommand, failure);
         }
-    }
-
-    private static string DescribeMachine()
-    {
-        const string Table = "/proc/cpuinfo";
-        string? name = File.Exists(Table)
-            ? File.ReadLines(Table)
-                .FirstOrDefault(line => line.StartsWith("model name", StringComparison.Ordinal))
-                ?.Split(':', 2)[1]
-                .Trim()
-            : null;
-        string processor = name ?? RuntimeInformation.ProcessArchitecture.ToString();
-        return $"{Environment.ProcessorCount} x {processor}";
-    }
-
-    private static string DescribeRuntime() =>
-        $"{RuntimeInformation.FrameworkDescription} on {RuntimeInformation.OSDescription.Split(' ')[0]}";
-
-    /// <summary>Returns the one-minute load average.</summary>
-    private static string ReadLoadAverage()
-    {
-        const string Table = "/proc/loadavg";
-        return File.Exists(Table) ? File.ReadAllText(Table).Split(' ')[0] : "unknown";
     }
 }

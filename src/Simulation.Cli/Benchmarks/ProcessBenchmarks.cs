@@ -1,18 +1,23 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Text.Json;
-using Simulation.Cli.Invocation;
 using Simulation.Reports;
 using Simulation.Reports.Benchmarks;
 
 namespace Simulation.Cli.Benchmarks;
 
 /// <summary>Measures end-to-end times: the first build, start-up, bundled scenarios and large runs.</summary>
-/// <param name="shell">Receives progress messages.</param>
-/// <param name="root">The root of the clone, whose benchmarks are already built.</param>
+/// <param name="sampler">Runs the commands.</param>
+/// <param name="tool">The simlab to measure, except in the first steps.</param>
+/// <param name="root">The root of the clone.</param>
 /// <param name="rounds">The number of samples. The slowest benchmarks run only once.</param>
 /// <param name="isQuick">Whether to run only one scenario and one size.</param>
-internal sealed class ProcessBenchmarks(Shell shell, string root, int rounds, bool isQuick)
+internal sealed class ProcessBenchmarks(
+    ProcessSampler sampler,
+    MeasuredTool tool,
+    string root,
+    int rounds,
+    bool isQuick
+)
 {
     private const string CpuLabel = "CPU seconds";
     private const string SpeedLabel = "simulated seconds a CPU second";
@@ -44,41 +49,29 @@ internal sealed class ProcessBenchmarks(Shell shell, string root, int rounds, bo
         ("100,000 clients, 2,000 operations/s together", "clients.yaml", "clients=100000"),
     ];
 
-    private readonly ProcessSampler _sampler = new(shell, root);
-
-    public IReadOnlyList<ProcessFigure> Run()
-    {
-        string folder = Directory.CreateTempSubdirectory("simlab-bench-").FullName;
-        try
-        {
-            return
-            [
-                .. FirstIfQuick(Scenarios)
-                    .Select(name =>
-                        MeasureSimulation("Real scenarios", name, [$"scenarios/{name}.yaml"], rounds, folder)
-                    ),
-                .. (isQuick ? [] : Directory.GetFiles(Path.Combine(root, VaryFolder), "*.yaml"))
-                    .Order(StringComparer.Ordinal)
-                    .Select(MeasureVary),
-                .. MeasureFirstSteps(folder),
-                .. FirstIfQuick(Sizes)
-                    .Select(one =>
-                        MeasureSimulation(
-                            "Growth",
-                            one.What,
-                            [GrowthFolder + one.File, "--set", one.Size],
-                            1,
-                            folder
-                        )
-                    ),
-                MeasureTinyRun(),
-            ];
-        }
-        finally
-        {
-            Directory.Delete(folder, recursive: true);
-        }
-    }
+    /// <summary>Takes the measurements.</summary>
+    /// <param name="folder">A temporary folder for results and the first build.</param>
+    public IReadOnlyList<ProcessFigure> Run(string folder) =>
+        [
+            .. FirstIfQuick(Scenarios)
+                .Select(name =>
+                    MeasureSimulation("Real scenarios", name, [$"scenarios/{name}.yaml"], rounds, folder)
+                ),
+            .. (isQuick ? [] : Directory.GetFiles(Path.Combine(root, VaryFolder), "*.yaml"))
+                .Order(StringComparer.Ordinal)
+                .Select(MeasureVary),
+            .. MeasureFirstSteps(folder),
+            .. FirstIfQuick(Sizes)
+                .Select(one =>
+                    MeasureSimulation(
+                        "Growth",
+                        one.What,
+                        [GrowthFolder + one.File, "--set", one.Size],
+                        1,
+                        folder
+                    )
+                ),
+        ];
 
     /// <summary>Returns the total simulated seconds in the output of <c>simlab run -o json</c>.</summary>
     /// <exception cref="FormatException">The text is not such output.</exception>
@@ -99,15 +92,6 @@ internal sealed class ProcessBenchmarks(Shell shell, string root, int rounds, bo
         }
     }
 
-    /// <summary>
-    /// Returns the runs per second from the line <c>simlab tiny 5 100 SECONDS RATE MIB</c>.
-    /// </summary>
-    /// <exception cref="FormatException">The line has a different format.</exception>
-    internal static double ParseTinyRunRate(string line) =>
-        line.Split(' ') is ["simlab", "tiny", _, _, _, var rate, ..]
-            ? double.Parse(rate, NumberStyles.Float, CultureInfo.InvariantCulture)
-            : throw new FormatException($"unexpected output from the 'tiny' benchmark: '{line.Trim()}'");
-
     private T[] FirstIfQuick<T>(T[] all) => isQuick ? all[..1] : all;
 
     private ProcessFigure MeasureSimulation(
@@ -119,11 +103,11 @@ internal sealed class ProcessBenchmarks(Shell shell, string root, int rounds, bo
     )
     {
         ProcessStartInfo Start() =>
-            SimlabExecutable.CreateStartInfo(
+            tool.CreateStartInfo(
                 "run",
                 [.. arguments, "-o", "json", "--out", Path.Combine(folder, "results")]
             );
-        List<FinishedProcess> runs = _sampler.Measure(what, Start, times, ExitCode.Unknown);
+        List<FinishedProcess> runs = sampler.Measure(what, Start, times, ExitCode.Unknown);
         double simulated = SimulatedSeconds(runs[0].Output);
         return new ProcessFigure(
             part,
@@ -133,7 +117,10 @@ internal sealed class ProcessBenchmarks(Shell shell, string root, int rounds, bo
                 ProcessMeasure.Of(CpuLabel, [.. runs.Select(run => run.ProcessorSeconds)]),
                 ProcessMeasure.Of(SpeedLabel, [.. runs.Select(run => simulated / run.ProcessorSeconds)]),
             ]
-        );
+        )
+        {
+            Build = tool.Build,
+        };
     }
 
     /// <summary>
@@ -174,18 +161,21 @@ internal sealed class ProcessBenchmarks(Shell shell, string root, int rounds, bo
     {
         string name = Path.GetFileName(path);
         string[] arguments = [VaryFolder + name, "--jobs", "1"];
-        List<FinishedProcess> runs = _sampler.Measure(
+        List<FinishedProcess> runs = sampler.Measure(
             name,
-            () => SimlabExecutable.CreateStartInfo("vary", arguments),
+            () => tool.CreateStartInfo("vary", arguments),
             1,
-            ExitCode.Failed
+            ExitCode.Unknown
         );
         return new(
             "Searches for settings",
             name,
             $"simlab vary {string.Join(' ', arguments)}",
             [ProcessMeasure.Of(CpuLabel, [.. runs.Select(run => run.ProcessorSeconds)])]
-        );
+        )
+        {
+            Build = tool.Build,
+        };
     }
 
     private ProcessFigure MeasureStep(
@@ -202,28 +192,13 @@ internal sealed class ProcessBenchmarks(Shell shell, string root, int rounds, bo
             [
                 ProcessMeasure.Of(
                     "seconds",
-                    [.. _sampler.Measure(what, start, times, maxExitCode).Select(run => run.WallSeconds)]
+                    [.. sampler.Measure(what, start, times, maxExitCode).Select(run => run.WallSeconds)]
                 ),
             ]
-        );
-
-    private ProcessFigure MeasureTinyRun()
-    {
-        const string What = "5 actors, 100 messages, from nothing";
-        const string Project = "tests/Simulation.Benchmarks";
-        string[] arguments = ["run", "-c", "Release", "--no-build", "--project", Project, "--", "tiny"];
-        List<FinishedProcess> runs = _sampler.Measure(
-            What,
-            () => new ProcessStartInfo("dotnet", arguments),
-            rounds
-        );
-        return new ProcessFigure(
-            "Tiny runs",
-            What,
-            $"dotnet run -c Release --project {Project} -- tiny",
-            [ProcessMeasure.Of("runs a second", [.. runs.Select(run => ParseTinyRunRate(run.Output))])]
-        );
-    }
+        )
+        {
+            Build = "the output of this first build, which is not precompiled",
+        };
 
     /// <summary>Copies the sources without build output.</summary>
     private void CopySources(string target)

@@ -14,8 +14,6 @@ namespace Simulation.Cli.Benchmarks;
 /// <param name="messageFraction">The fraction of the messages to send, up to 1.</param>
 internal sealed class SimulatorComparison(Shell shell, string root, double messageFraction)
 {
-    private const int CommitLength = 7;
-
     private static readonly int[] NodeCounts = [100, 10_000, 100_000];
 
     /// <summary>Measures each simulator at each size.</summary>
@@ -79,16 +77,10 @@ internal sealed class SimulatorComparison(Shell shell, string root, double messa
         return version?.Output.Trim()
             ?? (
                 simulator.Key == OtherSimulator.SimlabKey
-                    ? Abbreviate(SimlabExecutable.Version)
+                    ? ConditionsWatch.Version
                     : $".NET {Environment.Version}"
             );
     }
-
-    /// <summary>Abbreviates the commit hash in a version.</summary>
-    private static string Abbreviate(string version) =>
-        version.Split('+') is [var number, { Length: > CommitLength } commit]
-            ? $"{number}+{commit[..CommitLength]}"
-            : version;
 
     private IEnumerable<SimulatorLap> Measure(OtherSimulator simulator, int size, string folder)
     {

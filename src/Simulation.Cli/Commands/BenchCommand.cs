@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using System.Globalization;
 using Simulation.Cli.Benchmarks;
 using Simulation.Cli.Invocation;
@@ -23,6 +24,7 @@ internal sealed class BenchCommand : Command
           simlab bench --filter 'kernel/*'
           simlab bench --beside ns-3 --beside simpy
           simlab bench --all --out results/benchmarks
+          simlab bench --only processes --all --out results/benchmarks
           simlab bench --baseline results/benchmarks/baseline.json --fail-on 5%
           simlab bench models --quick
         """;
@@ -38,6 +40,9 @@ internal sealed class BenchCommand : Command
 
     private const string AllSimulators = "all";
     private const string NoSimulators = "none";
+    private const string ProcessPart = "processes";
+    private const string SimulatorPart = "simulators";
+    private const string MicrobenchmarkPart = "microbenchmarks";
     private const double QuickFraction = 0.05;
 
     private readonly Option<string> _filter = new("--filter")
@@ -80,15 +85,22 @@ internal sealed class BenchCommand : Command
     };
     private readonly Option<bool> _measureAll = CommonOptions.Flag(
         "--all",
-        "Also measure more scenarios, the first build and scalability. Adds about ten minutes."
+        "Also measure more scenarios, the first build, vary and scalability. Adds about ten minutes."
     );
+    private readonly Option<string?> _only = new("--only")
+    {
+        Description =
+            "Measure one part: processes, simulators or microbenchmarks. With --out, the folder keeps its "
+            + "other parts.",
+        HelpName = "PART",
+    };
     private readonly Option<bool> _quick = CommonOptions.Flag(
         "--quick",
         "Run each benchmark once, with 5% of the messages. This is a smoke test, not a measurement."
     );
     private readonly Option<bool> _noBuild = CommonOptions.Flag(
         "--no-build",
-        "Do not build the benchmarks or install the tool first. Cold runs then measure this simlab."
+        "Do not build the benchmarks or install the tool first. Processes then run this simlab."
     );
     private readonly Option<string?> _outFolder = new("--out")
     {
@@ -114,6 +126,7 @@ internal sealed class BenchCommand : Command
                 _rounds,
                 _otherSimulators,
                 _measureAll,
+                _only,
                 _quick,
                 _noBuild,
                 _outFolder,
@@ -126,6 +139,8 @@ internal sealed class BenchCommand : Command
             .. OtherSimulator.All.Select(one => one.Key).Where(key => key != OtherSimulator.SimlabKey),
         ];
         _otherSimulators.AcceptOnly([AllSimulators, NoSimulators, .. others.Distinct()]);
+        _only.AcceptOnly(ProcessPart, SimulatorPart, MicrobenchmarkPart);
+        Validators.Add(RejectOptionsOfOtherParts);
         _launches.RequirePositive();
         _rounds.RequirePositive();
         _failOn.Validators.Add(result =>
@@ -146,16 +161,46 @@ internal sealed class BenchCommand : Command
         SetAction(parsed => (int)Run(parsed));
     }
 
+    private void RejectOptionsOfOtherParts(CommandResult result)
+    {
+        if (result.GetResult(_only) is not { Tokens: [{ Value: var only }] })
+        {
+            return;
+        }
+
+        (Option Option, string Part)[] options =
+        [
+            (_measureAll, ProcessPart),
+            (_otherSimulators, SimulatorPart),
+            (_filter, MicrobenchmarkPart),
+            (_baseline, MicrobenchmarkPart),
+            (_rounds, MicrobenchmarkPart),
+        ];
+        foreach ((Option option, string part) in options)
+        {
+            if (part != only && result.GetResult(option) is { Implicit: false })
+            {
+                result.AddError($"{option.Name} applies to {part}, so it has no effect with --only {only}");
+            }
+        }
+    }
+
     private ExitCode Run(ParseResult parsed)
     {
         string? path = parsed.GetValue(_baseline);
         BenchmarkRecord? before = path is null ? null : ReadRecord(path);
+        string? folder = parsed.GetValue(_outFolder);
+        string? storedPath = folder is null ? null : Path.Combine(folder, BaselineFile);
+        BenchmarkRecord? stored =
+            parsed.GetValue(_only) is not null && File.Exists(storedPath) ? ReadRecord(storedPath) : null;
         BenchmarkRecord now = Measure(parsed);
-        if (parsed.GetValue(_outFolder) is { } folder)
+        if (folder is not null)
         {
+            BenchmarkRecord record = stored is null ? now : now.WithMissingPartsOf(stored);
             FileOutput.WriteTo(
                 folder,
-                () => WriteResults(folder, now, BenchmarkMarkdown.Write(now, CommandText(parsed, folder)))
+                () =>
+                    WriteResults(folder, record, BenchmarkMarkdown.Write(record, CommandText(parsed, folder)))
             );
         }
 
@@ -167,31 +212,56 @@ internal sealed class BenchCommand : Command
 
     private BenchmarkRecord Measure(ParseResult parsed)
     {
+        bool Includes(string part) => (parsed.GetValue(_only) ?? part) == part;
         int launches = RepeatCount(parsed, _launches);
         int turns = Math.Min(launches, EndToEndSamplesMax);
         string root = Microbenchmarks.FindRepositoryRoot();
-        IReadOnlyList<ProcessFigure> cold =
-            IsPartial(parsed) && !parsed.GetValue(_measureAll)
-                ? []
-                : new ColdRuns(_shell, root, turns, parsed.GetValue(_quick)).Run(
-                    installs: !parsed.GetValue(_noBuild)
-                );
-        Microbenchmarks benchmarks = new(
-            _shell,
-            parsed.GetValue(_filter)!,
-            RepeatCount(parsed, _rounds),
-            !parsed.GetValue(_noBuild)
-        );
-        BenchmarkRecord suites = benchmarks.Measure(launches);
-        List<OtherSimulator> others = SelectedSimulators(parsed);
-        double part = parsed.GetValue(_quick) ? QuickFraction : 1;
-        return suites with
+        Microbenchmarks benchmarks = new(_shell, parsed.GetValue(_filter)!, RepeatCount(parsed, _rounds));
+        if (!parsed.GetValue(_noBuild) && (Includes(MicrobenchmarkPart) || Includes(SimulatorPart)))
         {
-            Beside = others.Count == 0 ? [] : new SimulatorComparison(_shell, root, part).Run(others, turns),
-            Processes = parsed.GetValue(_measureAll)
-                ? [.. cold, .. new ProcessBenchmarks(_shell, root, turns, parsed.GetValue(_quick)).Run()]
-                : cold,
-        };
+            benchmarks.Build();
+        }
+
+        BenchmarkRecord record = Includes(MicrobenchmarkPart)
+            ? benchmarks.Measure(launches)
+            : new(new ConditionsWatch().Stop(), []);
+        if (Includes(SimulatorPart) && SelectedSimulators(parsed) is [_, ..] others)
+        {
+            ConditionsWatch watch = new();
+            double fraction = parsed.GetValue(_quick) ? QuickFraction : 1;
+            record = record with
+            {
+                Beside = new SimulatorComparison(_shell, root, fraction).Run(others, turns),
+                BesideConditions = watch.Stop(),
+            };
+        }
+
+        return Includes(ProcessPart) && (parsed.GetValue(_measureAll) || !IsPartial(parsed))
+            ? WithProcesses(record, parsed, root, turns)
+            : record;
+    }
+
+    private BenchmarkRecord WithProcesses(BenchmarkRecord record, ParseResult parsed, string root, int turns)
+    {
+        string folder = Directory.CreateTempSubdirectory("simlab-bench-").FullName;
+        try
+        {
+            bool isQuick = parsed.GetValue(_quick);
+            ProcessSampler sampler = new(_shell, root);
+            MeasuredTool tool = parsed.GetValue(_noBuild)
+                ? MeasuredTool.Running()
+                : MeasuredTool.Install(sampler, folder);
+            ConditionsWatch watch = new();
+            IReadOnlyList<ProcessFigure> cold = new ColdRuns(sampler, tool, turns, isQuick).Run(folder);
+            IReadOnlyList<ProcessFigure> others = parsed.GetValue(_measureAll)
+                ? new ProcessBenchmarks(sampler, tool, root, turns, isQuick).Run(folder)
+                : [];
+            return record with { Processes = [.. cold, .. others], ProcessConditions = watch.Stop() };
+        }
+        finally
+        {
+            Directory.Delete(folder, recursive: true);
+        }
     }
 
     /// <summary>
@@ -229,6 +299,7 @@ internal sealed class BenchCommand : Command
     {
         string glob = parsed.GetValue(_filter)!;
         return "simlab bench"
+            + (parsed.GetValue(_only) is { } part ? $" {_only.Name} {part}" : "")
             + (glob == "*" ? "" : $" --filter '{glob}'")
             + (parsed.GetValue(_quick) ? $" {_quick.Name}" : "")
             + OptionIfChanged(_launches, parsed.GetValue(_launches), DefaultLaunches)

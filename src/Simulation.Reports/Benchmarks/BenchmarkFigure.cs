@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace Simulation.Reports.Benchmarks;
 
 /// <summary>The result of one benchmark.</summary>
@@ -16,4 +18,29 @@ public sealed record BenchmarkFigure(string Name, IReadOnlyList<double> Nanoseco
 /// <param name="Runtime">The .NET runtime and operating system.</param>
 /// <param name="Rounds">The number of rounds per launch.</param>
 /// <param name="Load">A description of the machine's background load.</param>
-public sealed record BenchmarkConditions(string Machine, string Runtime, int Rounds, string Load);
+public sealed record BenchmarkConditions(string Machine, string Runtime, int Rounds, string Load)
+{
+    /// <summary>The version of simlab that took the measurement, or null if it was not recorded.</summary>
+    internal string? Version { get; init; }
+
+    internal JsonMap ToJson() =>
+        new JsonMap()
+            .With("load", Load)
+            .With("machine", Machine)
+            .With("rounds", Rounds)
+            .With("runtime", Runtime)
+            .With("version", Version);
+
+    internal static BenchmarkConditions Parse(JsonElement conditions) =>
+        new(
+            conditions.GetProperty("machine").GetString()!,
+            conditions.GetProperty("runtime").GetString()!,
+            conditions.GetProperty("rounds").GetInt32(),
+            conditions.GetProperty("load").GetString()!
+        )
+        {
+            Version = conditions.TryGetProperty("version", out JsonElement version)
+                ? version.GetString()
+                : null,
+        };
+}

@@ -12,19 +12,21 @@ public static class BenchmarkPage
     /// <param name="before">The baseline, or null.</param>
     public static IReadOnlyList<Line> Compose(BenchmarkRecord now, BenchmarkRecord? before)
     {
-        IReadOnlyList<BenchmarkContrast>? contrasts = before is null
-            ? null
-            : BenchmarkContrast.Of(now, before);
         Page page = new();
         page.Sentence(0, "simlab benchmarks", Tone.Heading);
-        page.Sentence(
-            0,
-            $"{now.Conditions.Machine}; {now.Conditions.Runtime}; {now.Conditions.Load}",
-            Tone.Quiet
-        );
+        foreach (string conditions in now.DescribeConditions())
+        {
+            page.Sentence(0, conditions, Tone.Quiet);
+        }
+
         foreach (BenchmarkTable other in BenchmarkTable.Of(now))
         {
             Write(page, other);
+        }
+
+        if (now.Figures.Count == 0)
+        {
+            return page.Lines;
         }
 
         page.Gap();
@@ -43,9 +45,9 @@ public static class BenchmarkPage
             false,
             now.Figures.Select(figure => new Span(Figures.Size(figure.AllocatedBytes)))
         );
-        if (contrasts is not null)
+        if (before is not null)
         {
-            AddBaselineColumns(table, contrasts);
+            AddBaselineColumns(table, BenchmarkContrast.Of(now, before));
         }
 
         table.Write(page);
@@ -70,11 +72,7 @@ public static class BenchmarkPage
     {
         page.Gap();
         page.Sentence(0, other.Heading, Tone.Heading);
-        if (other.Note.Length > 0)
-        {
-            page.Sentence(0, other.Note, Tone.Quiet);
-        }
-
+        page.Sentence(0, other.Note, Tone.Quiet);
         Table table = new();
         for (int column = 0; column < other.Columns.Count; column++)
         {
@@ -143,7 +141,7 @@ public static class BenchmarkPage
                 : $"Changes are not normalized, because one side lacks {BenchmarkRecord.Pulse}.",
             Tone.Quiet
         );
-        if (Math.Min(now.Figures.Min(LaunchCount), before.Figures.Min(LaunchCount)) < SignificantLaunchesMin)
+        if (now.Figures.Concat(before.Figures).Min(LaunchCount) < SignificantLaunchesMin)
         {
             page.Sentence(
                 0,

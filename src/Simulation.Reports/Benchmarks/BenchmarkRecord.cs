@@ -5,8 +5,8 @@ using Simulation.Reports.Json;
 namespace Simulation.Reports.Benchmarks;
 
 /// <summary>A set of benchmark results, as stored in a baseline file.</summary>
-/// <param name="Conditions">The environment of the measurement.</param>
-/// <param name="Figures">The results, in execution order.</param>
+/// <param name="Conditions">The environment in which the microbenchmarks were measured.</param>
+/// <param name="Figures">The microbenchmarks' results, in execution order. Empty if not measured.</param>
 public sealed record BenchmarkRecord(BenchmarkConditions Conditions, IReadOnlyList<BenchmarkFigure> Figures)
 {
     /// <summary>
@@ -24,6 +24,12 @@ public sealed record BenchmarkRecord(BenchmarkConditions Conditions, IReadOnlyLi
 
     /// <summary>The end-to-end measurements of whole processes. Empty if not measured.</summary>
     public IReadOnlyList<ProcessFigure> Processes { get; init; } = [];
+
+    /// <summary>The environment in which <see cref="Beside"/> was measured.</summary>
+    internal BenchmarkConditions BesideConditions { get; init; } = WithoutLoad(Conditions);
+
+    /// <summary>The environment in which <see cref="Processes"/> were measured.</summary>
+    internal BenchmarkConditions ProcessConditions { get; init; } = WithoutLoad(Conditions);
 
     /// <summary>The median time of the calibration benchmark, or null if it was not measured.</summary>
     public double? PulseNanoseconds => Find(Pulse)?.Median;
@@ -65,15 +71,10 @@ public sealed record BenchmarkRecord(BenchmarkConditions Conditions, IReadOnlyLi
             new JsonMap()
                 .With("benchmarks", RunJson.ToJsonList(Figures, ToJson))
                 .With("beside", RunJson.ToJsonList(Beside, one => one.ToJson()))
-                .With(
-                    "conditions",
-                    new JsonMap()
-                        .With("load", Conditions.Load)
-                        .With("machine", Conditions.Machine)
-                        .With("rounds", Conditions.Rounds)
-                        .With("runtime", Conditions.Runtime)
-                )
+                .WithOnly(Beside.Count > 0, "beside_conditions", BesideConditions.ToJson())
+                .With("conditions", Conditions.ToJson())
                 .With("format", Format)
+                .WithOnly(Processes.Count > 0, "process_conditions", ProcessConditions.ToJson())
                 .With("processes", RunJson.ToJsonList(Processes, one => one.ToJson()))
         );
 
@@ -90,19 +91,20 @@ public sealed record BenchmarkRecord(BenchmarkConditions Conditions, IReadOnlyLi
                 throw new FormatException($"its format is not {Format}");
             }
 
-            JsonElement conditions = root.GetProperty("conditions");
+            BenchmarkConditions conditions = BenchmarkConditions.Parse(root.GetProperty("conditions"));
+            BenchmarkConditions ConditionsOf(string name) =>
+                root.TryGetProperty(name, out JsonElement own)
+                    ? BenchmarkConditions.Parse(own)
+                    : WithoutLoad(conditions);
             return new BenchmarkRecord(
-                new BenchmarkConditions(
-                    conditions.GetProperty("machine").GetString()!,
-                    conditions.GetProperty("runtime").GetString()!,
-                    conditions.GetProperty("rounds").GetInt32(),
-                    conditions.GetProperty("load").GetString()!
-                ),
+                conditions,
                 [.. root.GetProperty("benchmarks").EnumerateArray().Select(ParseFigure)]
             )
             {
                 Beside = ParseOptionalList(root, "beside", SimulatorFigure.Parse),
                 Processes = ParseOptionalList(root, "processes", ProcessFigure.Parse),
+                BesideConditions = ConditionsOf("beside_conditions"),
+                ProcessConditions = ConditionsOf("process_conditions"),
             };
         }
         catch (Exception unreadable)
@@ -112,11 +114,50 @@ public sealed record BenchmarkRecord(BenchmarkConditions Conditions, IReadOnlyLi
         }
     }
 
+    /// <summary>Adds the parts that were not measured from an earlier record, each with its conditions.</summary>
+    internal BenchmarkRecord WithMissingPartsOf(BenchmarkRecord earlier)
+    {
+        BenchmarkRecord suites = Figures.Count > 0 ? this : earlier;
+        BenchmarkRecord simulators = Beside.Count > 0 ? this : earlier;
+        BenchmarkRecord processes = Processes.Count > 0 ? this : earlier;
+        return suites with
+        {
+            Beside = simulators.Beside,
+            BesideConditions = simulators.BesideConditions,
+            Processes = processes.Processes,
+            ProcessConditions = processes.ProcessConditions,
+        };
+    }
+
+    /// <summary>Returns a sentence on the version, machine and load of each measured part.</summary>
+    internal IEnumerable<string> DescribeConditions()
+    {
+        (string Name, int Count, BenchmarkConditions Conditions)[] parts =
+        [
+            ("Processes (the tables of commands)", Processes.Count, ProcessConditions),
+            ("Simulators", Beside.Count, BesideConditions),
+            ("Microbenchmarks", Figures.Count, Conditions),
+        ];
+        return from part in parts
+            where part.Count > 0
+            let at = part.Conditions
+            select $"{part.Name}: {(at.Version is null ? "" : $"simlab {at.Version}; ")}"
+                + $"{at.Machine}; {at.Runtime}; {at.Load}.";
+    }
+
     internal static double Median(IReadOnlyList<double> values)
     {
         double[] sorted = [.. values.Order()];
         return sorted.Length == 0 ? 0 : (sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]) / 2;
     }
+
+    /// <summary>Returns the conditions of a part that ran on the microbenchmarks' machine at another time.</summary>
+    private static BenchmarkConditions WithoutLoad(BenchmarkConditions conditions) =>
+        conditions with
+        {
+            Rounds = 1,
+            Load = "the load average was not recorded",
+        };
 
     /// <summary>Reads a list that older baseline files omit.</summary>
     private static IReadOnlyList<T> ParseOptionalList<T>(

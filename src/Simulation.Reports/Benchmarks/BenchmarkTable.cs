@@ -17,31 +17,27 @@ public sealed record BenchmarkTable(
     /// <summary>The heading of the column that contains commands.</summary>
     internal const string Command = "command";
 
-    /// <summary>The heading of the table that comes first.</summary>
-    internal const string ColdRuns = "Cold runs of the installed tool";
-
     private const string SimulatorsNote =
         "The simulators ran alternately on this machine. Each node sends a request to a random node, "
         + "waits for the reply and repeats. A message takes 0.5 to 1.5 ms. Cells show messages per "
         + "second, including node startup, and the ratio to simlab. Slow tools get fewer messages, so "
         + "startup weighs more for them. .NET programs run once as a warm-up, because the others are "
         + "compiled ahead of time. simlab also applies link models, updates counters and computes a "
-        + "fingerprint for each message. At 100,000 nodes, it spends a fifth of its time starting "
-        + "actors.";
+        + "fingerprint for each message. Its row measures the Release build of the benchmark project.";
 
-    /// <summary>Returns the tables for cold runs, other simulators and the remaining measurements.</summary>
+    /// <summary>Returns the tables of whole processes, and then that of the other simulators.</summary>
     public static IReadOnlyList<BenchmarkTable> Of(BenchmarkRecord record)
     {
-        List<BenchmarkTable> tables = [];
+        List<BenchmarkTable> tables =
+        [
+            .. record.Processes.GroupBy(figure => figure.Part).Select(part => ProcessTable([.. part])),
+        ];
         if (record.Beside.Count > 0)
         {
             tables.Add(SimulatorsTable(record.Beside));
         }
 
-        tables.AddRange(
-            record.Processes.GroupBy(figure => figure.Part).Select(part => ProcessTable([.. part]))
-        );
-        return [.. tables.OrderBy(table => table.Heading != ColdRuns)];
+        return tables;
     }
 
     /// <summary>Builds the table of simulators, relative to the first one, which is simlab.</summary>
@@ -89,7 +85,7 @@ public sealed record BenchmarkTable(
     private static BenchmarkTable ProcessTable(IReadOnlyList<ProcessFigure> figures) =>
         new(
             figures[0].Part,
-            "",
+            figures[0].Build is { } build ? $"This table measures {build}." : "The build was not recorded.",
             ["measurement", .. figures[0].Measures.Select(measure => measure.Name), Command],
             [
                 .. figures.Select(figure =>

@@ -15,8 +15,12 @@ public sealed record ProcessFigure(
     IReadOnlyList<ProcessMeasure> Measures
 )
 {
+    /// <summary>The description of the measured build, or null if it was not recorded.</summary>
+    internal string? Build { get; init; }
+
     internal JsonMap ToJson() =>
         new JsonMap()
+            .With("build", Build)
             .With("command", Command)
             .With(
                 "measures",
@@ -42,7 +46,10 @@ public sealed record ProcessFigure(
                         one.GetProperty("value").GetDouble()
                     )),
             ]
-        );
+        )
+        {
+            Build = figure.TryGetProperty("build", out JsonElement build) ? build.GetString() : null,
+        };
 }
 
 /// <summary>One measured value of a process.</summary>

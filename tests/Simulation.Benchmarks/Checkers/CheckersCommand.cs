@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Simulation.Benchmarks.Checkers;
 
-/// <summary>The <c>checkers</c> command, which times the checkers and shows other tools' figures.</summary>
+/// <summary>The <c>checkers</c> command, which times the checkers.</summary>
 internal static class CheckersCommand
 {
     private static readonly IReadOnlyList<CheckerRow> Rows =
@@ -58,7 +58,7 @@ internal static class CheckersCommand
                         CultureInfo.InvariantCulture,
                         $"{allocated >> 20} MB per round, peak {process.PeakWorkingSet64 >> 20} MB "
                     )
-                    + $"(reference: {row.Anchor}; goal: {row.Goal})"
+                    + $"(goal: {row.Goal})"
             );
         }
     }

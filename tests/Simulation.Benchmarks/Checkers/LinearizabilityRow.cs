@@ -13,29 +13,21 @@ internal static class LinearizabilityRow
     /// </summary>
     public static IReadOnlyList<CheckerRow> All { get; } =
     [
-        new("etcd", "Porcupine 654 ms for 102 logs", "65 ms for 102 logs", Etcd),
-        new("kv-c10", "Porcupine 5,600 ms without partitioning", "100 ms", () => Log("c10-ok.txt")),
-        new("kv-c50", "Porcupine 173 ms", "15 ms", () => Log("c50-bad.txt")),
-        Row("cas-1k", "Porcupine 1,048 ms, 167 MB", "100 ms", 1_000, clients: 20, values: 5),
-        Row("cas-1M", "not feasible", "1 s, 500 MB", 1_000_000, clients: 5, values: 5),
-        Row("unique-1k", "Porcupine 6,882 ms", "1 ms", 1_000, clients: 20, values: 0),
-        new("unique-1k-stale", "Porcupine 36,578 ms, 2.7 GB", "1 ms", Stale),
-        Row("unique-100k", "Porcupine 2,237 ms, 3 GB", "10 ms", 100_000, clients: 20, values: 0),
-        Row("unique-10M", "-", "5 s, 2 GB", 10_000_000, clients: 20, values: 0),
+        new("etcd", "65 ms for 102 logs", Etcd),
+        new("kv-c10", "100 ms", () => Log("c10-ok.txt")),
+        new("kv-c50", "15 ms", () => Log("c50-bad.txt")),
+        Row("cas-1k", "100 ms", 1_000, clients: 20, values: 5),
+        Row("cas-1M", "1 s, 500 MB", 1_000_000, clients: 5, values: 5),
+        Row("unique-1k", "1 ms", 1_000, clients: 20, values: 0),
+        new("unique-1k-stale", "1 ms", Stale),
+        Row("unique-100k", "10 ms", 100_000, clients: 20, values: 0),
+        Row("unique-10M", "5 s, 2 GB", 10_000_000, clients: 20, values: 0),
         .. ((string[])["queue", "stack", "priority-queue"]).Select(Container),
     ];
 
-    private static CheckerRow Row(
-        string name,
-        string anchor,
-        string goal,
-        int operations,
-        int clients,
-        int values
-    ) =>
+    private static CheckerRow Row(string name, string goal, int operations, int clients, int values) =>
         new(
             name,
-            anchor,
             goal,
             () =>
             {
@@ -47,7 +39,6 @@ internal static class LinearizabilityRow
     private static CheckerRow Container(string kind) =>
         new(
             $"{kind}-100k",
-            "near-linear in Lee and Mathur, OOPSLA 2025",
             "near-linear",
             () =>
             {

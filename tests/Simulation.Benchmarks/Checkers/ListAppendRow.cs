@@ -8,31 +8,20 @@ internal static class ListAppendRow
 {
     /// <summary>100,000 transactions of 20 clients.</summary>
     public static CheckerRow Long { get; } =
-        new(
-            "list-append-100k",
-            "Elle 5.6 s cold, 3.2 s warm",
-            "0.5 s with start-up",
-            () => PrepareCheck(100_000, "strict-serializable")
-        );
+        new("list-append-100k", "0.5 s with start-up", () => PrepareCheck(100_000, "strict-serializable"));
 
     /// <summary>1,000,000 transactions of 20 clients.</summary>
     public static CheckerRow VeryLong { get; } =
-        new("list-append-1M", "-", "6 s, 2 GB", () => PrepareCheck(1_000_000, "strict-serializable"));
+        new("list-append-1M", "6 s, 2 GB", () => PrepareCheck(1_000_000, "strict-serializable"));
 
     /// <summary>100,000 transactions, checked against every model.</summary>
     public static CheckerRow AllModels { get; } =
-        new(
-            "list-append-100k-all-models",
-            "Elle reports only the weakest violated model",
-            "twice the slowest model",
-            () => PrepareCheck(100_000, "all")
-        );
+        new("list-append-100k-all-models", "twice the slowest model", () => PrepareCheck(100_000, "all"));
 
     /// <summary>100,000 transactions with 1% stale reads, checked against every model.</summary>
     public static CheckerRow Broken { get; } =
         new(
             "list-append-100k-broken-all-models",
-            "Elle's cycle search times out",
             "twice the slowest model",
             () => PrepareCheck(100_000, "all", staleOneIn: 100)
         );

@@ -13,11 +13,11 @@ internal static class LogRow
 
     /// <summary>1,000,000 records that one group polls, 500 at a time.</summary>
     public static CheckerRow Polled { get; } =
-        new("log-1M", "-", "2 s", () => PrepareCheck(Generate(1_000_000, hasEffects: false)));
+        new("log-1M", "2 s", () => PrepareCheck(Generate(1_000_000, hasEffects: false)));
 
     /// <summary>1,000,000 records, each with a recorded processing effect.</summary>
     public static CheckerRow WithEffects { get; } =
-        new("log-1M-effects", "-", "2 s", () => PrepareCheck(Generate(1_000_000, hasEffects: true)));
+        new("log-1M-effects", "2 s", () => PrepareCheck(Generate(1_000_000, hasEffects: true)));
 
     private static Func<string> PrepareCheck(History history)
     {

@@ -14,15 +14,15 @@ internal static class RegisterRow
     /// </summary>
     public static IReadOnlyList<CheckerRow> All { get; } =
     [
-        Row("rc-1M-steps", Long, "read-committed-BE", "AWDIT 0.53 s", "0.5 s, 1 GB"),
-        Row("ra-1M-steps", Long, "read-atomic-BE", "AWDIT 0.93 s", "0.9 s, 1 GB"),
-        Row("cc-1M-steps", Long, "transactional-causal", "AWDIT 3.96 s, 3.6 GB", "2.0 s, 1 GB"),
-        Row("si-10k", Short, "snapshot-isolation", "PolySI needs SAT", "10 s"),
-        Row("ser-10k", Short, "serializable", "Elle misses violations", "10 s"),
+        Row("rc-1M-steps", Long, "read-committed-BE", "0.5 s, 1 GB"),
+        Row("ra-1M-steps", Long, "read-atomic-BE", "0.9 s, 1 GB"),
+        Row("cc-1M-steps", Long, "transactional-causal", "2.0 s, 1 GB"),
+        Row("si-10k", Short, "snapshot-isolation", "10 s"),
+        Row("ser-10k", Short, "serializable", "10 s"),
     ];
 
-    private static CheckerRow Row(string name, int transactions, string model, string anchor, string goal) =>
-        new(name, anchor, goal, () => PrepareCheck(transactions, model));
+    private static CheckerRow Row(string name, int transactions, string model, string goal) =>
+        new(name, goal, () => PrepareCheck(transactions, model));
 
     private static Func<string> PrepareCheck(int transactions, string model)
     {

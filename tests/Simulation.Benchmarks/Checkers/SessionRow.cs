@@ -26,7 +26,6 @@ internal static class SessionRow
     private static CheckerRow Row(string name, string model, LaggingReplicas replicas) =>
         new(
             name,
-            "-",
             "near-linear",
             () =>
             {

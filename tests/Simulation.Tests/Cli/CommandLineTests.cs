@@ -202,6 +202,7 @@ public sealed class CommandLineTests : IDisposable
     [InlineData("bench", "--fail-on 5%", ExitCode.WrongCommand, "--fail-on needs a --baseline")]
     [InlineData("bench", "--baseline x.json --fail-on 5", ExitCode.WrongCommand, "a percentage such as 5%")]
     [InlineData("bench", "--baseline missing.json", ExitCode.NoSuchFile, "no such file: missing.json")]
+    [InlineData("bench", "--only processes --rounds 2", ExitCode.WrongCommand, "no effect with --only")]
     [InlineData("bench", "--launches 0", ExitCode.WrongCommand, "--launches must be at least 1")]
     [InlineData("bench", "--beside ns3", ExitCode.WrongCommand, "did you mean ns-3?")]
     [InlineData("list", "fautls", ExitCode.WrongCommand, "did you mean faults?")]

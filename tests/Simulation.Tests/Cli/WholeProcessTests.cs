@@ -58,9 +58,6 @@ public sealed class WholeProcessTests
         Assert.Throws<FormatException>(() => ProcessBenchmarks.SimulatedSeconds(text));
 
     [Fact]
-    public void The_tiny_run_rate_is_parsed()
-    {
-        Assert.Equal(17_259, ProcessBenchmarks.ParseTinyRunRate("simlab tiny 5 100 3.000 17259 50\n\n"));
-        Assert.Throws<FormatException>(() => ProcessBenchmarks.ParseTinyRunRate("simlab tiny 5 100"));
-    }
+    public void A_local_build_is_not_described_as_the_installed_tool() =>
+        Assert.Equal("a local build without precompiled code", MeasuredTool.Running().Build);
 }

@@ -19,7 +19,10 @@ public sealed class BenchmarkTableTests
         ],
         Processes =
         [
-            new ProcessFigure("Growth", "200 replicas", "simlab run a.yaml", [new("CPU seconds", 1.82)]),
+            new ProcessFigure("Growth", "200 replicas", "simlab run a.yaml", [new("CPU seconds", 1.82)])
+            {
+                Build = "the installed tool",
+            },
             new ProcessFigure("Growth", "800 replicas", "simlab run b.yaml", [new("CPU seconds", 13.6)]),
         ],
     };
@@ -74,32 +77,70 @@ public sealed class BenchmarkTableTests
     }
 
     [Fact]
-    public void Cold_runs_come_before_the_other_simulators()
-    {
-        ProcessFigure cold = new(
-            BenchmarkTable.ColdRuns,
-            "node-lost",
-            "simlab run node-lost",
-            [new("seconds", 3)]
+    public void Processes_come_before_the_other_simulators() =>
+        Assert.Equal(
+            ["Growth", "Comparison with other simulators"],
+            BenchmarkTable.Of(Record).Select(table => table.Heading)
         );
 
-        Assert.Equal(
-            [BenchmarkTable.ColdRuns, "Comparison with other simulators", "Growth"],
-            BenchmarkTable
-                .Of(Record with { Processes = [.. Record.Processes, cold] })
-                .Select(table => table.Heading)
+    [Fact]
+    public void The_published_page_shows_the_baseline_and_then_its_hand_written_part()
+    {
+        string path = Repository.PathOf("results", "benchmarks", "README.md");
+        string published = File.ReadAllText(path);
+        var record = BenchmarkRecord.Parse(
+            File.ReadAllText(Repository.PathOf("results", "benchmarks", "baseline.json"))
         );
+        string kept = BenchmarkMarkdown.HandWrittenPart(published);
+        string page = BenchmarkMarkdown.Write(record, command: published.Split('`')[1]) + kept;
+
+        Assert.Contains("## Limits", kept, StringComparison.Ordinal);
+        Assert.Equal(Golden.ExpectedAt(path, page), page);
     }
 
     [Fact]
-    public void Regenerating_the_page_keeps_only_its_hand_written_part()
+    public void A_part_that_is_not_measured_again_keeps_its_figures_and_conditions()
     {
-        string kept = BenchmarkMarkdown.HandWrittenPart(
-            File.ReadAllText(Repository.PathOf("results", "benchmarks", "README.md"))
-        );
+        BenchmarkConditions laptop = new("8 x Arm", ".NET 11", 1, "the load average was 9")
+        {
+            Version = "2.0",
+        };
+        BenchmarkRecord now = new(laptop, [])
+        {
+            Processes = [new ProcessFigure("Growth", "new", "simlab run c.yaml", [new("CPU seconds", 1)])],
+            ProcessConditions = laptop,
+        };
 
-        Assert.Contains("## Complete workloads", kept, StringComparison.Ordinal);
-        Assert.DoesNotContain("## Kernel", kept, StringComparison.Ordinal);
+        var merged = BenchmarkRecord.Parse(now.WithMissingPartsOf(Record).ToJson());
+
+        Assert.Equal(
+            [
+                "Processes (the tables of commands): simlab 2.0; 8 x Arm; .NET 11; the load average was 9.",
+                "Simulators: 2 x Xeon; .NET 10; the load average was not recorded.",
+                "Microbenchmarks: 2 x Xeon; .NET 10; the load average was 1.",
+            ],
+            merged.DescribeConditions()
+        );
+        Assert.Equal("new", merged.Processes.Single().What);
+        Assert.Equal(0.75e6, merged.Beside[1].Laps[1].Rate);
+        Assert.Equal(250, merged.Figures.Single().Median);
+    }
+
+    [Fact]
+    public void A_record_without_microbenchmarks_shows_its_other_parts()
+    {
+        BenchmarkRecord record = Record with { Figures = [] };
+        string[] pages =
+        [
+            BenchmarkMarkdown.Write(record, "simlab bench"),
+            TerminalReport.Plain(BenchmarkPage.Compose(record, null)),
+        ];
+
+        Assert.All(pages, page => Assert.Contains("simlab run b.yaml", page, StringComparison.Ordinal));
+        Assert.All(
+            pages,
+            page => Assert.DoesNotContain("time per operation", page, StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -111,10 +152,12 @@ public sealed class BenchmarkTableTests
         );
 
     [Fact]
-    public void Process_benchmarks_are_listed_with_their_commands() =>
+    public void Process_benchmarks_are_listed_with_their_build_and_commands() =>
         Assert.Contains(
             """
             ## Growth
+
+            This table measures the installed tool.
 
             | measurement | CPU seconds | command |
             | --- | --- | --- |

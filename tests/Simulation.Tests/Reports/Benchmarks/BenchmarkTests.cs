@@ -74,7 +74,7 @@ public sealed class BenchmarkTests
     }
 
     [Fact]
-    public void The_page_shows_the_command_the_machine_load_and_published_figures()
+    public void The_page_shows_the_command_and_the_machine_load()
     {
         BenchmarkRecord record = new(Conditions, [new BenchmarkFigure("kernel/message", [250], 0)]);
 
@@ -85,8 +85,8 @@ public sealed class BenchmarkTests
             page,
             StringComparison.Ordinal
         );
-        Assert.Contains("The load average was 1", page, StringComparison.Ordinal);
-        Assert.Contains("| 4.0 M/s | madsim | 0.84 M/s |", page, StringComparison.Ordinal);
+        Assert.Contains("the load average was 1", page, StringComparison.Ordinal);
+        Assert.Contains("| kernel/message | 250 ns |", page, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 
 namespace Simulation.Reports.Benchmarks;
@@ -8,6 +9,8 @@ namespace Simulation.Reports.Benchmarks;
 /// <param name="Tool">The other tool's name.</param>
 /// <param name="Figure">The other tool's result, with its unit.</param>
 /// <param name="Here">Formats simlab's nanoseconds per operation in the same unit.</param>
+[Obsolete("Use BenchmarkRecord.Beside, which is measured on one machine.", DiagnosticId = "SIMLAB001")]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record BenchmarkAnchor(
     string Benchmark,
     string Work,
