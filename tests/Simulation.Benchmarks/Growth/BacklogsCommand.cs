@@ -44,10 +44,11 @@ internal static class BacklogsCommand
 
     /// <summary>
     /// Prints <c>simlab NAME cpu_seconds outage growth hot_key</c> for each system. The last three are ratios of CPU
-    /// time: a run with an outage to one without, that run to a tenth of it, and one key to many keys.
+    /// time: a run with an outage to one without, that run to a quarter of it, and one key to many keys.
+    /// Their goals are 2, 5 and 2.5.
     /// </summary>
     /// <param name="only">The prefixes of the systems to measure. Empty for all.</param>
-    /// <param name="seconds">The duration of the long outage.</param>
+    /// <param name="seconds">The duration of the long outage. A quarter of it must outlast a failover.</param>
     /// <param name="rounds">The number of times that each case is measured.</param>
     public static void Run(string[] only, int seconds, int rounds)
     {
@@ -61,7 +62,7 @@ internal static class BacklogsCommand
         {
             string[] scenarios =
             [
-                subject.Scenario(seconds / 10.0, 200, SkewedKeys, hasOutage: true),
+                subject.Scenario(seconds / 4.0, 200, SkewedKeys, hasOutage: true),
                 subject.Scenario(seconds, 200, SkewedKeys, hasOutage: false),
                 subject.Scenario(seconds, 200, SkewedKeys, hasOutage: true),
                 subject.Scenario(seconds / 20.0, 2000, ManyKeys, hasOutage: false),
