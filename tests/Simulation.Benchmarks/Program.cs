@@ -84,7 +84,7 @@ if (args is ["backlogs", ..])
     int only = Array.IndexOf(args, "--only");
     BacklogsCommand.Run(
         only < 0 ? [] : args[only + 1].Split(','),
-        Option("--seconds", 100),
+        Option("--seconds", 200),
         Option("--rounds", 3)
     );
     return;
@@ -158,13 +158,18 @@ if (args is ["search" or "controls", ..])
     );
     if (args[0] == "search")
     {
-        string[] searches = List("--searches") is [_, ..] chosen ? chosen : ["v3", "v4"];
-        SearchCommand.Run(
+        string[] searches = List("--searches") is [_, ..] chosen ? chosen : ["v1", "v4"];
+        string table = SearchCommand.Run(
             bugs,
             [.. searches.Select(name => Enum.Parse<SearchKind>(name, ignoreCase: true))],
             [.. Enumerable.Range(Option("--first-round", 0), Option("--rounds", 5))],
             limit
         );
+        if (List("--page") is [var page])
+        {
+            SearchCommand.UpdatePage(page, args, table);
+        }
+
         return;
     }
 

@@ -15,12 +15,15 @@ internal static class SearchCommand
     /// <summary>The distance between the first seeds of consecutive rounds.</summary>
     private const ulong RoundSeeds = 1_000_000;
 
-    /// <summary>Searches for each planted bug.</summary>
+    private const string ResultsHeading = "## Results";
+    private const string Launcher = "dotnet run -c Release --project tests/Simulation.Benchmarks --";
+
+    /// <summary>Searches for each planted bug, and returns the table that it has printed.</summary>
     /// <param name="bugs">The bugs to find.</param>
     /// <param name="searches">The searches to compare.</param>
     /// <param name="rounds">The numbers of the rounds, which select their first seeds.</param>
     /// <param name="limit">The trials and the CPU time after which a search is a miss.</param>
-    public static void Run(
+    public static string Run(
         IEnumerable<PlantedBug> bugs,
         SearchKind[] searches,
         int[] rounds,
@@ -28,10 +31,16 @@ internal static class SearchCommand
     )
     {
         DeterminismLayer.Install();
-        Console.WriteLine(
-            $"| bug |{string.Concat(searches.Select(search => $" {search}: trials | CPU s |"))}"
-        );
-        Console.WriteLine($"|---|{string.Concat(searches.Select(_ => "---|--:|"))}");
+        List<string> lines = [];
+        void Print(string line)
+        {
+            Console.WriteLine(line);
+            lines.Add(line);
+        }
+
+        List<SearchResult[]> races = [];
+        Print($"| bug |{string.Concat(searches.Select(search => $" {search}: trials | CPU s |"))}");
+        Print($"|---|{string.Concat(searches.Select(_ => "---|--:|"))}");
         foreach (PlantedBug bug in bugs)
         {
             // The first trial compiles the scenario's components, which no search should pay for.
@@ -43,9 +52,26 @@ internal static class SearchCommand
             IEnumerable<string> cells = searches.Select(
                 (_, search) => Describe([.. results.Select(round => round[search])])
             );
-            Console.WriteLine($"| `{bug.Name}` |{string.Concat(cells)}");
+            Print($"| `{bug.Name}` |{string.Concat(cells)}");
+            races.AddRange(results);
         }
+
+        IEnumerable<string> totals = searches.Select(
+            (_, search) => $" {races.Count(race => race[search].IsFound)} of {races.Count} | |"
+        );
+        Print($"| successful searches |{string.Concat(totals)}");
+        return string.Join('\n', lines);
     }
+
+    /// <summary>Replaces the last section of a Markdown page with a table and the command that measured it.</summary>
+    public static void UpdatePage(string path, string[] arguments, string table) =>
+        File.WriteAllText(
+            path,
+            File.ReadAllText(path).Split(ResultsHeading)[0]
+                + $"{ResultsHeading}\n\n"
+                + $"This command measured the table on a machine with {Environment.ProcessorCount} cores:\n\n"
+                + $"```sh\n{Launcher} {string.Join(' ', arguments)}\n```\n\n{table}\n"
+        );
 
     /// <summary>Interleaves the searches by CPU time, so that they share compilation and the machine's load.</summary>
     private static SearchResult[] Race(
