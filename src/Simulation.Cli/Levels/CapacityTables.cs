@@ -26,7 +26,7 @@ internal static class CapacityTables
             + "have no formula.",
     ];
 
-    /// <summary>Returns the tables and the ties of one family on one topology.</summary>
+    /// <summary>Returns the tables of one family on one topology.</summary>
     public static Block?[] Of(LevelResult[] rows)
     {
         static Cell Down(LevelResult row, Func<LevelCapacity[], string> format) =>
@@ -49,12 +49,9 @@ internal static class CapacityTables
         Column names = Column.Names("level", rows, row => row.Setup.Level.Name);
         Column usual = Column.Numbers("95% reads", rows, row => Simulated(Usual(row)));
         Caption caption = new(rows[0].Setup.Topology.Name + ":");
-        Block ties = BulletList.Of(
-            LevelTies.Explain(rows, "capacity at 95% reads", row => [Median(Usual(row)).Rate])
-        );
         if (!rows[0].Setup.ChargesOperations)
         {
-            return [caption, new ReportTable([names, usual, .. variants]), ties];
+            return [caption, new ReportTable([names, usual, .. variants])];
         }
 
         return
@@ -68,10 +65,12 @@ internal static class CapacityTables
                 Column.Numbers("one replica down", rows, row => Down(row, Simulated)),
                 Column.Numbers("its formula", rows, row => Down(row, Calculated)),
             ]),
-            ties,
             variants.Length == 0 ? null : new ReportTable([names, .. variants]),
         ];
     }
+
+    /// <summary>Returns the median capacity of a level in its usual setup.</summary>
+    public static double UsualRate(LevelResult row) => Median(Usual(row)).Rate;
 
     /// <summary>Returns the capacity against the number of shards, or null if it was not measured.</summary>
     public static Section? Scaling(IReadOnlyList<LevelResult> results)

@@ -37,6 +37,9 @@ internal static class LevelDocument
                 .. results
                     .GroupBy(result => result.Setup.Level.Family, StringComparer.Ordinal)
                     .Select(Capacity),
+                LevelTies.Explain(results) is [_, ..] ties
+                    ? new Section("Ties", [BulletList.Of(ties)])
+                    : null,
                 CapacityTables.Scaling(results),
                 chargesOperations ? CapacityTables.Check(results) : null,
                 new Section(
@@ -71,7 +74,6 @@ internal static class LevelDocument
             {
                 Group = column.Group,
             };
-        IEnumerable<CostColumn> latencies = CostColumn.All.Where(column => column.Group is "read" or "write");
         return new Section(
             topology.Name,
             [
@@ -83,9 +85,6 @@ internal static class LevelDocument
                         + $"Traffic is the cross-{topology.Boundary} bytes per operation."
                 ),
                 new ReportTable([Names(rows), .. CostColumn.All.Select(ColumnOf)]),
-                BulletList.Of(
-                    LevelTies.Explain(rows, "latency", row => latencies.Select(column => column.MeanOf(row)))
-                ),
             ]
         );
     }

@@ -76,20 +76,57 @@ internal static class LevelTies
             ),
         ];
 
-    /// <summary>Returns a paragraph for each group of levels that tie in all of some values.</summary>
+    /// <summary>Returns one paragraph for each group of levels that tie for the same reason.</summary>
+    public static string[] Explain(IReadOnlyList<LevelResult> results)
+    {
+        CostColumn[] latencies = [.. CostColumn.All.Where(column => column.Group is "read" or "write")];
+        IEnumerable<Tie> inLatency = Find(
+            results.Where(result => result.Costs.Count > 0),
+            "latency",
+            row => latencies.Select(column => column.MeanOf(row))
+        );
+        IEnumerable<Tie> inCapacity = Find(
+            results,
+            "capacity at 95% reads",
+            row => [CapacityTables.UsualRate(row)]
+        );
+        int topologyCount = results.DistinctBy(result => result.Setup.Topology).Count();
+        string Describe(IGrouping<string, Tie> subject) =>
+            subject.Count() == topologyCount
+                ? subject.Key
+                : $"{subject.Key} ({string.Join(", ", subject.Select(tie => tie.Topology.Name))})";
+        return
+        [
+            .. from tie in inLatency.Concat(inCapacity)
+            group tie by (tie.Levels, tie.Reason) into same
+            let subjects = same.GroupBy(tie => tie.Subject, StringComparer.Ordinal).Select(Describe)
+            select $"Tied in {string.Join(" and ", subjects)}: {same.Key.Levels}. {same.Key.Reason}",
+        ];
+    }
+
+    /// <summary>Returns the groups of levels of one family and topology that tie in all of some values.</summary>
     /// <param name="results">The levels to compare.</param>
     /// <param name="subject">The name of the values.</param>
     /// <param name="valuesOf">Returns the values of a level. A missing value ties with nothing.</param>
-    public static IEnumerable<string> Explain(
-        IReadOnlyList<LevelResult> results,
+    private static IEnumerable<Tie> Find(
+        IEnumerable<LevelResult> results,
         string subject,
         Func<LevelResult, IEnumerable<double?>> valuesOf
     ) =>
-        from one in results
-        from other in results
+        from table in results.GroupBy(result => (result.Setup.Level.Family, result.Setup.Topology))
+        from one in table
+        from other in table
         where one != other && valuesOf(one).Zip(valuesOf(other)).All(pair => AreTied(pair.First, pair.Second))
-        group one.Setup.Level.Name by ReasonFor(one.Setup, other.Setup.Level) into tie
-        select $"Tied in {subject}: {string.Join(", ", tie.Distinct(StringComparer.Ordinal))}. {tie.Key}";
+        group one.Setup.Level.Name by (
+            Table: table.Key,
+            Reason: ReasonFor(one.Setup, other.Setup.Level)
+        ) into names
+        select new Tie(
+            subject,
+            names.Key.Table.Topology,
+            string.Join(", ", names.Distinct(StringComparer.Ordinal)),
+            names.Key.Reason
+        );
 
     private static bool AreTied(double? one, double? other) =>
         one > 0 && one <= other * (1 + Tolerance) && other <= one * (1 + Tolerance);
@@ -102,4 +139,6 @@ internal static class LevelTies
             )
             .Reason
         ?? "Their protocols differ, so the tie may not hold for another topology or load.";
+
+    private sealed record Tie(string Subject, LevelTopology Topology, string Levels, string Reason);
 }
