@@ -84,6 +84,8 @@ public sealed class ConfigurationFileTests : ImportTestBase
     [Theory]
     [InlineData(Patroni + "postgresql: {authentication: {replication: {password: ttl 7654}}}")]
     [InlineData(Sentinel + "sentinel auth-pass carts 7654")]
+    [InlineData(Sentinel + "sentinel sentinel-pass \"my 7654 phrase\"")]
+    [InlineData(Sentinel + "sentinel sentinel-pass 'my 7654 phrase #1'")]
     [InlineData("requirepass 7654\nmasterauth \"save 7654 1\"")]
     public void No_password_is_copied(string text) =>
         Assert.DoesNotContain("7654", OutputOf(Import("settings", text)), StringComparison.Ordinal);
@@ -98,6 +100,23 @@ public sealed class ConfigurationFileTests : ImportTestBase
             ErrorOf(() => Import(name, text)),
             StringComparison.Ordinal
         );
+
+    [Fact]
+    public void The_lack_of_partitions_is_an_assumption_until_the_zones_are_stated()
+    {
+        const string Note = "a survey tries no partition";
+        Assert.Contains(Note, OutputOf(Import("settings", Patroni)), StringComparison.Ordinal);
+
+        ImportedSystem placed = Importer.Import(
+            new()
+            {
+                Paths = [Write("settings", Patroni)],
+                FactsPath = Write("facts.yaml", "services: {orders: {zones: [a, b, c]}}"),
+            }
+        );
+
+        Assert.DoesNotContain(Note, OutputOf(placed), StringComparison.Ordinal);
+    }
 
     [Fact]
     public void A_misspelled_master_is_an_error() =>

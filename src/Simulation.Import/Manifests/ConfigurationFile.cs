@@ -163,12 +163,7 @@ internal sealed partial record ConfigurationFile(
         OrderedDictionary<string, List<Entry>> byMaster = new(StringComparer.Ordinal);
         foreach (Entry line in entries.Where(one => one.Name == "sentinel"))
         {
-            string[] words =
-            [
-                .. line
-                    .Value.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
-                    .Select(word => word.Trim('"', '\'')),
-            ];
+            string[] words = [.. Argument().Matches(line.Value).Select(word => word.Value.Trim('"', '\''))];
             if (words is not [var name, var master, _, ..])
             {
                 continue;
@@ -248,6 +243,10 @@ internal sealed partial record ConfigurationFile(
 
     [GeneratedRegex(@"^\s*(?:export )?(?:ETCD_)?(?<name>[A-Za-z][\w-]*)[\s=](?<value>.*?)(?:\s#|\z)")]
     private static partial Regex Directive();
+
+    /// <summary>A word or a quoted text. Its closing quote is missing if the rest looked like a comment.</summary>
+    [GeneratedRegex(@"""(?:\\.|[^""\\])*""?|'(?:\\.|[^'\\])*'?|\S+")]
+    private static partial Regex Argument();
 
     [GeneratedRegex(@"(?<![^\s,""'])[^\s,=""']+(?==\w+://)")]
     private static partial Regex MemberName();

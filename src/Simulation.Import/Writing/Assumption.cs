@@ -59,7 +59,12 @@ internal sealed record Assumption(string Id, string Reason, string? Effect = nul
     );
     public static readonly Assumption PlaceholderLoad = new(
         "A13",
-        "Built from configuration files, so the load, network and hardware are placeholders."
+        "Built from configuration files, so the load, network and hardware are placeholders. Latency and capacity "
+            + "are not those of your system."
+    );
+    public static readonly Assumption OneZone = new(
+        "A19",
+        "All members run in one zone, so a survey tries no partition. State their 'zones' in the facts file."
     );
     public static readonly Assumption NoFallback = new(
         "A14",

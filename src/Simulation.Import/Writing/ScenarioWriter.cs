@@ -263,6 +263,11 @@ internal sealed class ScenarioWriter
             (Assumption.NotModelled, true),
             (Assumption.Unsampled, _model is { IsSkeleton: false, Sampling.IsAssumed: true }),
             (_model.IsFromFiles ? Assumption.PlaceholderLoad : Assumption.Skeleton, _model.IsSkeleton),
+            (
+                Assumption.OneZone,
+                _model is { IsFromFiles: true, Locations.Count: 0 }
+                    && _model.Services.Exists(one => one.Replicas.Value > 1)
+            ),
         ];
         _draft.Assumed.AddRange(
             general.Where(one => one.Applies).Select(one => new AssumedValue(one.Assumption))
