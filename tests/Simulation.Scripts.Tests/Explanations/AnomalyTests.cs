@@ -122,6 +122,25 @@ public sealed class AnomalyTests
         );
     }
 
+    [SlowTheory]
+    [InlineData("tx.get('a', {forUpdate: true})", """tx.get("a", {forUpdate: true}) = 1""")]
+    [InlineData("tx.scan('a', 'b', {forUpdate: true})", """tx.scan("a", "b", {forUpdate: true}) = 1 row""")]
+    public void A_step_shows_that_its_read_locks_rows(string call, string expected)
+    {
+        string text = $$$"""
+            scenario: v1
+            name: locks
+            duration: 3s
+            components: {db: {product: patroni, isolation: read-committed}}
+            workload: [{name: w, target: db, run: go, rate: 2/s, starts: 1s}]
+            script: |
+              export const setup = () => db.put('a', 1);
+              export const go = () => db.transaction(async tx => check('absent', await {{{call}}} === null));
+            """;
+
+        Assert.Contains(ExplanationOf(Run(text)).Steps, step => step.Text == $"db: {expected}");
+    }
+
     [SlowFact]
     public void A_lost_write_is_named_by_its_call_and_position() =>
         Assert.Matches(
