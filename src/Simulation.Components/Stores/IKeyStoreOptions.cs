@@ -1,4 +1,5 @@
 using Simulation.Components.Products;
+using Simulation.Kernel.Quantities;
 
 namespace Simulation.Components.Stores;
 
@@ -16,6 +17,9 @@ internal interface IKeyStoreOptions
 
     /// <summary>The value of <c>isolation</c>, or null if the store runs no transactions.</summary>
     string? Isolation => null;
+
+    /// <summary>The maximum rate at which a shard's replica starts requests, or null for no limit.</summary>
+    Rate? Capacity => null;
 
     /// <summary>Which replicas can serve a script's scan.</summary>
     ScanSupport Scans { get; }

@@ -39,6 +39,14 @@ internal static class RecoveryMeasurement
             : new Measurement.AtLeast(longest, UnknownReasons.NoRequestsAtFault);
     }
 
+    /// <summary>Returns the recovery that determines the RTO, or null if no fault interrupted service.</summary>
+    public static RecoveryOutcome? FindSlowest(RunEvidence run, MetricQuery question) =>
+        RecoveriesOf(run, question)
+            .Where(recovery =>
+                recovery.Time > SimDuration.Zero || recovery is { Time: null, IsTimeKnown: true }
+            )
+            .MaxBy(recovery => (recovery.Time is null, recovery.Time));
+
     /// <summary>
     /// Returns a function that measures one phase of the RTO. Its result is null or a lower bound if service never
     /// resumed after some fault.

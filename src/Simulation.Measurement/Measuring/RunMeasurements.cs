@@ -2,6 +2,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Facts;
+using Simulation.Scenarios.Recovery;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Slo;
 
@@ -93,6 +94,12 @@ internal sealed class RunMeasurements(
             ? MetricCatalog
                 .Find(call.Metric)
                 ?.FindLossCauses?.Invoke(Evidence, new MetricQuery(call.Filters, window))
+            : null;
+
+    /// <summary>Returns the recovery whose time an expectation on <c>rto</c> compares, or null.</summary>
+    public RecoveryOutcome? FindSlowestRecovery(Expectation expectation, Window window) =>
+        expectation is Expectation.Compare { Metric: { Metric: "rto" } call }
+            ? RecoveryMeasurement.FindSlowest(Evidence, new MetricQuery(call.Filters, window))
             : null;
 
     private FailureExample? AnomalyOf(string workload, string model) =>

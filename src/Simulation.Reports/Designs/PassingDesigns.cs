@@ -7,13 +7,18 @@ internal static class PassingDesigns
 {
     private const int NamesMax = 6;
 
-    /// <summary>Returns the designs, or null if the overall verdict already says all.</summary>
+    /// <summary>Returns the designs, or null if the overall verdict already says all or runs are missing.</summary>
     /// <remarks>A design passes under every seed. One without any required check has met nothing.</remarks>
     public static Design[]? Of(Report report)
     {
         if (
             report
-            is not { Designs.Count: > 1, HasExpectations: true, Exit: ExitCode.Failed or ExitCode.Unknown }
+            is not {
+                Designs.Count: > 1,
+                MissingRuns: 0,
+                HasExpectations: true,
+                Exit: ExitCode.Failed or ExitCode.Unknown
+            }
         )
         {
             return null;

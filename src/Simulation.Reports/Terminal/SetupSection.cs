@@ -75,7 +75,10 @@ internal static class SetupSection
                 all.Select(one => one.Member.Product ?? one.Member.Kind).Distinct(StringComparer.Ordinal)
             )
             + (most > 1 ? $" with {(fewest < most ? $"{fewest} to " : "")}{most} shards" : "")
-            + Shared(designs.Select(one => DescribeNodes(one.Topology, one.Member)));
+            + Shared(designs.Select(one => DescribeNodes(one.Topology, one.Member)))
+            + Shared(
+                all.Select(one => one.Member.Capacity is { } limit ? $", at most {limit} per replica" : "")
+            );
     }
 
     /// <summary>Returns a phrase such as <c> on 3 nodes in region eu</c>, or nothing if the nodes changed.</summary>

@@ -1,3 +1,4 @@
+using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
 
@@ -50,6 +51,9 @@ internal sealed record TopologyMember(string Name, string Kind, MemberRole Role,
 
     /// <summary>The replication protocol of a store, such as <c>raft</c>, or null.</summary>
     public string? Protocol { get; init; }
+
+    /// <summary>The maximum rate at which a replica of a store starts requests, or null for no limit.</summary>
+    public Rate? Capacity { get; init; }
 }
 
 /// <summary>The function of a workload or component.</summary>

@@ -55,11 +55,15 @@ internal sealed class AttemptCounts(ProcessGroups groups, SimTime end)
 
     public long RequestsIn(SimTime from, SimTime to) => Sum(_requests, from, to);
 
-    /// <summary>Returns the request rate in an interval, without idle or partly used buckets at its ends.</summary>
+    /// <summary>
+    /// Returns the request rate in an interval, without idle or partly used buckets at its ends. If that leaves no
+    /// bucket, it averages the whole interval, because a single request is not a sustained rate.
+    /// </summary>
     public double RateIn(SimTime from, SimTime to)
     {
-        long[] active = _requests.AsSpan(BucketOf(from)..(BucketOf(to) + 1)).Trim(0L).ToArray();
-        return (active.Length > 2 ? active[1..^1] : active).DefaultIfEmpty().Average()
+        long[] all = _requests[BucketOf(from)..(BucketOf(to) + 1)];
+        long[] active = all.AsSpan().Trim(0L).ToArray();
+        return (active.Length > 2 ? active[1..^1] : all).DefaultIfEmpty().Average()
             * BucketCount
             / end.TotalSeconds;
     }

@@ -14,6 +14,9 @@ internal sealed class LoadSources(World world, ProcessGroups groups, IReadOnlyLi
     /// <summary>The fraction of the load below which a rise does not explain it.</summary>
     private const double FractionMin = 0.1;
 
+    /// <summary>The first part of an overload. A workload that is idle in it did not cause the overload.</summary>
+    private static readonly SimDuration Onset = 2.Seconds;
+
     /// <summary>Returns the largest rise, or null if no source grew by more than chance explains.</summary>
     /// <param name="users">The workloads that can reach the component.</param>
     /// <param name="track">The full resource.</param>
@@ -45,6 +48,7 @@ internal sealed class LoadSources(World world, ProcessGroups groups, IReadOnlyLi
         IEnumerable<LoadRise> OfWorkloads(string noun, bool hasScript) =>
             from user in users
             where (user.Options.Run is not null) == hasScript
+            where user.Attempts.RequestsIn(load.Start, load.Start + Onset) > 0
             select Of($"{noun} of workload {user.Options.Name}", user.Attempts.RateIn);
         IEnumerable<LoadRise> misses =
             from cache in components

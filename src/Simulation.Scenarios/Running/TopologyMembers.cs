@@ -134,6 +134,7 @@ internal sealed class TopologyMembers
                 {
                     Product = (options as IKeyStoreOptions)?.Product?.Name,
                     Protocol = (options as IKeyStoreOptions)?.ProtocolName,
+                    Capacity = (options as IKeyStoreOptions)?.Capacity,
                 }
             );
             foreach (string target in next[name].Reverse())

@@ -11,6 +11,17 @@ public sealed class ReasonTests
     [InlineData("all-shards-overloaded", "The load on 4 shards of db", @"shard \d")]
     [InlineData("two-replicas-one-key", "start@n1 and start@n2 both", "Retried| try ")]
     [InlineData("noisy-neighbour", @"75/s \(at 2 I/O .* export rose from 0/s to 1[12]\d/s", "checkout rose")]
+    [InlineData("bystanders", "above the capacity of 4/s", "rose")]
+    [InlineData(
+        "rto-of-two-faults",
+        @"was (5\.\d\ds)(?s).*rto was \1 .*from fault 'outage' at 50s",
+        "fault 'standby'"
+    )]
+    [InlineData(
+        "skewed-shards",
+        @"at most 200/s per replica(?s).*was ([\d.]+%).*Availability was \1 ",
+        @"\.\d{3,}%"
+    )]
     [InlineData("storm-with-duplicates", "more than once .* requests failed .*a retry storm", "not traced")]
     [InlineData("busy-pod", @"Failed liveness probes caused \d+ restarts", "readiness")]
     [InlineData("stalled-disk", "because the disk of db on db-1 was stalled", "for (a|the) lock")]
@@ -42,7 +53,13 @@ public sealed class ReasonTests
     [InlineData("f -", "No design passed all expectations.")]
     [InlineData("h h", null)]
     [InlineData("hf", null)]
-    public void The_verdict_names_the_designs_that_passed_under_every_seed(string designs, string? expected)
+    [InlineData("hh h", null, 1)]
+    [InlineData("ff h", null, 1)]
+    public void The_verdict_names_the_designs_that_passed_under_every_seed(
+        string designs,
+        string? expected,
+        int missingRuns = 0
+    )
     {
         RunResult run = Run(
             """
@@ -68,9 +85,31 @@ public sealed class ReasonTests
                 Cell = [new CellValue("size", $"{design.Index}")],
                 Expectations = letter == '-' ? [] : [run.Expectations[0] with { Judgement = verdict }],
             },
-        ]);
+        ])
+        {
+            MissingRuns = missingRuns,
+        };
 
         Assert.Equal(expected, PassingDesigns.Describe(report));
+    }
+
+    [Theory]
+    [InlineData("error_rate <= 2%", "Rate was 2.0004% in it.")]
+    [InlineData("error_rate <= 1%", "Rate was 2% in it.")]
+    public void A_value_keeps_the_digits_that_set_it_apart_from_its_limit(string that, string expected)
+    {
+        ExpectationOutcome check = new(
+            that,
+            "",
+            1,
+            false,
+            Judgement.Failed,
+            "2.0004%",
+            "rate was 2.0004% in it",
+            null
+        );
+
+        Assert.Equal(expected, new Finding("", Run: null!, check, []).Because);
     }
 
     private static void AssertScreen(string path, string right, string wrong)
