@@ -5,12 +5,12 @@ title: "Slack, 2022: why did emptying a part of the cache overload every shard?"
 description: >
   An upgrade of a quarter of the fleet replaced memcached nodes with empty ones. Channel members were sharded by user,
   so each miss queried every Vitess shard. Those queries timed out, so the cache did not refill. Two earlier steps of
-  the same size had been harmless. Slack throttled clients, and made the query cheaper.
+  the same size had been harmless. Slack throttled clients, and later queried a table sharded by channel.
   This is a small model of the incident. Source: slack.engineering/slacks-incident-on-2-22-22/
 tags: [outage, cache, sharding]
 duration: 30s
 assumptions:
-  - {id: A1, reason: "The shards, their capacity, the channels and both rates are ours. A query to one shard is our form of the cure."}
+  - {id: A1, reason: "The shards, their capacity, the channels and both rates are ours. A lower rate represents the throttling."}
   - {id: A2, reason: "One of four cache nodes restarts at once. The real nodes were replaced one after another."}
 
 params: {byChannel: false}
