@@ -2,6 +2,7 @@ using Simulation.Cli.Lab;
 using Simulation.Cli.Runs;
 using Simulation.Cli.Surveys;
 using Simulation.Kernel.Time;
+using Simulation.Reports.Variations;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
@@ -10,15 +11,22 @@ using Simulation.Scenarios.Yaml;
 namespace Simulation.Cli.Variations;
 
 /// <summary>The result of one row of a survey.</summary>
-/// <param name="Broken">The consistency models, script checks and limits on staleness that the run violates.</param>
-internal sealed record SurveyedFault(FaultMeasurement Measurement, IReadOnlyList<string> Broken)
+/// <param name="Checks">The verdicts on consistency models, script checks and limits on staleness.</param>
+internal sealed record SurveyedFault(FaultMeasurement Measurement, IReadOnlyList<CheckResult> Checks)
 {
+    public bool AreAllLossesKnown =>
+        Measurement.Workloads.All(one => one.AreAllLossesKnown)
+        && Measurement.LostWork is not { IsComplete: false };
+
     public int LostCount =>
         Measurement.Workloads.Sum(one => one.LostWrites ?? 0) + (Measurement.LostWork?.Count ?? 0);
 
     public bool NeverRecovers => Measurement.Workloads.Any(one => one.Recovery is { IsComplete: false });
 
     public double ErrorRatio => Measurement.Workloads.Select(one => one.ErrorRatio).DefaultIfEmpty().Max();
+
+    public bool Has(string check, Judgement judgement) =>
+        Checks.Any(one => one.Name == check && one.Judgement == judgement);
 }
 
 /// <summary>Runs the rows of one design's survey on demand, each at most once for a seed.</summary>
@@ -140,9 +148,10 @@ internal sealed class SurveyRuns
         return new(
             FaultMeasurement.Of(run, _plan.Cell, _plan.Schedule, fault),
             [
-                .. checks
-                    .Where(one => one is { IsWarning: false, Judgement: Judgement.Failed })
-                    .Select(one => one.That),
+                .. from check in checks
+                where !check.IsWarning
+                let reason = check.Judgement == Judgement.Unknown ? check.Because : ""
+                select new CheckResult(check.That, check.Judgement, reason),
             ]
         );
     }

@@ -24,7 +24,7 @@ internal sealed class SurveyTrial(DesignRuns runs)
             .Select(one => new Lazy<SurveyRuns>(() => new(runs, runs.Plan(Candidate.AsWritten, one.Seed)))),
     ];
 
-    /// <summary>Adds the caveat of the first row that has a new harm, or else the prices of the worst rows.</summary>
+    /// <summary>Adds the caveat of the first row that has a new harm or no verdict, or else the prices.</summary>
     public void Compare(PlannedRun changed, List<string> caveats, List<Price> prices)
     {
         SurveyRuns survey = new(runs, changed);
@@ -71,20 +71,24 @@ internal sealed class SurveyTrial(DesignRuns runs)
     private static string ConditionOf(SingleFault fault) =>
         fault == SingleFault.None ? "without any fault" : $"if {fault.Description}";
 
-    private string? FindCaveat(SurveyRuns survey, SingleFault fault)
-    {
-        // A crash loses the writes that happen to be in flight, so one seed does not show that a harm is new.
-        bool IsNew(Func<SurveyedFault, bool> hasHarm) =>
-            !_written.Any(one => RowsLike(fault, one.Value).Any(hasHarm));
+    private static string UnknownCaveat(SingleFault fault, string reason) =>
+        $"the result is unknown {ConditionOf(fault)}: {reason}";
 
-        (SurveyedFault? row, string? problem) = survey.OutcomeOf(fault);
-        string condition = ConditionOf(fault);
-        if (row is null)
+    /// <summary>Returns whether no run as written has a harm. A crash loses writes only with some seeds.</summary>
+    private bool IsNew(SingleFault fault, Func<SurveyedFault, bool> hasHarm) =>
+        !_written.Any(one => RowsLike(fault, one.Value).Any(hasHarm));
+
+    private string? FindCaveat(SurveyRuns survey, SingleFault fault) =>
+        survey.OutcomeOf(fault) switch
         {
-            return $"the result is unknown {condition}: {problem}";
-        }
+            { Value: { } row } => FindHarm(row, fault) ?? FindUnknown(row, fault),
+            var outcome => UnknownCaveat(fault, outcome.Problem!),
+        };
 
-        if (row.LostCount > 0 && IsNew(one => one.LostCount > 0))
+    private string? FindHarm(SurveyedFault row, SingleFault fault)
+    {
+        string condition = ConditionOf(fault);
+        if (row.LostCount > 0 && IsNew(fault, one => one.LostCount > 0))
         {
             return $"loses {Figures.Some(row.LostCount, "acknowledged write")} {condition}";
         }
@@ -96,27 +100,69 @@ internal sealed class SurveyTrial(DesignRuns runs)
         if (
             row.NeverRecovers
             && isComparable
-            && IsNew(one => one.NeverRecovers || one.Measurement.Workloads.Any(load => load.Recovery is null))
+            && IsNew(
+                fault,
+                one => one.NeverRecovers || one.Measurement.Workloads.Any(load => load.Recovery is null)
+            )
         )
         {
             return $"does not recover {condition}";
         }
 
-        if (
-            row.Broken.FirstOrDefault(check =>
-                !runs.Written[0].Passes(check)
-                || IsNew(one => one.Broken.Contains(check, StringComparer.Ordinal))
-            ) is
-            { } broken
-        )
+        if (FindCheck(row, fault, Judgement.Failed) is { } broken)
         {
             return $"fails {condition}: {broken}";
         }
 
-        return fault == SingleFault.None && IsNew(one => one.ErrorRatio + HealthyErrorsMax > row.ErrorRatio)
+        return
+            fault == SingleFault.None
+            && IsNew(fault, one => one.ErrorRatio + HealthyErrorsMax > row.ErrorRatio)
             ? $"fails {HeadlineRow.Format(row.ErrorRatio, MetricUnit.Ratio)} of the requests {condition}"
             : null;
     }
+
+    /// <summary>Returns a caveat if the row cannot rule out a harm that <see cref="FindHarm"/> reports.</summary>
+    private string? FindUnknown(SurveyedFault row, SingleFault fault)
+    {
+        // Such a row repeats the baseline, and its passes are withheld.
+        if (
+            fault != SingleFault.None
+            && row.Measurement is { TouchedNothing: true } or { WhyNotApplied: not null }
+        )
+        {
+            return null;
+        }
+
+        if (
+            row.Measurement.Obstacle is { } obstacle
+            && IsNew(fault, one => one.Measurement.Obstacle is not null)
+        )
+        {
+            return UnknownCaveat(fault, obstacle);
+        }
+
+        if (!row.AreAllLossesKnown && IsNew(fault, one => one.LostCount > 0 || !one.AreAllLossesKnown))
+        {
+            return UnknownCaveat(fault, "some acknowledged writes may be lost");
+        }
+
+        return FindCheck(row, fault, Judgement.Unknown) is { } check
+            ? UnknownCaveat(fault, $"{check}")
+            : null;
+    }
+
+    /// <summary>Returns a check with a verdict, if the verdict is new or the change was to make the check pass.</summary>
+    private CheckResult? FindCheck(SurveyedFault row, SingleFault fault, Judgement judgement) =>
+        row.Checks.FirstOrDefault(check =>
+            check.Judgement == judgement
+            && (
+                !runs.Written[0].Passes(check.Name)
+                || IsNew(
+                    fault,
+                    one => one.Has(check.Name, judgement) || one.Has(check.Name, Judgement.Failed)
+                )
+            )
+        );
 
     private IEnumerable<Price> WorstRow(
         SurveyRuns survey,

@@ -74,6 +74,7 @@ internal static class VariationDocument
                     BulletList.Of(
                         from one in design.Dropped
                         where showsAll || one.Kind == DropKind.NotJudged
+                        orderby one.Kind == DropKind.Invalid
                         select $"{string.Join(" and ", one.Changes)} ({one.Reason})",
                         Tone.Quiet
                     ) with

@@ -1,10 +1,11 @@
 using Simulation.Cli.Lab;
 using Simulation.Cli.Reference;
 using Simulation.Components;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Cli;
 
-/// <summary>The real laboratory, with a callback before each load and each run.</summary>
+/// <summary>The real laboratory, with callbacks around each load and each run.</summary>
 internal sealed class ObservedLaboratory : ILaboratory
 {
     private readonly ILaboratory _inner = Laboratory.Create();
@@ -13,6 +14,9 @@ internal sealed class ObservedLaboratory : ILaboratory
 
     /// <summary>Returns the options to execute a run with.</summary>
     public Func<PlannedRun, RunWishes, RunWishes> BeforeRun { get; init; } = (_, options) => options;
+
+    /// <summary>Returns the result that the command receives.</summary>
+    public Func<PlannedRun, RunResult, RunResult> AfterRun { get; init; } = (_, result) => result;
 
     public KindCatalog Kinds => _inner.Kinds;
 
@@ -35,7 +39,8 @@ internal sealed class ObservedLaboratory : ILaboratory
                 .. scenario.Runs.Select(run =>
                     run with
                     {
-                        Run = options => run.Run(BeforeRun(run, options)),
+                        Run = options =>
+                            run.Run(BeforeRun(run, options)) is { } result ? AfterRun(run, result) : null,
                     }
                 ),
             ],

@@ -1,6 +1,7 @@
 using Simulation.Cli.Lab;
 using Simulation.Cli.Runs;
 using Simulation.Cli.Variations;
+using Simulation.Scenarios.Running;
 using Simulation.Tests.Cli;
 
 namespace Simulation.Tests.Variations;
@@ -84,6 +85,55 @@ public sealed class VaryTests
                 .Listed.Single(one => one.Change == "components.api.queue.limit=10")
                 .Caveats
         );
+
+    // The checkers decide almost every simulated history, so the test withdraws the evidence of one row.
+    [SlowTheory]
+    [InlineData("", "")]
+    [InlineData("verdict", ".* is linearizable: the budget ran out")]
+    [InlineData("losses", "some acknowledged writes may be lost")]
+    public void A_survey_row_without_a_verdict_is_a_caveat(string withdrawn, string reason)
+    {
+        const string LocalReads = """
+            duration: 4s
+            params: {reads: local}
+            components: {db: {kind: kv-store, protocol: raft, raft: {reads: "${reads}"}}}
+            workload: [{name: users, target: db, clients: 6, roam: 100%, rate: 50/s, keys: {count: 1}}]
+            check: [{history: users, models: [linearizable]}]
+            """;
+        RunResult Withdraw(PlannedRun run, RunResult result) =>
+            (run.Resolved.Contains("db:down") && run.Resolved.Contains("read-index") ? withdrawn : "") switch
+            {
+                "verdict" => result with
+                {
+                    Models =
+                    [
+                        result.Models[0] with
+                        {
+                            Judgement = Judgement.Unknown,
+                            Because = "the budget ran out",
+                        },
+                    ],
+                },
+                "losses" => result with
+                {
+                    Workloads = [result.Workloads[0] with { AreAllLossesKnown = false }],
+                },
+                _ => result,
+            };
+
+        var result = VaryResult.Parse(
+            InProcessCli.Run(
+                LocalReads,
+                _ => new ObservedLaboratory { AfterRun = Withdraw },
+                ["vary", "-", "-o", "json", "--jobs", "1", "--max-runs", "1"]
+            )
+        );
+
+        Assert.Matches(
+            reason.Length == 0 ? "^$" : $"^the result is unknown if db crashes.*: {reason}$",
+            result.Listed.Single(one => one.Change == "params.reads=read-index").Caveats
+        );
+    }
 
     [Fact]
     public void A_repeat_selects_one_entry_of_a_matrix_and_changes_its_decision() =>
