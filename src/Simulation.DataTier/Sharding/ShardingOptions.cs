@@ -1,3 +1,4 @@
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Failover;
 using Simulation.Kernel.Options;
 
@@ -47,16 +48,7 @@ public sealed record ShardReplicationOptions : ReplicationOptions
         "The consistency level of each shard, as for a kv-store. Applies only without 'isolation'.",
         Default = "that of the product or protocol, or else linearizable"
     )]
-    [Decision(
-        "linearizable",
-        "sequential",
-        "bounded-staleness",
-        "causal",
-        "session",
-        "consistent-prefix",
-        "eventual",
-        IsMain = true
-    )]
+    [LevelDecision(IsMain = true)]
     public string? Consistency { get; init; }
 
     [Option(
@@ -64,21 +56,6 @@ public sealed record ShardReplicationOptions : ReplicationOptions
             + "primary-backup selects a primary with standbys instead of Raft.",
         Default = "the protocol that provides 'consistency'"
     )]
-    [Decision(
-        "raft",
-        "fast-read",
-        "follower-read",
-        "prefix-read",
-        "lazy-replication",
-        "bayou",
-        "chain",
-        "craq",
-        "primary-backup",
-        "quorum",
-        "multi-leader",
-        "crdt",
-        IsMain = true,
-        IsOnlyIfSet = true
-    )]
+    [ProtocolDecision(IsMain = true, IsOnlyIfSet = true)]
     public string? Protocol { get; init; }
 }

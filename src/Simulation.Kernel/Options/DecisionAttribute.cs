@@ -8,7 +8,7 @@ namespace Simulation.Kernel.Options;
 /// Values to try in scenario syntax. A number is also scaled, and an enum without them offers all its values.
 /// </param>
 [AttributeUsage(AttributeTargets.Property)]
-internal sealed class DecisionAttribute(params string[] values) : Attribute
+internal class DecisionAttribute(params string[] values) : Attribute
 {
     public IReadOnlyList<string> Values { get; } = values;
 

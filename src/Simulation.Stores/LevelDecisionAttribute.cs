@@ -1,0 +1,8 @@
+using Simulation.Kernel.Options;
+
+namespace Simulation.Components.Stores;
+
+/// <summary>Marks a decision among all consistency levels.</summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class LevelDecisionAttribute()
+    : DecisionAttribute([.. ConsistencyLevel.All.Select(level => level.Name)]);
