@@ -64,7 +64,7 @@ internal sealed class Laboratory(KindCatalog kinds, Shell? shell = null) : ILabo
                 },
                 problems
             );
-            binder.Bind(new YamlMap(SourceSpan.Outside("--extension"), []));
+            binder.Bind(new YamlMap(SourceSpan.OfFlag("--extension"), []));
             return binder.Kinds;
         });
         return problems.HasErrors

@@ -126,7 +126,7 @@ internal sealed class Designs(YamlScalar key, YamlMap overlays, ProblemList prob
         {
             problems.Error(
                 ProblemCode.UnknownName,
-                selector.IsPinned ? SourceSpan.Outside($"--set {Selector}={name.Text}") : name.Span,
+                selector.IsPinned ? SourceSpan.OfFlag($"--set {Selector}={name.Text}") : name.Span,
                 $"unknown design '{name.Text}'",
                 Suggestion.DidYouMean(name.Text, overlays.Keys)
                     ?? "use one of " + string.Join(", ", overlays.Keys)

@@ -40,7 +40,7 @@ public static class ParameterOverrides
         List<Parameter> parameters = [.. declared];
         foreach (string set in sets)
         {
-            var where = SourceSpan.Outside("--set " + set);
+            var where = SourceSpan.OfFlag("--set " + set);
             string[] parts = set.Split('=', 2);
             if (parts.Length != 2 || parts[0].Length == 0)
             {

@@ -9,10 +9,13 @@ public readonly record struct SourceSpan(string File, int Line, int Column, int 
     internal bool IsOutside => Line == 0;
 
     /// <summary>Whether the source is a command-line flag, and not a whole file without a position.</summary>
-    internal bool IsFlag => IsOutside && File.StartsWith("--", StringComparison.Ordinal);
+    internal bool IsFlag { get; private init; }
 
     /// <summary>Creates a span for a source that is not a file, such as the command line.</summary>
     public static SourceSpan Outside(string source) => new(source, 0, 0, 0);
+
+    /// <summary>Creates a span for a command-line flag, given with its argument.</summary>
+    internal static SourceSpan OfFlag(string flag) => Outside(flag) with { IsFlag = true };
 
     /// <summary>Returns the part of the span at a zero-based offset.</summary>
     public SourceSpan Part(int offset, int length) => this with { Column = Column + offset, Length = length };

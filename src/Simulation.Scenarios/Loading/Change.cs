@@ -52,7 +52,7 @@ internal sealed record Change(string Path, YamlNode Value)
     private static Change? Parse(string path, string text, ProblemList problems)
     {
         // The position omits the value, which may be a secret.
-        var where = SourceSpan.Outside("--set " + path);
+        var where = SourceSpan.OfFlag("--set " + path);
         string[] keys = path.Split('.');
         if (keys.Contains("") || (keys.Length > 1 && !Sections.Contains(keys[0])))
         {

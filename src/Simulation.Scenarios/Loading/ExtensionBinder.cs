@@ -74,7 +74,7 @@ public sealed class ExtensionBinder(LoadOptions options, ProblemList problems)
             : written is null ? []
             : [written],
             .. options.Extensions.Select(file => new YamlScalar(
-                SourceSpan.Outside("--extension " + file),
+                SourceSpan.OfFlag("--extension " + file),
                 file,
                 IsPlain: false
             )),

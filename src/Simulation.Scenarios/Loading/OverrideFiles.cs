@@ -63,7 +63,7 @@ internal sealed class OverrideFiles(LoadOptions options, ProblemList problems)
 
         problems.Error(
             ProblemCode.IncludeMissing,
-            SourceSpan.Outside($"{flag} {file}"),
+            SourceSpan.OfFlag($"{flag} {file}"),
             options.FileRefusal(file) ?? $"file '{file}' not found"
         );
         return null;
