@@ -44,6 +44,19 @@ public sealed class GalleryTests
         Assert.True(expected.SequenceEqual(recorded), Outdated);
     }
 
+    [Fact]
+    public void Each_leading_total_is_in_its_recording() =>
+        Assert.All(
+            Example.All.Where(one => one.LeadingTotal is not null),
+            example =>
+                Assert.Contains(
+                    example.LeadingTotal,
+                    from run in example.Runs
+                    from total in JsonElement.Parse(run.Playback).GetProperty("totals").EnumerateArray()
+                    select total.GetProperty("label").GetString()
+                )
+        );
+
     [SlowTheory]
     [MemberData(nameof(Scenarios))]
     public async Task Each_recorded_playback_equals_that_of_simlab_run(string scenario)
