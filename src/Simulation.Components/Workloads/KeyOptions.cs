@@ -19,8 +19,8 @@ public sealed record KeyOptions : IValidatedOptions
 
     [Option(
         "Whether every key has a value before the run starts, of the workload's 'value' size. Histories show it "
-            + "as null, the initial state, and show a read that finds no value as \"missing\". Resharding, "
-            + "resyncs and scans cover only the keys that the run writes."
+            + "as null, the initial state, and show a read that finds no value as \"missing\". A replica's "
+            + "resync copies only the keys that the run writes."
     )]
     public bool Preload { get; init; }
 
