@@ -125,6 +125,7 @@ public sealed record MessageBrokerOptions : IValidatedOptions
         Min = "10ms",
         Default = "2s"
     )]
+    [AlsoWritten("heartbeat-interval")]
     public SimDuration? Heartbeat { get; init; }
 
     [Option(

@@ -13,6 +13,7 @@ public sealed record RetryOptions
     public int Max { get; init; } = 3;
 
     [Option("The timeout of one attempt.")]
+    [AlsoWritten("per-try-timeout")]
     [Decision]
     public SimDuration AttemptTimeout { get; init; } = 250.Milliseconds;
 

@@ -178,6 +178,7 @@ public sealed record ConsumersOptions : IEndpointCaller, IValidatedOptions
         Min = "1ms",
         Default = "3s, or 5s with 'assign: server'"
     )]
+    [AlsoWritten("heartbeat-interval")]
     public SimDuration? Heartbeat { get; init; }
 
     [Option(

@@ -103,6 +103,7 @@ public sealed record EventStoreOptions : IValidatedOptions, IVersionedChanges
         Min = "10ms",
         Max = "365d"
     )]
+    [AlsoWritten("heartbeat-interval")]
     public SimDuration Heartbeat { get; init; } = 700.Milliseconds;
 
     [Option("The disks of the replicas.")]

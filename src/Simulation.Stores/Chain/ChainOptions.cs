@@ -10,6 +10,7 @@ public sealed record ChainOptions : IValidatedOptions
     public int Masters { get; init; } = 3;
 
     [Option("How often neighbours in the chain exchange heartbeats.", Min = "1ms")]
+    [AlsoWritten("heartbeat")]
     public SimDuration HeartbeatInterval { get; init; } = 50.Milliseconds;
 
     [Option("How long a neighbour may be unresponsive before it is removed from the chain.", Min = "10ms")]

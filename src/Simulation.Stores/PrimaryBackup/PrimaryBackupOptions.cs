@@ -164,6 +164,7 @@ public sealed record PrimaryBackupOptions : IValidatedOptions
     public ReadSource Reads { get; init; } = ReadSource.Primary;
 
     [Option("How often the primary sends heartbeats to its backups.", Min = "1ms")]
+    [AlsoWritten("heartbeat")]
     [Decision]
     public SimDuration HeartbeatInterval { get; init; } = 100.Milliseconds;
 

@@ -105,6 +105,7 @@ public sealed record RaftOptions : IValidatedOptions
     public SimDuration? ElectionRetry { get; init; }
 
     [Option("The interval between a leader's heartbeats.", Min = "1ms")]
+    [AlsoWritten("heartbeat")]
     [Decision]
     public SimDuration HeartbeatInterval { get; init; } = 50.Milliseconds;
 

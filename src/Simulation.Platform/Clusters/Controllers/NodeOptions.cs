@@ -27,6 +27,7 @@ public sealed record NodeOptions : IValidatedOptions
     public int Pods { get; init; } = 110;
 
     [Option("The interval at which each kubelet sends a heartbeat.", Min = "1s")]
+    [AlsoWritten("heartbeat-interval")]
     public SimDuration Heartbeat { get; init; } = 10.Seconds;
 
     [Option("The time without a heartbeat after which a node is marked as not ready.", Min = "1s")]

@@ -30,6 +30,7 @@ public sealed record MeshRetryOptions : IValidatedOptions
             + "timeout.",
         Min = "1ms"
     )]
+    [AlsoWritten("attempt-timeout")]
     public SimDuration? PerTryTimeout { get; init; }
 
     [Option(

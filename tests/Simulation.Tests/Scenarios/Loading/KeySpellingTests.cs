@@ -35,6 +35,19 @@ public sealed class KeySpellingTests
         AssertSame(Scenario, Scenario.MustReplace(own, other));
 
     [Theory]
+    [InlineData("{kind: kv-store, protocol: raft, raft: {KEY: 20ms}}", "heartbeat-interval", "heartbeat")]
+    [InlineData("{kind: kv-store, protocol: chain, chain: {KEY: 20ms}}", "heartbeat-interval", "heartbeat")]
+    [InlineData("{kind: message-broker, KEY: 200ms}", "heartbeat", "heartbeat-interval")]
+    [InlineData("{kind: event-store, KEY: 200ms}", "heartbeat", "heartbeat-interval")]
+    public void A_heartbeat_has_both_spellings_in_each_kind(string component, string own, string other)
+    {
+        string With(string key) =>
+            $"scenario: v1\nname: a\nduration: 2s\ncomponents: {{one: {component.MustReplace("KEY", key)}}}\nworkload: []";
+
+        AssertSame(With(own), With(other));
+    }
+
+    [Theory]
     [InlineData("inter: 1s", "", Check + "every=3s")]
     [InlineData("every: 1s", "", Check + "inter=3s")]
     [InlineData("interval: 1s", "", Check + "every=3s")]
