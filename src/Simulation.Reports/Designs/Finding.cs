@@ -79,25 +79,8 @@ public sealed record Finding(
         }
     }
 
-    /// <summary>
-    /// The explanation, formatted as sentences. The value has the digits of <see cref="Instead"/>, unless it would then
-    /// look equal to the limit.
-    /// </summary>
-    public string Because
-    {
-        get
-        {
-            string shown = Prose.Measure(Expectation.Was);
-            string text = Expectation.That.EndsWith(shown, StringComparison.Ordinal)
-                ? Expectation.Because
-                : Expectation.Because.Replace(
-                    $" was {Expectation.Was} ",
-                    $" was {shown} ",
-                    StringComparison.Ordinal
-                );
-            return string.Join('\n', text.Split('\n').Select(Prose.Sentence));
-        }
-    }
+    /// <summary>The explanation, formatted as sentences.</summary>
+    public string Because => string.Join('\n', Expectation.Because.Split('\n').Select(Prose.Sentence));
 
     /// <summary>
     /// Returns the command that replays the run up to the failure, or null if the run was not simulated.
