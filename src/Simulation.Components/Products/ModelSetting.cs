@@ -35,11 +35,14 @@ internal sealed record ModelSetting(string Name, SettingType Type, string Defaul
     /// <summary>The values of a choice.</summary>
     public IReadOnlyList<string> Choices { get; private init; } = [];
 
-    /// <summary>Values to try besides the multiples of a quantity, such as one that turns it on.</summary>
+    /// <summary>The usual choices, which are tried first, or values to try besides the multiples of a quantity.</summary>
     public IReadOnlyList<string> Suggested { get; init; } = [];
 
     /// <summary>Another setting that turns this flag on unless the flag is set, or null.</summary>
     public string? ImpliedBy { get; init; }
+
+    /// <summary>Another setting whose value applies unless this one is set, or null.</summary>
+    public string? DefaultsTo { get; init; }
 
     public static ModelSetting Duration(string name, string initial, string unit, string summary) =>
         new(name, SettingType.Duration, initial, summary) { Unit = unit };

@@ -41,8 +41,7 @@ internal sealed class ProductValues(ProductModel model, Func<string, IReadOnlyLi
 
     public ByteSize Size(string name) => new(Number(name));
 
-    public bool Flag(string name) =>
-        Choice(name) == "true" || (!IsSet(name) && Setting(name).ImpliedBy is { } other && IsSet(other));
+    public bool Flag(string name) => Choice(name) == "true";
 
     public (int First, int Second)[] CountPairs(string name) => ModelSetting.ParsePairs(Text(name))!;
 
@@ -53,9 +52,18 @@ internal sealed class ProductValues(ProductModel model, Func<string, IReadOnlyLi
     public IEnumerable<(string Place, int Value)> CountsByPlace(string name) =>
         WrittenList(name).Chunk(2).Select(pair => (pair[0], (int)Setting(name).Parse(pair[1])!.Value));
 
+    /// <summary>Returns the value of a setting if the component does not set it.</summary>
+    public string DefaultOf(ModelSetting setting) =>
+        setting switch
+        {
+            { DefaultsTo: { } other } => Text(other),
+            { ImpliedBy: { } other } when IsSet(other) => "true",
+            _ => setting.Default,
+        };
+
     private long Number(string name) => Setting(name).Parse(Text(name))!.Value;
 
-    private string Text(string name) => Written(name) ?? Setting(name).Default;
+    private string Text(string name) => Written(name) ?? DefaultOf(Setting(name));
 
     private ModelSetting Setting(string name) => model.Settings.First(setting => setting.Name == name);
 }

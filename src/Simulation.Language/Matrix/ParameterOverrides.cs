@@ -56,6 +56,7 @@ public static class ParameterOverrides
                     where,
                     $"unknown parameter '{parts[0]}'",
                     Suggestion.DidYouMean(parts[0], declared.Select(parameter => parameter.Name))
+                        ?? "to change another key, write its path; 'simlab validate --settings' lists them"
                 );
                 continue;
             }

@@ -71,12 +71,14 @@ internal sealed class SettingList
 
     private IEnumerable<Setting> OfComponent(SettingPosition position, PlannedComponent component)
     {
-        ProductModel? product = NamedProduct.Of((YamlMap)position.Final!, _cell.Kinds)?.Model;
+        var final = (YamlMap)position.Final!;
+        var named = NamedProduct.Of(final, _cell.Kinds);
+        ProductModel? product = named?.Model;
         var source = (YamlMap)((YamlMap)_cell.Stages!.Source["components"]!)[component.Name]!;
         IEnumerable<Setting> ofVendor =
             from setting in product?.Settings ?? []
             let key = position.At(setting.Name)
-            let value = key.Final is null ? setting.Default : Format(key.Final)
+            let value = key.Final is null ? named!.ValuesOf(final).DefaultOf(setting) : Format(key.Final)
             let created = Create(key with { Written = source[setting.Name] }, value)
             select created with
             {

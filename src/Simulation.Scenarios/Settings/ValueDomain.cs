@@ -80,7 +80,7 @@ internal sealed record ValueDomain
                 Min = setting.Min > 0 ? setting.Min.ToString(CultureInfo.InvariantCulture) : null,
                 Read = text => setting.Accepts(text) ? new(text, setting.Parse(text)!.Value) : null,
             }
-            : new() { Listed = setting.Choices };
+            : new() { Listed = [.. setting.Suggested.Union(setting.Choices, StringComparer.Ordinal)] };
 
     /// <summary>Returns a number that orders values, in nanoseconds for a duration, or null for a word.</summary>
     public decimal? Measure(string value) => Read(value)?.Measure;

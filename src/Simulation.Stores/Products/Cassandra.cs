@@ -131,13 +131,19 @@ internal static class Cassandra
                 "LOCAL_ONE",
                 "The replicas that a read or a write waits for. The default is that of the drivers.",
                 Levels
-            ),
+            ) with
+            {
+                Suggested = ["QUORUM", "LOCAL_QUORUM"],
+            },
             Choice(
                 ReadLevel,
                 "LOCAL_ONE",
                 $"The level of reads, if it differs from {Level}. A serial read runs through Paxos.",
                 [.. Levels, .. SerialLevels]
-            ),
+            ) with
+            {
+                DefaultsTo = Level,
+            },
             Choice(
                 SerialLevel,
                 "SERIAL",
@@ -145,7 +151,10 @@ internal static class Cassandra
                     + "datacenter. Its commit waits for the level of writes.",
                 SerialLevels
             ),
-            Choice(WriteLevel, "LOCAL_ONE", $"The level of writes, if it differs from {Level}.", Levels),
+            Choice(WriteLevel, "LOCAL_ONE", $"The level of writes, if it differs from {Level}.", Levels) with
+            {
+                DefaultsTo = Level,
+            },
             Choice(
                 "read_repair",
                 "BLOCKING",
@@ -318,9 +327,9 @@ internal static class Cassandra
             _ => null,
         };
 
-    /// <summary>Returns the level of reads or writes, which is the general one by default.</summary>
+    /// <summary>Returns the level of reads or writes.</summary>
     private static QuorumLevel LevelOf(ProductValues values, string key) =>
-        values.Choice(values.IsSet(key) ? key : Level) switch
+        values.Choice(key) switch
         {
             "ONE" => QuorumLevel.One,
             "TWO" => QuorumLevel.Two,

@@ -43,6 +43,23 @@ public sealed class SettingListTests
         );
     }
 
+    [Theory]
+    [InlineData("cassandra, consistency_level: QUORUM", "read_consistency_level", "QUORUM")]
+    [InlineData("cassandra", "write_consistency_level", "LOCAL_ONE")]
+    [InlineData("redis-sentinel, appendfsync: always", "appendonly", "true")]
+    public void A_default_follows_the_setting_that_determines_it(string product, string key, string value) =>
+        Assert.Equal(
+            value,
+            SettingList
+                .Of(
+                    TestScenario.Load(
+                        $"scenario: v1\nname: a\nduration: 1s\ncomponents: {{db: {{product: {product}}}}}\nworkload: []"
+                    )[0]
+                )
+                .Single(one => one.Path == $"components.db.{key}")
+                .Value
+        );
+
     [SlowFact]
     public void The_listed_paths_and_written_values_of_bundled_scenarios_are_accepted_as_changes() =>
         Assert.All(
