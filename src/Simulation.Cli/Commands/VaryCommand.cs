@@ -17,7 +17,7 @@ internal sealed class VaryCommand : Command
     private const string HelpText = """
         Find the settings with which a scenario passes, and the defaults on which its result depends.
 
-        Each change that passes is tried with more seeds, longer faults and every single failure.
+        Each change that passes is tried with more seeds, longer and shorter faults, and every single failure.
         The exit code is 0 if a design passes as written or with a listed change. The file is not changed.
 
         Examples:

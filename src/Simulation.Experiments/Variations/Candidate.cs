@@ -23,6 +23,10 @@ internal sealed record Edit(Control Control, string Value)
     public SimDuration RaisedDuration =>
         Control.Domain.IsDuration && After > (Before ?? 0) ? new((long)After.Value) : SimDuration.Zero;
 
+    /// <summary>The new value if it is a positive duration that was longer or unset, and otherwise null.</summary>
+    public SimDuration? LoweredDuration =>
+        Control.Domain.IsDuration && After > 0 && !IsIncrease ? new((long)After.Value) : null;
+
     private decimal? Before => Control.Domain.Measure(Control.Value);
 
     private decimal? After => Control.Domain.Measure(Value);

@@ -10,12 +10,12 @@ using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Variations;
 
-/// <summary>Tries to break a passing change with longer faults, a longer run and every single failure.</summary>
+/// <summary>Tries to break a passing change with longer and shorter faults, a longer run and every single failure.</summary>
 internal sealed class Challenger(DesignRuns runs)
 {
     private readonly SurveyTrial _survey = new(runs);
 
-    /// <summary>Returns a change with its caveats and its price.  The trials end at the first caveat.</summary>
+    /// <summary>Returns a change with its caveats and its price. The trials end at the first caveat.</summary>
     /// <param name="seeds">The change's passing runs, in the order of <see cref="DesignRuns.Written"/>.</param>
     public PassingChange Challenge(Candidate candidate, IReadOnlyList<RunSummary> seeds)
     {
@@ -25,7 +25,11 @@ internal sealed class Challenger(DesignRuns runs)
         List<Price> prices = [.. headlines.Prices()];
         List<string> caveats = [.. headlines.NewAnomalies()];
         if (
-            (TryLongerFaults(candidate, planned, raised, seeds[0]) ?? TryLongerRun(planned, raised)) is
+            (
+                TryLongerFaults(candidate, planned, raised, seeds[0])
+                ?? TryShorterFaults(candidate, planned, seeds[0])
+                ?? TryLongerRun(planned, raised)
+            ) is
             { } broken
         )
         {
@@ -92,9 +96,7 @@ internal sealed class Challenger(DesignRuns runs)
             candidate.Edits.Any(one => one.Outlasts(length))
         );
         bool Applies(Claim claim) => IsAboutData(claim) || (outlasts && claim.LimitsHarm);
-        bool hasClaim =
-            passed.Checks.Any(one => Applies(one.Claim)) || planned.Scenario!.Expectations.Count == 0;
-        if (stretched.FaultIds is not [var first, ..] ids || !hasClaim)
+        if (stretched.FaultIds is not [var first, ..] ids || !HasClaim(passed, Applies))
         {
             return null;
         }
@@ -109,6 +111,30 @@ internal sealed class Challenger(DesignRuns runs)
             Applies
         );
     }
+
+    /// <summary>Exposes a change that passes only because a failover now comes before the fault ends.</summary>
+    private string? TryShorterFaults(Candidate candidate, PlannedRun planned, RunSummary passed)
+    {
+        StretchedScenario stretched = new(planned);
+        if (stretched.Ending.ToArray() is not [var first, ..] faults || !HasClaim(passed, IsAboutData))
+        {
+            return null;
+        }
+
+        SimDuration? lowered = candidate.Edits.Min(one => one.LoweredDuration);
+        return Try(
+            planned,
+            one => one.WithShorterFaults(lowered).Scenario,
+            faults.Length == 1
+                ? $"if '{first.Id}' lasts only {stretched.WithShorterFaults(lowered).Length}"
+                : "if the faults last at most a fifth as long",
+            IsAboutData,
+            needsVerdict: false
+        );
+    }
+
+    private bool HasClaim(RunSummary passed, Func<Claim, bool> applies) =>
+        passed.Checks.Any(one => applies(one.Claim)) || runs.Original.Scenario!.Expectations.Count == 0;
 
     /// <summary>Exposes a TTL or an interval that passes only because the run ends before it does.</summary>
     private string? TryLongerRun(PlannedRun planned, SimDuration raised)
@@ -129,19 +155,23 @@ internal sealed class Challenger(DesignRuns runs)
             );
     }
 
-    /// <summary>Runs a trial, and returns its caveat or null. A trial without a verdict is no pass.</summary>
+    /// <summary>Runs a trial, and returns its caveat or null.</summary>
+    /// <param name="needsVerdict">
+    /// Whether a trial without a verdict is a caveat. It is not if the faults may be too short to hit anything.
+    /// </param>
     private string? Try(
         PlannedRun changed,
         Func<StretchedScenario, ScenarioDocument> stretch,
         string condition,
-        Func<Claim, bool> applies
+        Func<Claim, bool> applies,
+        bool needsVerdict = true
     )
     {
         (RunSummary? result, string? problem) = Run(stretch(new(changed)), condition);
         problem ??= result!.FindMissingFault(runs.Written[0]);
         if (result is null || problem is not null)
         {
-            return $"the result is unknown {condition}: {problem}";
+            return needsVerdict ? $"the result is unknown {condition}: {problem}" : null;
         }
 
         // The change is not to blame for a check that the trial breaks in the design as written too.
@@ -151,7 +181,10 @@ internal sealed class Challenger(DesignRuns runs)
         return result
             .Checks.FirstOrDefault(one =>
                 applies(one.Claim)
-                && one.Result.Judgement != Judgement.Held
+                && (
+                    one.Result.Judgement == Judgement.Failed
+                    || (needsVerdict && one.Result.Judgement != Judgement.Held)
+                )
                 && !(runs.Written[0].Passes(one.That) && control.Value?.Passes(one.That) == false)
             )
             ?.Result switch

@@ -9,7 +9,7 @@ using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Variations;
 
-/// <summary>Derives longer runs in which all faults, workloads and windows keep their order.</summary>
+/// <summary>Derives runs of another length, or with faults of other durations.</summary>
 internal sealed class StretchedScenario(PlannedRun planned)
 {
     private const int Factor = 5;
@@ -21,6 +21,9 @@ internal sealed class StretchedScenario(PlannedRun planned)
     public IReadOnlyList<string> FaultIds => [.. Lasting.Select(one => one.Id)];
 
     public IEnumerable<SimDuration> FaultLengths => Lasting.Select(one => one.Length ?? EndOf(one) - one.At);
+
+    /// <summary>The faults that end after a written duration.</summary>
+    public IEnumerable<PlannedFault> Ending => Lasting.Where(one => one.Length is not null);
 
     private IEnumerable<PlannedFault> Lasting =>
         _cell.Faults.Where(one =>
@@ -43,7 +46,8 @@ internal sealed class StretchedScenario(PlannedRun planned)
 
     /// <summary>
     /// Makes each period between two steps of the faults five times as long while a fault is active, and at least
-    /// twice a raised duration. Also returns the first fault's new duration.
+    /// twice a raised duration. All faults, workloads and windows keep their order. Also returns the first fault's new
+    /// duration.
     /// </summary>
     public (ScenarioDocument Scenario, SimDuration Length) WithLongerFaults(SimDuration raised)
     {
@@ -83,7 +87,7 @@ internal sealed class StretchedScenario(PlannedRun planned)
                 : Move(EndOf(fault)) - Move(fault.At);
 
         ScenarioDocument scenario = WithTimes(Move, Move);
-        foreach (PlannedFault fault in Lasting.Where(one => one.Length is not null))
+        foreach (PlannedFault fault in Ending)
         {
             scenario = Replace(scenario, $"faults.{fault.Id}.for", LengthOf(fault));
             scenario = Replace(
@@ -94,6 +98,32 @@ internal sealed class StretchedScenario(PlannedRun planned)
         }
 
         return (scenario, LengthOf(Lasting.First()));
+    }
+
+    /// <summary>
+    /// Ends each fault that has a duration after a fifth of it, and at the latest after half of a lowered duration.
+    /// Also returns the first fault's new duration.
+    /// </summary>
+    public (ScenarioDocument Scenario, SimDuration Length) WithShorterFaults(SimDuration? lowered)
+    {
+        SimDuration LengthOf(PlannedFault fault) =>
+            new(
+                Math.Max(
+                    1,
+                    Math.Min(
+                        fault.Length!.Value.Nanoseconds / Factor,
+                        lowered?.Nanoseconds / 2 ?? long.MaxValue
+                    )
+                )
+            );
+
+        return (
+            Ending.Aggregate(
+                WithTimes(time => time, end => end),
+                (scenario, fault) => Replace(scenario, $"faults.{fault.Id}.for", LengthOf(fault))
+            ),
+            LengthOf(Ending.First())
+        );
     }
 
     /// <summary>Lets the load, the run and the windows after the last fault continue.</summary>

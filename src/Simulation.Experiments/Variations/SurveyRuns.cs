@@ -150,8 +150,8 @@ internal sealed class SurveyRuns
             [
                 .. from check in checks
                 where !check.IsWarning
-                let reason = check.Judgement == Judgement.Unknown ? check.Because : ""
-                select new CheckResult(check.That, check.Judgement, reason),
+                let detail = check.Judgement == Judgement.Unknown ? check.Because : check.Was
+                select new CheckResult(check.That, check.Judgement, detail),
             ]
         );
     }

@@ -152,17 +152,21 @@ internal sealed class SurveyTrial(DesignRuns runs)
     }
 
     /// <summary>Returns a check with a verdict, if the verdict is new or the change was to make the check pass.</summary>
-    private CheckResult? FindCheck(SurveyedFault row, SingleFault fault, Judgement judgement) =>
-        row.Checks.FirstOrDefault(check =>
+    private CheckResult? FindCheck(SurveyedFault row, SingleFault fault, Judgement judgement)
+    {
+        // A crash of all replicas can lose writes, after which no consistency level reads them.
+        bool followsLoss = fault.StopsAllReplicas && row.LostCount > 0;
+        return row.Checks.FirstOrDefault(check =>
             check.Judgement == judgement
             && (
-                !runs.Written[0].Passes(check.Name)
+                (!runs.Written[0].Passes(check.Name) && !followsLoss)
                 || IsNew(
                     fault,
                     one => one.Has(check.Name, judgement) || one.Has(check.Name, Judgement.Failed)
                 )
             )
         );
+    }
 
     private IEnumerable<Price> WorstRow(
         SurveyRuns survey,

@@ -153,7 +153,8 @@ internal static class VariationDocument
         string price =
             first.Prices.Count == 0
                 ? "none that was measured"
-                : string.Join("; ", first.Prices.SkipLast(hidden)) + (hidden > 0 ? $"; {hidden} more" : "");
+                : string.Join("; ", first.Prices.SkipLast(hidden))
+                    + (hidden > 0 ? $"; {hidden} more with -v" : "");
         string title = string.Join(" and ", first.Changes) + others;
         Block[] details =
         [

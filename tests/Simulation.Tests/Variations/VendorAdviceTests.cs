@@ -15,6 +15,8 @@ public sealed class VendorAdviceTests
     [InlineData("impossible", null, null)]
     [InlineData("traps/brief-crash", "replicas=2", @"retry\.")]
     [InlineData("traps/local-writes", null, "=multi-leader")]
+    [InlineData("traps/quick-failover", "appendfsync=always", "down-after")]
+    [InlineData("advice/cassandra-quorum", "db.consistency_level=QUORUM", null)]
     [InlineData("advice/cache-scale-out", "hashing=hash", null)]
     [InlineData("advice/cache-unknown-ids", "negative-ttl", null)]
     [InlineData("advice/failover-etcd-two-nodes", null, null)]
