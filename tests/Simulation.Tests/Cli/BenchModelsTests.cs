@@ -161,7 +161,7 @@ public sealed class BenchModelsTests
 
             Assert.True(result.Exit == 0, result.Error);
             Assert.Contains(
-                "Tied in latency: quorum, local-quorum. In one region",
+                "Tied in latency and capacity at 95% reads: quorum, local-quorum. In one region",
                 result.Output,
                 StringComparison.Ordinal
             );

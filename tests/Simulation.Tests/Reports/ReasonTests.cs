@@ -12,7 +12,7 @@ public sealed class ReasonTests
     [InlineData("two-replicas-one-key", "start@n1 and start@n2 both", "Retried| try ")]
     [InlineData("noisy-neighbour", @"75/s \(at 2 I/O .* export rose from 0/s to 1[12]\d/s", "checkout rose")]
     [InlineData("bystanders", "above the capacity of 4/s", "rose")]
-    [InlineData("rto-of-two-faults", @"rto was 5\.\d+s .*from fault 'outage' at 50s", "fault 'standby'")]
+    [InlineData("rto-of-two-faults", @"(?s)rto was 5\.\d+s .*from fault 'outage' at 50s", "fault 'standby'")]
     [InlineData("skewed-shards", "at most 200/s per replica", "not traced")]
     [InlineData("storm-with-duplicates", "more than once .* requests failed .*a retry storm", "not traced")]
     [InlineData("busy-pod", @"Failed liveness probes caused \d+ restarts", "readiness")]
