@@ -35,7 +35,7 @@ internal sealed record ModelSetting(string Name, SettingType Type, string Defaul
     /// <summary>The values of a choice.</summary>
     public IReadOnlyList<string> Choices { get; private init; } = [];
 
-    /// <summary>The usual choices, which are tried first, or values to try besides the multiples of a quantity.</summary>
+    /// <summary>The choices to try first, or values to try besides the multiples of a quantity.</summary>
     public IReadOnlyList<string> Suggested { get; init; } = [];
 
     /// <summary>Another setting that turns this flag on unless the flag is set, or null.</summary>

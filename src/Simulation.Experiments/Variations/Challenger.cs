@@ -10,7 +10,7 @@ using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Variations;
 
-/// <summary>Tries to break a passing change with longer and shorter faults, a longer run and every single failure.</summary>
+/// <summary>Tries to break a passing change with other fault durations, a longer run and a survey.</summary>
 internal sealed class Challenger(DesignRuns runs)
 {
     private readonly SurveyTrial _survey = new(runs);

@@ -151,7 +151,7 @@ internal sealed class SurveyTrial(DesignRuns runs)
             : null;
     }
 
-    /// <summary>Returns a check with a verdict, if the verdict is new or the change was to make the check pass.</summary>
+    /// <summary>Returns a check with a verdict that is new, or whose pass was the aim of the change.</summary>
     private CheckResult? FindCheck(SurveyedFault row, SingleFault fault, Judgement judgement)
     {
         // A crash of all replicas can lose writes, after which no consistency level reads them.
