@@ -1,5 +1,6 @@
 using Simulation.KnownAnswers;
 using Simulation.Testing;
+using Simulation.Tests.Cli;
 
 namespace Simulation.Tests.KnownAnswers;
 
@@ -111,9 +112,7 @@ public sealed class KnownAnswerTests
     [Fact]
     public void The_committed_table_has_every_row_and_no_mismatch()
     {
-        string[] lines = File.ReadAllLines(
-            Path.Combine(Repository.Root, "results", "validation", "known-answers.csv")
-        );
+        string[] lines = ReadCommittedTable();
 
         Assert.Equal(
             ValidationCatalog.All.Select(row => row.Id),
@@ -121,4 +120,27 @@ public sealed class KnownAnswerTests
         );
         Assert.All(lines.Skip(2), line => Assert.Contains(",met", line, StringComparison.Ordinal));
     }
+
+    /// <summary>Repeats only the products' row, because the whole table takes too long with all its samples.</summary>
+    [SlowFact]
+    public void The_committed_failover_values_equal_those_of_a_new_run()
+    {
+        using OutputFolder folder = new();
+
+        (int exit, string output, string error) = SimlabProgram.Run([
+            "validate-models",
+            "FAILOVER",
+            "--out",
+            folder["table"],
+        ]);
+
+        Assert.True(exit == 0, output + error);
+        Assert.Equal(
+            ReadCommittedTable().Where(line => line.StartsWith("FAILOVER,", StringComparison.Ordinal)),
+            File.ReadLines(folder["table/known-answers.csv"]).Skip(2)
+        );
+    }
+
+    private static string[] ReadCommittedTable() =>
+        File.ReadAllLines(Repository.PathOf("results", "validation", "known-answers.csv"));
 }
