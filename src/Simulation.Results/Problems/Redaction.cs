@@ -39,7 +39,7 @@ internal static class Redaction
     public static bool HasSecrets => !_entries.IsEmpty;
 
     private static SecretIndex CurrentIndex =>
-        _index is { } index && index.IsCurrent ? index : _index = new SecretIndex(_entries, _names, _exempt);
+        _index is { } index && index.IsCurrent ? index : _index = new SecretIndex(_entries, _exempt);
 
     /// <summary>
     /// Registers a secret. One that could be an ordinary word or number, such as <c>postgres</c>, is masked only
@@ -149,9 +149,7 @@ internal static class Redaction
             {
                 foreach (Entry entry in index.ByPrefix[text.Substring(start, length)])
                 {
-                    if (
-                        entry.LengthAt(text, start, index.IsInName(entry, text, start)) is > 0 and var matched
-                    )
+                    if (entry.LengthAt(text, start) is > 0 and var matched)
                     {
                         found.Add(new FoundSecret("", start, text.Substring(start, matched)));
                     }
@@ -178,11 +176,10 @@ internal static class Redaction
 
     private sealed class SecretIndex(
         ImmutableSortedDictionary<string, Entry> entries,
-        ImmutableSortedSet<string> names,
         ImmutableList<(string Label, string Value)> exempt
     )
     {
-        public bool IsCurrent => entries == _entries && names == _names && exempt == _exempt;
+        public bool IsCurrent => entries == _entries && exempt == _exempt;
 
         public ILookup<string, Entry> ByPrefix =>
             field ??= entries
@@ -191,42 +188,42 @@ internal static class Redaction
 
         public SearchValues<string> Prefixes =>
             field ??= SearchValues.Create([.. ByPrefix.Select(one => one.Key)], StringComparison.Ordinal);
-
-        /// <summary>The names that contain each secret, with its index in them.</summary>
-        private ILookup<Entry, (string Name, int Offset)> NamesAround =>
-            field ??= (
-                from entry in entries.Values
-                from name in names
-                let offset = name.IndexOf(entry.Text, StringComparison.Ordinal)
-                where offset >= 0
-                select (entry, name, offset)
-            ).ToLookup(one => one.entry, one => (one.name, one.offset));
-
-        public bool IsInName(Entry entry, string text, int start) =>
-            NamesAround[entry]
-                .Any(one => start >= one.Offset && text.AsSpan(start - one.Offset).StartsWith(one.Name));
     }
 
     /// <summary>A secret, which is masked either everywhere or only after its label.</summary>
     private sealed record Entry(string Text, string Label, bool NeedsLabel, int Number)
     {
         /// <summary>Returns the length of the secret at an index, or 0 if it is not there.</summary>
-        public int LengthAt(string text, int start, bool isInName)
+        public int LengthAt(string text, int start)
         {
             int length = text.AsSpan(start).CommonPrefixLength(Text);
-            ReadOnlySpan<char> before = text.AsSpan(0, start);
             ReadOnlySpan<char> after = text.AsSpan(start + length);
-            if (!NeedsLabel && !isInName)
+            bool isWhole = length == Text.Length;
+            if (
+                isWhole
+                && FollowsLabel(text.AsSpan(0, start))
+                && (after.IsEmpty || !char.IsLetterOrDigit(after[0]))
+            )
             {
-                return length == Text.Length || after is ['.', '.', '.', ..] or ['\u2026', ..] ? length : 0;
+                return length;
             }
 
-            ReadOnlySpan<char> label = before.TrimEnd(" \n:=,-[{\"'\\");
-            bool isLabelled =
-                label.Length < before.Length && label.EndsWith(Label.Length == 0 ? "//" : Label);
-            return length == Text.Length && isLabelled && (after.IsEmpty || !char.IsLetterOrDigit(after[0]))
-                ? length
-                : 0;
+            // The names come last, because a process that loads many scenarios has thousands of them.
+            bool isCutOff = after is ['.', '.', '.', ..] or ['\u2026', ..];
+            return !NeedsLabel && (isWhole || isCutOff) && !IsInName(text, start) ? length : 0;
         }
+
+        private bool FollowsLabel(ReadOnlySpan<char> before)
+        {
+            ReadOnlySpan<char> label = before.TrimEnd(" \n:=,-[{\"'\\");
+            return label.Length < before.Length && label.EndsWith(Label.Length == 0 ? "//" : Label);
+        }
+
+        private bool IsInName(string text, int start) =>
+            _names.Any(name =>
+                name.IndexOf(Text, StringComparison.Ordinal) is >= 0 and var offset
+                && start >= offset
+                && text.AsSpan(start - offset).StartsWith(name)
+            );
     }
 }
