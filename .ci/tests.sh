@@ -33,8 +33,9 @@ run_tests() {
         SIMLAB_PROGRAM_FOLDER=$(tool_folder)
         export SIMLAB_PROGRAM_FOLDER
     fi
+    # The full and integration checks discover the same tests, and each runs one lane of them.
     # A background job ignores SIGINT, and some tests send SIGINT to the processes they start.
-    SIMLAB_TESTS=$check env --default-signal=INT dotnet test -c Release --no-build "$@" \
+    SIMLAB_TESTS=${check/integration/full} env --default-signal=INT dotnet test -c Release --no-build "$@" \
         --results-directory "$logs/$stage" --report-xunit-trx | tee "$scratch/test.log" || code=$?
     read_results "$logs/$stage"/*.trx | sort | tee -a "$scratch/tests" >"$list"
     check_skips "$list" "$scratch/test.log"
