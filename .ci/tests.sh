@@ -2,7 +2,8 @@
 
 # These tests only compute, or wait with a timeout that no load reaches, so they share the cores.
 stage_test() {
-    run_lane 'mark!=real-time'
+    # Each collection pauses all tests, so they get the 64 MB for new objects that simlab gives its long commands.
+    DOTNET_GCgen0size=4000000 run_lane 'mark!=real-time'
     if [[ $check = landing || $check = full ]]; then
         grep -qE 'FingerprintTests\.(Every_run|The_shortest_run_of_each_scenario)' "$scratch/tests" ||
             fail "the slow tests were not discovered"
