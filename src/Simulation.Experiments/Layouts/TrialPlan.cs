@@ -158,7 +158,13 @@ internal sealed class TrialPlan
         });
     }
 
-    private LayoutTrial Lost(FailingPlace place) => OfLoss(place, "is lost", Scenarios.Lost);
+    /// <summary>Rare writes may miss this trial, so the one with a cut decides the expectations on data.</summary>
+    private LayoutTrial Lost(FailingPlace place) =>
+        OfLoss(place, "is lost", Scenarios.Lost) with
+        {
+            NeedsVerdict = check =>
+                !_requirements.IsSteady(check.That) && !DataClaims.IsAboutData(check.Claim),
+        };
 
     /// <summary>A long cut is a separate partition, so only the expectations on data apply.</summary>
     private LayoutTrial CutOffThenLost(FailingPlace place)

@@ -114,6 +114,7 @@ public sealed class SurviveTests
             nodes,
             designs
                 .SelectMany(one => one.GetProperty("passes_with").EnumerateArray())
+                .OrderBy(one => SitesOf(one).Sum(site => site.Value.GetInt32()))
                 .Select(NodesOf)
                 .FirstOrDefault()
         );
@@ -395,14 +396,10 @@ public sealed class SurviveTests
         [.. report.GetProperty("designs")[0].GetProperty("passes_with").EnumerateArray()];
 
     private static string NodesOf(JsonElement layout) =>
-        string.Join(
-            ' ',
-            layout
-                .GetProperty("figures")
-                .GetProperty("nodes")
-                .EnumerateObject()
-                .Select(one => $"{one.Name}={one.Value}")
-        );
+        string.Join(' ', SitesOf(layout).Select(one => $"{one.Name}={one.Value}"));
+
+    private static JsonElement.ObjectEnumerator SitesOf(JsonElement layout) =>
+        layout.GetProperty("figures").GetProperty("nodes").EnumerateObject();
 
     private static IEnumerable<string> SetsOf(JsonElement layout) =>
         layout
