@@ -69,7 +69,7 @@ internal static class SurvivalDocument
 
     private static Block[] DetailsOf(ListedLayout layout, string name) =>
         VariationDocument.Titled(
-            [$"{layout.Letter}  {name}"],
+            [$"{layout.Letter} {name}"],
             [
                 .. layout.Change.Caveats.Select(caveat => new Paragraph(
                     Prose.Sentence(caveat.Text),
