@@ -28,7 +28,7 @@ internal static class Settings
     public static ProductSetting Equivalent(string name, string option, string? unit = null) =>
         new(name, option) { Unit = unit };
 
-    /// <summary>Returns a setting that means the same as an option, with values that are spelled differently.</summary>
+    /// <summary>Returns a setting that means the same as an option, given all of its modelled values.</summary>
     public static ProductSetting Choice(
         string name,
         string option,

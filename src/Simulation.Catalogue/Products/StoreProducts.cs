@@ -29,7 +29,8 @@ internal static class StoreProducts
                             "isolation",
                             ("read committed", "read-committed"),
                             ("read uncommitted", "read-committed"),
-                            ("repeatable read", "snapshot-isolation")
+                            ("repeatable read", "snapshot-isolation"),
+                            ("serializable", "serializable")
                         ),
                         Equivalent("deadlock_timeout", "deadlock-timeout", "ms"),
                         Equivalent("lock_timeout", "lock-timeout", "ms").WithSpecialValue("0", MaxDuration),

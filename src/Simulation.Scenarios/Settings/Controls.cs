@@ -1,5 +1,7 @@
+using Simulation.Components;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Matrix;
+using Simulation.Scenarios.Products;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Settings;
@@ -56,9 +58,10 @@ internal static class Controls
                     setting.IsDecision
                     && !parameters.Any(one => one.Control.IsDecision && Uses(setting.Origin, one.Parameter))
                 )
-            select OfSetting(setting, written) with
+            let control = InVendorWords(OfSetting(setting, written), setting, cell.Kinds)
+            select control with
             {
-                InForce = derived.Of(setting) ?? setting.Value,
+                InForce = derived.Of(setting) ?? control.Value,
             };
         return
         [
@@ -93,6 +96,32 @@ internal static class Controls
             Removes = setting.Removes,
             InsteadOfDefault = setting.InsteadOfDefault,
         };
+    }
+
+    /// <summary>Limits a choice that is written under a vendor's key to the values that the vendor has.</summary>
+    private static Control InVendorWords(Control control, Setting setting, KindCatalog kinds)
+    {
+        if (control.Path == setting.Path || setting.Domain.IsCount || setting.Domain.IsDuration)
+        {
+            return control;
+        }
+
+        (string Real, string Own)[] words =
+        [
+            .. from real in RealSetting.All(kinds)
+            where control.Path.EndsWith("." + real.Keys[^1], StringComparison.Ordinal)
+            from pair in real.Setting.Values
+            where setting.Domain.Listed.Contains(pair.Own, StringComparer.Ordinal)
+            group pair by pair.Own into synonyms
+            select synonyms.First(),
+        ];
+        return Array.Find(words, one => one.Own == setting.Value).Real is { } value
+            ? control with
+            {
+                Value = value,
+                Domain = setting.Domain with { Listed = [.. words.Select(one => one.Real)] },
+            }
+            : control;
     }
 
     /// <summary>Returns a parameter's control, which is a decision only if all its uses are.</summary>

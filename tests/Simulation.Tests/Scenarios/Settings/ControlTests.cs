@@ -46,6 +46,25 @@ public sealed class ControlTests
         );
     }
 
+    // The values are those of redis.conf and of PostgreSQL's manual.
+    [Theory]
+    [InlineData(
+        "db: {kind: cache, of: store, maxmemory-policy: allkeys-random}, store: {product: etcd}",
+        "maxmemory-policy",
+        "allkeys-lru,allkeys-lfu"
+    )]
+    [InlineData(
+        "db: {kind: database, default_transaction_isolation: repeatable read}",
+        "default_transaction_isolation",
+        "read committed,serializable"
+    )]
+    public void A_vendors_key_offers_only_the_vendors_values(string components, string key, string values)
+    {
+        Control control = Assert.Single(OfTwoRegions(components), one => one.Label == key);
+
+        Assert.Equal(values.Split(','), control.Alternatives);
+    }
+
     [Theory]
     [InlineData("components.db.replication.factor", "3")]
     [InlineData("components.db.consistency", "linearizable")]
