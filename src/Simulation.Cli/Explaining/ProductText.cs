@@ -86,9 +86,7 @@ internal static class ProductText
             ProductSetting.Fraction => " A plain number is a fraction of 1.",
             var name => $" A plain number has the unit '{name}'.",
         };
-        string values = string.Concat(
-            real.Setting.Values.Select(pair => $"  {pair.Real} means {pair.Own}\n")
-        );
+        string values = string.Concat(real.Spellings.Select(pair => $"  {pair.Real} means {pair.Own}\n"));
         return $"  Option: {option} of {real.OwnerDescription}\n  {OptionLines.Describe(row)}\n"
             + (
                 real.Setting.IsAccepted ? $"  The real name is accepted as a key.{unit}\n{values}"

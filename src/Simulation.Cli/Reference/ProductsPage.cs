@@ -97,9 +97,7 @@ internal static class ProductsPage
             var name => $"A plain number has the unit {MarkdownTable.Code(name)}.",
         };
         IEnumerable<string> values = real
-            .Setting.Values.Select(pair =>
-                $"{MarkdownTable.Code(pair.Real)} is {MarkdownTable.Code(pair.Own)}"
-            )
+            .Spellings.Select(pair => $"{MarkdownTable.Code(pair.Real)} is {MarkdownTable.Code(pair.Own)}")
             .Concat(
                 real.Setting.RefusedValues.Select(pair => $"{MarkdownTable.Code(pair.Real)} is not modelled")
             );

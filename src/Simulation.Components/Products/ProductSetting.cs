@@ -23,7 +23,7 @@ public sealed record ProductSetting(string Name, string? Option)
     /// <summary>The unit that the product implies for a plain number, such as <c>ms</c>, or null.</summary>
     public string? Unit { get; init; }
 
-    /// <summary>The product's values that the option spells differently.</summary>
+    /// <summary>The product's values with the option's spelling of each. A choice lists all of them.</summary>
     public IReadOnlyList<(string Real, string Own)> Values { get; init; } = [];
 
     /// <summary>The product's special values that are not modelled, each with what to do instead.</summary>

@@ -24,6 +24,10 @@ internal sealed record RealSetting(Product Product, ProductSetting Setting)
     public string CamelCaseKey =>
         IsDistinctive(Keys[0][1..]) ? char.ToLowerInvariant(Keys[0][0]) + Keys[0][1..] : Keys[0];
 
+    /// <summary>The values that the option spells differently.</summary>
+    public IEnumerable<(string Real, string Own)> Spellings =>
+        Setting.Values.Where(one => one.Real != one.Own);
+
     /// <summary>Returns the settings of all products.</summary>
     public static IReadOnlyList<RealSetting> All(KindCatalog kinds) =>
         [
