@@ -8,9 +8,6 @@ public sealed class ManualScreenTests : IDisposable
     /// <summary>This page needs a browser, so the class of the same name in the browser tests follows it.</summary>
     private const string GettingStarted = "src/docs/getting-started.md";
 
-    /// <summary>The pages that still quote output in a <c>text</c> block.</summary>
-    private static readonly string[] Unchecked = ["src/docs/ci.md", "src/docs/comparing-consistency.md"];
-
     private readonly string _folder = Directory.CreateTempSubdirectory("simlab-screens-").FullName;
 
     public static TheoryData<string> Pages =>
@@ -31,8 +28,7 @@ public sealed class ManualScreenTests : IDisposable
     }
 
     [Fact]
-    public void No_page_quotes_output_that_no_test_regenerates() =>
-        Assert.Empty(PagesWithBlocks("text").Except(Unchecked, StringComparer.Ordinal));
+    public void No_page_quotes_output_that_no_test_regenerates() => Assert.Empty(PagesWithBlocks("text"));
 
     [Theory]
     [InlineData("old", "title|a 1|new|b 2|a 3|end")]
