@@ -15,7 +15,6 @@ using Simulation.Tests.Contracts;
 namespace Simulation.Tests.Cli;
 
 /// <summary>Exports from stored files equal the exports of the run that stored them.</summary>
-[Landing]
 public sealed class StoredExportTests : IDisposable
 {
     private const double EventsMax = 10_000;
