@@ -2,6 +2,7 @@ using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Experiments.Comparisons;
 using Simulation.Kernel.Quantities;
+using Simulation.Kernel.Time;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Surveys;
@@ -99,7 +100,23 @@ internal static class SurveyRuleReader
 
     /// <summary>Returns the request that measures a rule's metric in the runs of a schedule.</summary>
     public static MetricRequest RequestOf(SurveyMetric metric, SurveySchedule schedule) =>
-        new(metric.Measure.Name, metric.IsOfRequests ? $"{schedule.Start}..{schedule.End}" : null);
+        new(
+            metric.Measure.Name,
+            metric.Period switch
+            {
+                SurveyPeriod.Fault => $"{schedule.Start}..{schedule.End}",
+                // The range ends after the load, so an outage that has not ended by then is a lower bound.
+                SurveyPeriod.FaultAndRecovery =>
+                    $"{schedule.Start}..{schedule.Repair + schedule.Recovery + 1.Seconds}",
+                _ => null,
+            }
+        );
+
+    private static SurveyPeriod PeriodOf(MetricCall call) =>
+        call.Metric == "unavailability" ? SurveyPeriod.FaultAndRecovery
+        : MetricCatalog.Find(call.Metric)?.FilterKeys.Contains("op", StringComparer.Ordinal) == true
+            ? SurveyPeriod.Fault
+        : SurveyPeriod.WholeRun;
 
     /// <summary>A metric that the table shows is checked by that column, with its rules for evidence.</summary>
     private static SurveyRule RuleOf(
@@ -120,8 +137,6 @@ internal static class SurveyRuleReader
             (null, "lost_writes", true) => (SurveyMeasure.LostWrites, limit),
             _ => null,
         };
-        bool isOfRequests =
-            MetricCatalog.Find(call.Metric)?.FilterKeys.Contains("op", StringComparer.Ordinal) == true;
         return column switch
         {
             (SurveyMeasure.Errors, >= 1) or (SurveyMeasure.Latency, 0) or (_, < 0) => throw Malformed(text),
@@ -133,7 +148,7 @@ internal static class SurveyRuleReader
             ),
             null => new(text, SurveyMeasure.Metric, null, limit)
             {
-                Metric = new(measure, bound, isOfRequests),
+                Metric = new(measure, bound, PeriodOf(call)),
             },
         };
     }

@@ -45,6 +45,40 @@ public sealed class SurveyGateTests
     public void A_rule_takes_the_metrics_of_expectations(string fault, string rule, int exit) =>
         Assert.Equal(exit, Survey(Shop, "--fault", fault, "--fail-on", rule).Exit);
 
+    /// <summary>
+    /// The window is 6 s. Patroni fails over when the leader key expires, which is 20 to 30 s after the loss with the
+    /// default <c>ttl</c> and <c>loop_wait</c>. A repaired fault lasts for the window and one timeout of 1 s.
+    /// </summary>
+    [Theory]
+    [InlineData("node:db-1:lost", "unavailability > 15s", "40s", 1)]
+    [InlineData("node:db-1:lost", "downtime(w) > 15s", "40s", 1)]
+    [InlineData("node:db-1:lost", "unavailability > 45s", "40s", 0)]
+    [InlineData("node:db-1:lost", "unavailability > 15s", "2s", 2)]
+    [InlineData("db:down", "unavailability > 6.5s", "40s", 1)]
+    [InlineData("db:down", "unavailability > 45s", "40s", 0)]
+    [InlineData("db:down", "unavailability > 45s", "100ms", 2)]
+    [InlineData("db:one-down", "unavailability > 1s", "2s", 0)]
+    public void An_outage_counts_beyond_the_measured_window(
+        string fault,
+        string rule,
+        string recovery,
+        int exit
+    )
+    {
+        const string Patroni = """
+            scenario: v1
+            name: failover
+            duration: 10s
+            components: {db: {product: patroni}}
+            workload: [{name: w, target: db, rate: 20/s}]
+            """;
+
+        Assert.Equal(
+            exit,
+            Survey(Patroni, "--fault", fault, "--recover-for", recovery, "--fail-on", rule).Exit
+        );
+    }
+
     [Fact]
     public void A_workload_that_only_reads_is_no_evidence_that_writes_survive()
     {
