@@ -55,6 +55,22 @@ internal sealed class ReplicaSelector(CallContext callContext, int number, Proce
     public IReadOnlyList<ProcessRef> EligibleReplicas(RoutedCall call, bool isLocal) =>
         GroupOf(call).EligibleReplicas(isLocal);
 
+    /// <summary>Returns a load balancer's pick, or a random replica of its region for a weak read.</summary>
+    public ProcessRef SpreadIfWeak(RoutedCall call, ProcessRef picked)
+    {
+        if (!IsWeakRead(call, picked))
+        {
+            return picked;
+        }
+
+        ProcessRef[] peers =
+        [
+            .. EligibleReplicas(call, isLocal: false)
+                .Where(one => one.Node.Place.Region == picked.Node.Place.Region),
+        ];
+        return peers.Length == 0 ? picked : DrawAmong(peers, picked);
+    }
+
     /// <summary>Returns the replicas of a call's shard, or of the component if the shard is not known.</summary>
     public IReadOnlyList<ProcessRef> ReplicasFor(RoutedCall call) => GroupOf(call).Replicas;
 
@@ -155,22 +171,24 @@ internal sealed class ReplicaSelector(CallContext callContext, int number, Proce
     private ProcessRef PickFirstIn(ReplicaChoice group, RoutedCall call)
     {
         ProcessRef usual = group.PickFirst(call.IsRead);
+        return IsWeakRead(call, usual) ? DrawAmong(group.EligibleReplicas(isLocal: true), usual) : usual;
+    }
+
+    private bool IsWeakRead(RoutedCall call, ProcessRef usual)
+    {
         if (!ReferenceEquals(_weak.Owner, usual.Owner))
         {
             _weak = (usual.Owner, WeakReads.Of(callContext.Address, usual));
         }
 
-        if (
-            _weak.Reads is not { } weak
-            || call is not { IsRead: true, KeyRequest: { } read }
-            || !weak.Includes(read, usual.Node)
-        )
-        {
-            return usual;
-        }
+        return _weak.Reads is { } weak
+            && call is { IsRead: true, KeyRequest: { } read }
+            && weak.Includes(read, usual.Node);
+    }
 
-        IReadOnlyList<ProcessRef> local = group.EligibleReplicas(isLocal: true);
-        ProcessRef drawn = local[WeakReadRandom.NextBelow(local.Count)];
+    private ProcessRef DrawAmong(IReadOnlyList<ProcessRef> replicas, ProcessRef usual)
+    {
+        ProcessRef drawn = replicas[WeakReadRandom.NextBelow(replicas.Count)];
 
         // A driver or request router that uses all replicas all the time knows which of them are down.
         return callContext.Hosts.AnswersHeartbeats(drawn) ? drawn : usual;

@@ -130,7 +130,7 @@ internal sealed class DependencyFactory(
         new(balancer, selector, route)
         {
             IsDriver = component.IsDataStore && rules is null,
-            PrefersLocalRegion = options.Balance.By == BalancerStrategy.RoundRobin,
+            IsRoundRobin = options.Balance.By == BalancerStrategy.RoundRobin,
             EjectsReplicas = options.Balance.EjectsReplicas,
             Rules = rules,
         };

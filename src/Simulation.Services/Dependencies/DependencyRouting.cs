@@ -23,8 +23,11 @@ internal sealed class DependencyRouting(LoadBalancer balancer, ReplicaSelector s
     /// </summary>
     public bool IsDriver { get; init; }
 
-    /// <summary>Whether a driver balances only over the nearest region that has a healthy replica.</summary>
-    public bool PrefersLocalRegion { get; init; }
+    /// <summary>
+    /// Whether the balancer has the default strategy. A driver then uses only the nearest region that has a healthy
+    /// replica.
+    /// </summary>
+    public bool IsRoundRobin { get; init; }
 
     /// <inheritdoc cref="BalancerOptions.EjectsReplicas"/>
     public bool EjectsReplicas { get; init; }
@@ -52,19 +55,31 @@ internal sealed class DependencyRouting(LoadBalancer balancer, ReplicaSelector s
             return balancer.ReplicaAt(place);
         }
 
-        ProcessRef picked =
-            required
-            ?? balancer.ReplicaAt(
-                balancer.Pick(attempt.Request!.Key, IsDriver ? ReplicasOfDriver(attempt) : route.DrawGroup())
-            );
-        return IsDriver ? selector.OrPrimary(attempt, picked) : picked;
+        return IsDriver
+            ? selector.OrPrimary(attempt, required ?? PickAsDriver(attempt))
+            : required ?? balancer.ReplicaAt(balancer.Pick(attempt.Request!.Key, route.DrawGroup()));
+    }
+
+    private ProcessRef PickAsDriver(Attempt attempt)
+    {
+        ProcessRef picked = balancer.ReplicaAt(
+            balancer.Pick(attempt.Request!.Key, ReplicasOfDriver(attempt))
+        );
+        if (IsRoundRobin)
+        {
+            return picked;
+        }
+
+        // Any other strategy can stay with one replica, which would hide the stale reads that the product allows.
+        ProcessRef drawn = selector.SpreadIfWeak(attempt, picked);
+        return EjectsReplicas && !balancer.HasHealthyReplica([drawn]) ? picked : drawn;
     }
 
     /// <summary>Returns the replicas among which a driver balances an attempt.</summary>
     private IReadOnlyList<ProcessRef> ReplicasOfDriver(Attempt attempt)
     {
-        IReadOnlyList<ProcessRef> preferred = selector.EligibleReplicas(attempt, PrefersLocalRegion);
-        if (!PrefersLocalRegion || !EjectsReplicas || balancer.HasHealthyReplica(preferred))
+        IReadOnlyList<ProcessRef> preferred = selector.EligibleReplicas(attempt, IsRoundRobin);
+        if (!IsRoundRobin || !EjectsReplicas || balancer.HasHealthyReplica(preferred))
         {
             return preferred;
         }

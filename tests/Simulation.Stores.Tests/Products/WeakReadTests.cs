@@ -83,13 +83,25 @@ public sealed class WeakReadTests
     [InlineData("cassandra", "", "")]
     [InlineData("cosmos-db", "", "level: 'eventual'")]
     [InlineData(DynamoDb, "", "")]
-    public void A_service_also_misses_its_write(string product, string write, string read) =>
+    [InlineData("cassandra", "", "", "nearest")]
+    [InlineData("cassandra", "", "", "consistent-hash")]
+    [InlineData("cassandra", "", "", "zone-aware")]
+    [InlineData(Eventual, "", "", "nearest")]
+    [InlineData(Eventual, "", "", "least-requests")]
+    [InlineData(DynamoDb, "", "", "nearest")]
+    [InlineData(DynamoDb, "", "", "fastest")]
+    public void A_service_also_misses_its_write(
+        string product,
+        string write,
+        string read,
+        string strategy = "round-robin"
+    ) =>
         TestScenario.AssertHeld(
             Run(
                 product,
                 OneRegion,
                 $$"""
-                  api: {kind: service, replicas: 1, endpoints: {visit: {run: visit} } }
+                  api: {kind: service, replicas: 1, balance: {by: {{strategy}} }, endpoints: {visit: {run: visit} } }
                 workload: [{name: users, target: api, endpoint: visit, rate: 40/s, starts: 3s}]
                 expect: [{that: script.stale > 0}]
                 script: |
