@@ -48,8 +48,8 @@ internal static class LossCause
         string node = NameOf(store, accepted.Replica);
         if (store.Truth.PrimaryBackupCopies > 1 && FindSuccessor(store.Truth, accepted) is { } next)
         {
-            return $"Replication from {node} had not reached {NameOf(store, next.Replica)}, which accepted its "
-                + $"first write as primary at {WriteAudit.Rounded(next.Time)}.";
+            return $"Replication from {node} had not reached {NameOf(store, next.Replica)}, which had been "
+                + $"chosen as primary by {WriteAudit.Rounded(next.Time)}.";
         }
 
         NodeOutage? crash = Array.Find(later, outage => outage.Node == accepted.Replica);
