@@ -8,6 +8,7 @@ using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
 using Simulation.Scenarios.Format;
+using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 
@@ -143,12 +144,42 @@ internal sealed class RunFaultOptions
             );
     }
 
-    /// <summary>Restores the matrix values, which the derived scenario no longer has.</summary>
+    /// <summary>Gives a kept expectation its line in the user's file, instead of that in the derived scenario.</summary>
+    private static ExpectationOutcome WithLineIn(
+        ScenarioCell written,
+        ScenarioCell derived,
+        ExpectationOutcome outcome
+    )
+    {
+        PlannedExpectation? kept = derived.Expectations.FirstOrDefault(one =>
+            (one.File, one.Line, one.Text) == (null, outcome.Line, outcome.That)
+        );
+
+        // The window tells expectations with the same text apart, unless the row's own has replaced it.
+        PlannedExpectation? source = written
+            .Expectations.Where(one => one.File is null && one.Text == kept?.Text)
+            .MaxBy(one => one.During == kept!.During);
+        return source is null ? outcome : outcome with { Line = source.Line };
+    }
+
+    /// <summary>Restores the matrix values and the lines, which the derived scenario no longer has.</summary>
     private static PlannedRun WithCellOf(PlannedRun original, PlannedRun derived) =>
         derived with
         {
             Label = original.Label,
             Cell = original.Cell,
-            Run = options => derived.Run(options) is { } result ? result with { Cell = original.Cell } : null,
+            Run = options =>
+                derived.Run(options) is { } result
+                    ? result with
+                    {
+                        Cell = original.Cell,
+                        Expectations =
+                        [
+                            .. result.Expectations.Select(one =>
+                                WithLineIn(original.Scenario!, derived.Scenario!, one)
+                            ),
+                        ],
+                    }
+                    : null,
         };
 }
