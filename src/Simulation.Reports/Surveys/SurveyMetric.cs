@@ -26,14 +26,26 @@ internal sealed record SurveyMetric(Measure Measure, MetricBound Bound, SurveyPe
 /// <param name="Runs">The value in the scenario as written, followed by those with alternative assumptions.</param>
 internal sealed record SurveyMetricValues(Measure Measure, IReadOnlyList<MetricValue> Runs)
 {
-    /// <summary>The value or range.</summary>
-    public string Text =>
-        Runs.Any(run => run.Value is null)
-            ? "unknown"
-            : string.Join(
-                '-',
-                new[] { Runs.Min(run => run.Value), Runs.Max(run => run.Value) }
-                    .Select(value => Measure.Show(value!.Value))
-                    .Distinct(StringComparer.Ordinal)
-            );
+    /// <summary>The value, the range or a lower bound.</summary>
+    public string Text
+    {
+        get
+        {
+            double?[] values = [.. Runs.Select(run => run.Value ?? LowerBoundOf(run))];
+            if (values.Contains(null))
+            {
+                return "unknown";
+            }
+
+            string least = Measure.Show(values.Min()!.Value);
+            string most = Measure.Show(values.Max()!.Value);
+            return Runs.Any(run => run.Value is null) ? $">={least}"
+                : least == most ? least
+                : $"{least}-{most}";
+        }
+    }
+
+    /// <summary>Returns the finite lower bound of a missing value, or null.</summary>
+    public static double? LowerBoundOf(MetricValue run) =>
+        run is { Value: null, AtLeast: { } bound } && double.IsFinite(bound) ? bound : null;
 }

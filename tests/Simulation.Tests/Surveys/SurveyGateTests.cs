@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Simulation.Reports.Surveys;
 using Simulation.Scenarios.Running;
 using static Simulation.Tests.Surveys.SurveyScenarios;
@@ -6,6 +7,14 @@ namespace Simulation.Tests.Surveys;
 
 public sealed class SurveyGateTests
 {
+    private const string Patroni = """
+        scenario: v1
+        name: failover
+        duration: 10s
+        components: {db: {product: patroni}}
+        workload: [{name: w, target: db, rate: 20/s}]
+        """;
+
     [Theory]
     [InlineData("recs:down", "errors > 1%", 2)]
     [InlineData("recs:down", "errors > 0%", 2)]
@@ -63,20 +72,59 @@ public sealed class SurveyGateTests
         string rule,
         string recovery,
         int exit
-    )
-    {
-        const string Patroni = """
-            scenario: v1
-            name: failover
-            duration: 10s
-            components: {db: {product: patroni}}
-            workload: [{name: w, target: db, rate: 20/s}]
-            """;
-
+    ) =>
         Assert.Equal(
             exit,
             Survey(Patroni, "--fault", fault, "--recover-for", recovery, "--fail-on", rule).Exit
         );
+
+    /// <summary>The load continues for 6 s and 2 s after the loss.</summary>
+    [Fact]
+    public void An_outage_without_an_end_is_shown_as_a_lower_bound()
+    {
+        string[] options =
+        [
+            "--fault",
+            "node:db-1:lost",
+            "--recover-for",
+            "2s",
+            "--fail-on",
+            "unavailability > 15s",
+        ];
+
+        JsonElement row = Rows(Patroni, options)[1];
+        JsonElement metric = row.GetProperty("metrics")[0];
+
+        Assert.Equal(JsonValueKind.Null, metric.GetProperty("value").ValueKind);
+        Assert.InRange(metric.GetProperty("at_least").GetDouble(), 8e9, 8.5e9);
+        Assert.Matches(
+            @"unavailability\s+>=8(\.\d)?\ss,\s+and\s+the\s+rule\s+needs\s+a\s+longer\s+--recover-for",
+            Survey(Patroni, options).Output
+        );
+    }
+
+    [Fact]
+    public void A_repeated_row_names_the_line_of_a_kept_expectation()
+    {
+        string scenario = $$"""
+            {{Patroni}}
+            expect:
+              - {that: availability > 99%, during: steady}
+              - that: availability > 99%
+            """;
+
+        (int exit, string output, _) = Simlab(
+            scenario,
+            "run",
+            "-",
+            "--no-report",
+            "--fault",
+            "db:down",
+            "--keep-expect"
+        );
+
+        Assert.Equal(1, exit);
+        Assert.Matches(@"(?m)^ +\S+:8\r?$", output);
     }
 
     [Fact]
