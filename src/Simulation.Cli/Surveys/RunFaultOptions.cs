@@ -7,6 +7,7 @@ using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
+using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
@@ -154,11 +155,16 @@ internal sealed class RunFaultOptions
         PlannedExpectation? kept = derived.Expectations.FirstOrDefault(one =>
             (one.File, one.Line, one.Text) == (null, outcome.Line, outcome.That)
         );
+        if (kept is null)
+        {
+            return outcome;
+        }
 
-        // The window tells expectations with the same text apart, unless the row's own has replaced it.
-        PlannedExpectation? source = written
-            .Expectations.Where(one => one.File is null && one.Text == kept?.Text)
-            .MaxBy(one => one.During == kept!.During);
+        // A kept window has the same kind as the written one, except that a time range replaces the whole run.
+        Type? window = kept.During is During.Between ? null : kept.During?.GetType();
+        PlannedExpectation? source = written.Expectations.FirstOrDefault(one =>
+            one is { File: null, After: null } && one.Text == kept.Text && one.During?.GetType() == window
+        );
         return source is null ? outcome : outcome with { Line = source.Line };
     }
 
