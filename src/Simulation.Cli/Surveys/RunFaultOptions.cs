@@ -145,7 +145,7 @@ internal sealed class RunFaultOptions
             );
     }
 
-    /// <summary>Gives a kept expectation its line in the user's file, instead of that in the derived scenario.</summary>
+    /// <summary>Gives a kept expectation its line in the user's file.</summary>
     private static ExpectationOutcome WithLineIn(
         ScenarioCell written,
         ScenarioCell derived,
