@@ -50,6 +50,10 @@ internal static class SurvivalDocument
                     Tone.Doubtful
                 ),
                 new LabelledLines([new("Expect", string.Join("; ", survival.Expectations))]),
+                new Paragraph(
+                    "System shows the best layout of each design, or the design as written if no layout passes.",
+                    Tone.Quiet
+                ),
                 new Section(
                     "Passes with",
                     sound is []
