@@ -124,9 +124,12 @@ public sealed record History(string Name, IReadOnlyList<Operation> Operations)
     /// </summary>
     public IEnumerable<Operation> InvokedIn(SimTime start, SimTime end)
     {
-        for (int index = CountBefore(start); index < Operations.Count; index++)
+        int first = CountBefore(start);
+        IEnumerable<Operation> rest = Operations is PackedOperations packed
+            ? packed.From(first)
+            : Enumerable.Range(first, Operations.Count - first).Select(index => Operations[index]);
+        foreach (Operation operation in rest)
         {
-            Operation operation = Operations[index];
             if (operation.Invoked >= end)
             {
                 yield break;

@@ -39,20 +39,24 @@ internal sealed class PackedOperations : IReadOnlyList<Operation>
         {
             ArgumentOutOfRangeException.ThrowIfNegative(index);
             ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(index, Count);
-            Page? page = _cachedPage;
-            if (page is null || index < page.Start || index - page.Start >= page.Operations.Length)
-            {
-                int found = Array.BinarySearch(PageStarts, index);
-                int number = found < 0 ? ~found - 1 : found;
-                while (PageStarts[number + 1] == index)
-                {
-                    number++;
-                }
-
-                _cachedPage = page = new Page(PageStarts[number], Unpack(number));
-            }
-
+            Page page = PageOf(index);
             return page.Operations[index - page.Start];
+        }
+    }
+
+    /// <summary>
+    /// Returns the operations from an index on. Each enumerator holds its own page, so several can advance in turn
+    /// without deserializing a page again.
+    /// </summary>
+    public IEnumerable<Operation> From(int index)
+    {
+        while (index < Count)
+        {
+            (int start, Operation[] operations) = PageOf(index);
+            while (index - start < operations.Length)
+            {
+                yield return operations[index++ - start];
+            }
         }
     }
 
@@ -136,6 +140,23 @@ internal sealed class PackedOperations : IReadOnlyList<Operation>
         }
 
         return starts;
+    }
+
+    private Page PageOf(int index)
+    {
+        if (_cachedPage is { } page && index >= page.Start && index - page.Start < page.Operations.Length)
+        {
+            return page;
+        }
+
+        int found = Array.BinarySearch(PageStarts, index);
+        int number = found < 0 ? ~found - 1 : found;
+        while (PageStarts[number + 1] == index)
+        {
+            number++;
+        }
+
+        return _cachedPage = new Page(PageStarts[number], Unpack(number));
     }
 
     private Operation[] Unpack(int page) =>

@@ -109,6 +109,26 @@ public sealed class LongHistoryTests
         }
     }
 
+    /// <summary>The two ends of a sliding window advance in turn. Deserializing a page again would allocate.</summary>
+    [Fact]
+    public void Ranges_that_are_read_in_turn_deserialize_each_page_once()
+    {
+        (HistoryRecorder recorder, Operation[] expected) = Record();
+        History history = recorder.ToHistory();
+        IEnumerable<Operation> early = history.InvokedIn(expected[100].Invoked, expected[2_100].Invoked);
+        IEnumerable<Operation> late = history.InvokedIn(expected[70_000].Invoked, expected[72_000].Invoked);
+
+        long start = GC.GetAllocatedBytesForCurrentThread();
+        Operation[] consecutive = [.. early, .. late];
+        long middle = GC.GetAllocatedBytesForCurrentThread();
+        (Operation, Operation)[] inTurn = [.. early.Zip(late)];
+        long end = GC.GetAllocatedBytesForCurrentThread();
+
+        Assert.Equal([.. expected[100..2_100], .. expected[70_000..72_000]], consecutive);
+        Assert.Equal(expected[100..2_100].Zip(expected[70_000..72_000]), inTurn);
+        Assert.InRange(end - middle, 0, 2 * (middle - start));
+    }
+
     [Fact]
     public void Packed_history_supports_concurrent_readers()
     {
