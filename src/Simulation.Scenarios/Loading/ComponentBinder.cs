@@ -20,6 +20,9 @@ internal sealed class ComponentBinder(BindContext context)
     /// <summary>The components that support no operation because of a connection error.</summary>
     public HashSet<string> Misconnected { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Whether an invalid component was left out. An earlier step may have reported its error.</summary>
+    public bool HasInvalid { get; private set; }
+
     /// <summary>Returns the valid components and reports problems for the others.</summary>
     public IReadOnlyList<PlannedComponent> Bind(YamlNode? block)
     {
@@ -40,12 +43,13 @@ internal sealed class ComponentBinder(BindContext context)
 
         List<PlannedComponent> written = [.. map.Entries.Select(Bind).OfType<PlannedComponent>()];
         List<PlannedComponent> components = [.. written.SelectMany(WithParts)];
+        HasInvalid = written.Count < map.Entries.Count;
         if (components.Count > ScenarioLimits.Components.Most)
         {
             return components;
         }
 
-        if (written.Count < map.Entries.Count)
+        if (HasInvalid)
         {
             // Connections are not checked yet, so the cause of an unusable service would be missing from an error.
             Misconnected.UnionWith(

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using CsCheck;
 using Simulation.Scenarios.Expectations;
 using Simulation.Scenarios.Loading;
@@ -5,7 +6,7 @@ using Simulation.Tests.Scenarios.Expressions;
 
 namespace Simulation.Tests.Scenarios.Loading;
 
-public sealed class MutationTests
+public sealed partial class MutationTests
 {
     private const string Letters = "[]{}\"'#:-&*!|>%@`,?~$\t\n 0x\\";
 
@@ -34,6 +35,48 @@ public sealed class MutationTests
                 threads: 1
             );
 
+    [Theory]
+    [InlineData("product: mongdb", "unknown product 'mongdb'")]
+    [InlineData("product: [mongodb]", "'product' needs a name, not a list")]
+    [InlineData("product: mongodb, kind: cache", "runs only as kind")]
+    public void A_wrong_product_is_the_only_problem_of_a_workload_with_a_read_level(
+        string keys,
+        string message
+    )
+    {
+        string text = $$"""
+            scenario: v1
+            name: shop
+            duration: 10s
+            topology: {regions: {eu: {nodes: 3} } }
+            components: {db: { {{keys}} } }
+            workload: [{name: users, target: db, rate: 10/s, reads: {level: majority} }]
+            """;
+
+        LoadResult result = ScenarioFiles.Load("shop.yaml", text);
+
+        Assert.Contains(message, Assert.Single(result.Problems).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Every_bundled_scenario_reports_a_misspelled_product()
+    {
+        string[] files =
+        [
+            .. ScenarioFiles.Valid.Where(file => ProductName.IsMatch(ScenarioFiles.Text(file))),
+        ];
+
+        Assert.NotEmpty(files);
+        Assert.All(
+            files,
+            file =>
+                Assert.Contains(
+                    ScenarioFiles.Load(file, ProductName.Replace(ScenarioFiles.Text(file), "$0x")).Problems,
+                    problem => problem.Message.StartsWith("unknown product", StringComparison.Ordinal)
+                )
+        );
+    }
+
     [ScaledFact]
     public void A_mutated_expectation_either_parses_or_reports_problems() =>
         Gen.Select(AnyOf(Sentences), AnyChange.Array[1, 4])
@@ -52,6 +95,9 @@ public sealed class MutationTests
                 iter: TestScale.Iterations(20_000),
                 threads: 1
             );
+
+    [GeneratedRegex("{product: [a-z-]+")]
+    private static partial Regex ProductName { get; }
 
     private static string[] Sentences { get; } =
     [
