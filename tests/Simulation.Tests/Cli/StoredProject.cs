@@ -36,7 +36,7 @@ internal sealed partial class StoredProject : IDisposable
     }
 
     public static TheoryData<string> Releases =>
-        ["9ca0a2c", "bac3203", "f0f00816", "34a67d38", "a91a040b", "7ebf9f9f", "d017478d"];
+        ["9ca0a2c", "bac3203", "f0f00816", "34a67d38", "a91a040b", "7ebf9f9f", "d017478d", "a77aa22e"];
 
     /// <summary>The exports of the release. The workload is empty for all workloads.</summary>
     public static IEnumerable<(string Run, string Format, string Workload, string Hash)> Exports =>
