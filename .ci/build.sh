@@ -7,7 +7,9 @@ stage_lint() {
     dotnet run .ci/lint.cs
     shfmt --diff --indent 4 --case-indent .ci/run .ci/*.sh
     shellcheck --external-sources --check-sourced .ci/run
-    flake8 --config tests/Agreement/.flake8 tests/Agreement
+    black --check --quiet --diff --line-length 120 tests/Agreement/*.py
+    flake8 --config tests/Agreement/.flake8 tests/Agreement/*.py
+    mypy --strict --cache-dir "$scratch/mypy" tests/Agreement/*.py
     for file in src/Simulation.Applications/Servers/Native/*.c; do
         cc -O2 -Wall -Wextra -Werror -fPIC -c -o "$scratch/native.o" "$file"
     done

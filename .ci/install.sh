@@ -9,7 +9,7 @@ install_packages() {
         fail "$(tail -n 30 "$scratch/apt.log")"$'\n'"could not install $*"
     for package in "$@"; do
         case $package in
-            postgresql | patroni | redis-server | rabbitmq-server | etcd-server) service "${package/etcd-server/etcd}" stop >/dev/null 2>&1 || true ;;
+            postgresql | patroni | haproxy | redis-server | rabbitmq-server | etcd-server) service "${package/etcd-server/etcd}" stop >/dev/null 2>&1 || true ;;
             prometheus) for service in prometheus prometheus-node-exporter; do service "$service" stop >/dev/null 2>&1 || true; done ;;
         esac
     done
@@ -57,11 +57,21 @@ stage_prerequisites() {
     command -v python3 >/dev/null || missing+=(python3)
     command -v shellcheck >/dev/null || missing+=(shellcheck)
     command -v flake8 >/dev/null || missing+=(flake8)
+    command -v black >/dev/null || missing+=(black)
+    command -v mypy >/dev/null || missing+=(mypy)
     command -v shfmt >/dev/null || missing+=(shfmt)
     command -v npm >/dev/null || is_allowed_missing node || missing+=(nodejs npm)
     compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || is_allowed_missing postgres || missing+=(postgresql)
     command -v redis-server >/dev/null || is_allowed_missing redis || missing+=(redis-server)
     install_packages "${missing[@]}"
+}
+
+# Installs the broker and the client libraries of tests/Agreement. Other tests use Debian's older RabbitMQ, so this one
+# is not in $conda_path.
+install_for_recorders() {
+    local rabbitmq=$conda_folder/rabbitmq-4.2.5
+    [ -x "$rabbitmq/bin/rabbitmq-server" ] || create_conda_environment rabbitmq "$rabbitmq" rabbitmq-server 4.2.5
+    ! command -v npm >/dev/null || npm ci --prefix tests/Agreement/node --no-audit --no-fund
 }
 
 # Installs what the other checks need.
@@ -73,6 +83,7 @@ stage_install() {
     install_from_conda mysql mysqld mysql-server 9.6
     install_other_server postgres postgres postgresql 18
     install_other_server redis valkey-server valkey-server 9
+    install_for_recorders
     command -v chromium >/dev/null || is_allowed_missing chromium || missing+=(chromium)
     command -v patroni >/dev/null || is_allowed_missing patroni || missing+=(patroni python3-etcd)
     command -v etcd >/dev/null || is_allowed_missing etcd || missing+=(etcd-server)
@@ -80,6 +91,7 @@ stage_install() {
     command -v rabbitmq-server >/dev/null || is_allowed_missing rabbitmq || missing+=(rabbitmq-server)
     command -v promtool >/dev/null || is_allowed_missing prometheus || missing+=(prometheus)
     command -v tsc >/dev/null || is_allowed_missing typescript || missing+=(node-typescript)
+    command -v haproxy >/dev/null || missing+=(haproxy)
     command -v strace >/dev/null || missing+=(strace)
     command -v nft >/dev/null || missing+=(nftables)
     command -v ip >/dev/null || missing+=(iproute2)

@@ -18,4 +18,8 @@ export default [
     files: ["src/**", "scenarios/**", "tests/data/**"],
     rules: { "no-undef": "off" },
   },
+  {
+    files: ["tests/Agreement/**"],
+    languageOptions: { globals: globals.nodeBuiltin },
+  },
 ];

@@ -2,7 +2,8 @@
 """Records a blind batch for the current commit, and publishes its score. Needs root and an idle machine.
 
 The recordings go to tests/data/agreement/COMMIT, their scores to blind.tsv beside it, and the totals to
-results/validation/agreement.md. If the batch is interrupted, the same command continues it.
+results/validation/agreement.md. If the batch is interrupted or was recorded with --no-score, the same command
+continues it.
 """
 
 import argparse
@@ -21,10 +22,11 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from threading import Event
+from typing import Any
 
-from generate import draw_schedule
-from schedules import Run, Schedule
-from servers import PRODUCTS
+from catalogue import CATALOGUE, DATABASES
+from node_scripts import NODE_FOLDER
+from schedules import Recording
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
@@ -33,7 +35,6 @@ BLIND = DATA / "blind.tsv"
 PAGE = ROOT / "results/validation/agreement.md"
 TESTS = ROOT / "tests/Simulation.Tests"
 
-RUNS_AT_ONCE = 3
 SETUP_SECONDS_MAX = 300  # The time for starting the servers and for the final reads.
 
 
@@ -44,22 +45,30 @@ class BatchError(Exception):
 class Recorder:
     """Adds real runs to recordings, until a deadline."""
 
-    def __init__(self, folder: Path, minutes: float) -> None:
+    def __init__(self, folder: Path, minutes: float, jobs: int | None) -> None:
         self._folder = folder
         self._deadline = time.monotonic() + 60 * minutes
+        self._jobs = jobs
         self._is_stopping = Event()
 
-    def add_runs(self, schedules: list[Schedule]) -> None:
-        with ThreadPoolExecutor(RUNS_AT_ONCE) as threads:
-            try:
-                missing = list(threads.map(self._add_run, schedules)).count(False)
-            except BaseException:
-                self._is_stopping.set()
-                raise
+    def add_runs(self, schedules: list[Recording]) -> None:
+        """Adds one run to each schedule. Products share the machine only if they allow as many runs at once."""
+        by_jobs: dict[int, list[Recording]] = {}
+        for schedule in schedules:
+            by_jobs.setdefault(self._jobs or CATALOGUE[schedule["product"]].jobs, []).append(schedule)
+        missing = sum(self._add_in_parallel(group, jobs).count(False) for jobs, group in by_jobs.items())
         if missing:
             raise BatchError(f"{missing} runs failed or ran out of time: run the command again to continue")
 
-    def _add_run(self, schedule: Schedule) -> bool:
+    def _add_in_parallel(self, schedules: list[Recording], jobs: int) -> list[bool]:
+        with ThreadPoolExecutor(jobs) as threads:
+            try:
+                return list(threads.map(self._add_run, schedules))
+            except BaseException:
+                self._is_stopping.set()
+                raise
+
+    def _add_run(self, schedule: Recording) -> bool:
         # A run that gave no outcome says nothing about the model, so trying it again chooses nothing.
         run = self._try_run(schedule) or self._try_run(schedule)
         if run is None:
@@ -69,7 +78,7 @@ class Recorder:
         print(f"{name_of(schedule)}: recorded run {len(schedule['real'])}, at most {run['late']} s late", flush=True)
         return True
 
-    def _try_run(self, schedule: Schedule) -> Run | None:
+    def _try_run(self, schedule: Recording) -> dict[str, Any] | None:
         end = min(self._deadline, time.monotonic() + schedule["duration"] + SETUP_SECONDS_MAX)
         if self._is_stopping.is_set() or time.monotonic() + schedule["duration"] > end:
             return None
@@ -85,25 +94,25 @@ class Recorder:
         if process.returncode != 0:
             print(f"{name_of(schedule)}: the run failed or was stopped", file=sys.stderr)
             return None
-        run: Run = json.loads(output)
+        run: dict[str, Any] = json.loads(output)
         return run
 
 
-def name_of(schedule: Schedule) -> str:
+def name_of(schedule: Recording) -> str:
     return f"{schedule['product']}-{schedule['seed']}"
 
 
-def path_of(folder: Path, schedule: Schedule) -> Path:
+def path_of(folder: Path, schedule: Recording) -> Path:
     return folder / f"{name_of(schedule)}.json"
 
 
-def draw_batch(folder: Path, products: list[str], count: int) -> list[Schedule]:
+def draw_batch(folder: Path, products: list[str], count: int) -> list[Recording]:
     """Returns the schedules that follow from the batch's name, with the runs that they already have."""
     schedules = []
     for index in range(count):
         for product in products:
             digest = hashlib.sha256(f"{folder.name} {product}".encode()).hexdigest()
-            schedule = draw_schedule(product, seed=int(digest, 16) % 1_000_000 + index)
+            schedule = CATALOGUE[product].draw(int(digest, 16) % 1_000_000 + index)
             path = path_of(folder, schedule)
             schedules.append(json.loads(path.read_text()) if path.exists() else schedule)
     return schedules
@@ -135,20 +144,25 @@ def unpublished() -> Iterator[None]:
             path.write_bytes(content)
 
 
-def record_batch(folder: Path, schedules: list[Schedule], minutes: float) -> None:
-    folder.mkdir(exist_ok=True)
-    recorder = Recorder(folder, minutes)
-    recorder.add_runs([schedule for schedule in schedules if not schedule["real"]])
+def record_batch(recorder: Recorder, schedules: list[Recording]) -> None:
+    """Adds the runs that do not depend on a score."""
+    recorder.add_runs([one for one in schedules if not one["real"]])
+    recorder.add_runs([one for one in schedules if len(one["real"]) == 1 and CATALOGUE[one["product"]].repeats_all])
 
+
+def score_batch(recorder: Recorder, batch: str, schedules: list[Recording]) -> None:
     # Real runs differ from each other, so a disagreement gets a second run. More would find agreement for anything.
-    with unpublished():
-        agrees = score(folder.name)
-    recorder.add_runs([one for one in schedules if not agrees[name_of(one)] and len(one["real"]) == 1])
+    recorded_once = [one for one in schedules if len(one["real"]) == 1]
+    if recorded_once:
+        with unpublished():
+            agrees = score(batch)
+        recorder.add_runs([one for one in recorded_once if not agrees[name_of(one)]])
 
-    agrees = score(folder.name)
-    print(f"{sum(agrees.values())} of {len(agrees)} schedules agree.")
-    for name in [name for name, is_agreeing in agrees.items() if not is_agreeing]:
-        print(f"{folder.name}/{name} disagrees. Add it to known.tsv with its cause.")
+    agrees = score(batch)
+    disagreeing = [name_of(one) for one in schedules if not agrees[name_of(one)]]
+    print(f"{len(schedules) - len(disagreeing)} of {len(schedules)} schedules agree.")
+    for name in disagreeing:
+        print(f"{batch}/{name} disagrees. Add it to known.tsv with its cause.")
 
 
 def git(*arguments: str) -> str:
@@ -156,26 +170,43 @@ def git(*arguments: str) -> str:
 
 
 def check_machine(products: list[str]) -> None:
-    programs = {"ip", "nft", "nsenter", "setpriv", "unshare"}.union(*(PRODUCTS[one].programs for one in products))
+    programs = {"ip", "nft", "nsenter", "setpriv", "unshare"}.union(*(CATALOGUE[one].programs for one in products))
     missing = sorted(program for program in programs if shutil.which(program) is None)
     if "mongodb" in products and importlib.util.find_spec("bson") is None:
         missing.append("python3-bson")
+    if "node" in programs and not (NODE_FOLDER / "node_modules").exists():
+        missing.append(f"{NODE_FOLDER.relative_to(ROOT)}/node_modules")
     if missing:
         raise BatchError(f"{', '.join(missing)} not found: run '.ci/run full install', and see tests/README.md")
     if os.geteuid() != 0:
         raise BatchError("network namespaces need root")
 
 
+def check_blind(batch: str, products: list[str]) -> None:
+    scored = {name.rpartition("-")[0] for name in read_scores(batch)}.intersection(products)
+    if scored:
+        raise BatchError(f"{batch} has scores for {', '.join(sorted(scored))}, and a batch is blind only once")
+
+
+def check_models(commit: str) -> None:
+    if git("status", "--porcelain", "src") or git("diff", "--name-only", commit, "--", "src"):
+        raise BatchError(f"a batch is named after the commit whose models it tests, but src differs from {commit}")
+
+
 def parse_options() -> argparse.Namespace:
+    jobs = ", ".join(f"{entry.jobs} for {product}" for product, entry in CATALOGUE.items())
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--count", type=int, default=20, help="schedules for each product (default: 20)")
-    parser.add_argument("--products", nargs="+", choices=PRODUCTS, default=list(PRODUCTS), help="default: all")
+    parser.add_argument("--products", nargs="+", choices=CATALOGUE, default=DATABASES, help="default: the databases")
+    parser.add_argument("--jobs", type=int, help=f"real runs at once (default: {jobs})")
     parser.add_argument("--minutes", type=float, default=75, help="time limit of the real runs (default: 75)")
+    parser.add_argument("--commit", default="HEAD", help="the commit that names the batch (default: HEAD)")
     parser.add_argument("--trial", action="store_true", help="use other seeds, and keep neither files nor scores")
     parser.add_argument("--no-build", action="store_true", help="use the existing Debug build of the tests")
+    parser.add_argument("--no-score", action="store_true", help="only record, which needs no build")
     options = parser.parse_args()
-    if options.count < 1 or options.minutes <= 0:
-        parser.error("--count and --minutes must be positive")
+    if options.count < 1 or options.minutes <= 0 or (options.jobs is not None and options.jobs < 1):
+        parser.error("--count, --jobs and --minutes must be positive")
     return options
 
 
@@ -183,20 +214,24 @@ def main() -> None:
     options = parse_options()
     products = list(dict.fromkeys(options.products))
     check_machine(products)
-    commit = git("rev-parse", "HEAD")[:8]
+    commit = git("rev-parse", "--verify", f"{options.commit}^{{commit}}")[:8]
     folder = DATA / (f"trial-{commit}" if options.trial else commit)
-    if not options.trial and git("status", "--porcelain", "src"):
-        raise BatchError("a batch is named after the commit whose models it tests: commit the changes in src")
-    if read_scores(folder.name):
-        raise BatchError(f"the batch {folder.name} has been scored, and a batch is blind only once")
-    if not options.no_build:
+    check_blind(folder.name, products)
+    if not options.no_score and not options.trial:
+        check_models(commit)
+    if not options.no_score and not options.no_build:
         subprocess.run(["dotnet", "build", TESTS, "--nologo", "-v", "quiet", "--disable-build-servers"], check=True)
 
     with contextlib.ExitStack() as cleanup:
         if options.trial:
             cleanup.enter_context(unpublished())
             cleanup.callback(shutil.rmtree, folder, ignore_errors=True)
-        record_batch(folder, draw_batch(folder, products, options.count), options.minutes)
+        folder.mkdir(exist_ok=True)
+        schedules = draw_batch(folder, products, options.count)
+        recorder = Recorder(folder, options.minutes, options.jobs)
+        record_batch(recorder, schedules)
+        if not options.no_score:
+            score_batch(recorder, folder.name, schedules)
 
 
 if __name__ == "__main__":

@@ -17,8 +17,17 @@ Fault = TypedDict(
 )
 
 
+class Recording(TypedDict):
+    """The fields that the schedules of all products have."""
+
+    product: str
+    seed: int
+    duration: int
+    real: list[Any]  # The runs on real servers. Each has at least "version" and "late".
+
+
 class Run(TypedDict):
-    """The outcome of a schedule on real servers."""
+    """The outcome of a database's schedule on real servers."""
 
     version: str
     late: float  # The longest delay of one of the recorder's steps.
@@ -31,7 +40,7 @@ class Run(TypedDict):
 
 
 class Schedule(TypedDict):
-    """A deployment and its faults. With its runs, it is a recording."""
+    """A database's deployment and its faults. With its runs, it is a recording."""
 
     product: str
     seed: int
