@@ -5,22 +5,29 @@ namespace Simulation.Tests.Agreement;
 /// <summary>Writes <c>results/validation/agreement.md</c> from the tables. It simulates nothing.</summary>
 internal static class AgreementPage
 {
-    public static string Write(BlindScore[] scores, KnownDisagreement[] known, LeftOutEntry[] leftOut) =>
+    public static string Write(
+        BlindScore[] scores,
+        KnownDisagreement[] known,
+        LeftOutEntry[] leftOut,
+        BatchNote[] batches
+    ) =>
         $"""
             <!-- Written by RecordedAgreementTests with GOLDEN=update, from tests/data/agreement. -->
             # The product models compared with real servers under random faults
 
-            A generator draws a deployment, its settings, and one to three overlapping crashes, process kills, pauses or
-            partitions. Each schedule runs on real servers and in simlab. No schedule is chosen or dropped.
+            A generator draws a deployment, its settings and its faults. Each schedule runs on real servers and in simlab.
+            No schedule is chosen or dropped. The first scores cover only databases, and
+            [services and queues](#blind-scores-of-services-and-queues) have their own.
 
             ## Blind scores
 
             A batch is named after the commit whose models it tested. It is scored once, before any model is changed, so a
             later correction does not raise its score. The landing check replays all recordings without servers.
+            A database gets one to three overlapping crashes, process kills, pauses or partitions.
 
             | product | version | batch | agree | first seed | one fault | several faults | eventful |
             |---|---|---|--:|--:|--:|--:|--:|
-            {Lines(ScoreRows(scores))}
+            {Lines(ScoreRows([.. scores.Where(IsOfDatabase)]))}
 
             - **agree**: one of {Replay.Seeds} seeds gives all answers of one real run. Both sides are random, so a stricter rule
               fails correct models. A schedule whose first real run disagrees is recorded once more.
@@ -42,17 +49,39 @@ internal static class AgreementPage
 
             | batch | schedules | recorded twice | longest delay of the recorder | longest start-up |
             |---|--:|--:|--:|--:|
-            {Lines(scores.Select(score => score.Recording).GroupBy(one => one.Batch).Select(BatchRow))}
+            {Lines(
+                scores.Select(score => score.Recording).OfType<DatabaseRecording>().GroupBy(one =>
+                    one.Batch
+                ).Select(BatchRow)
+            )}
 
             One client sends ten writes a second with a timeout of 500 ms, and tries another node after any failure. It is not
             a vendor's driver. There are no graceful stops, one-way partitions or slow links, and Redis Cluster is written to
             on one shard. [The tests' README](../../tests/README.md#recordings-of-real-servers) describes how to record a batch,
             and [real-software.md](real-software.md) has the schedules that the models were fitted to.
 
+            ## Blind scores of services and queues
+
+            | product | version | batch | agree | first seed | two real runs agree | longest delay of the recorder |
+            |---|---|---|--:|--:|--:|--:|
+            {Lines(RepeatedScoreRows(scores.Where(score => !IsOfDatabase(score))))}
+
+            **Agree** and **first seed** mean the same as above. **Two real runs agree** counts the schedules whose second
+            real run gives all answers of the first, among those that were recorded twice. It compares one run with one run,
+            as **first seed** does, so it is the first-seed score to expect of a perfect model.
+
+            | batch | how it was recorded |
+            |---|---|
+            {Lines(batches.Select(batch => Row($"`{batch.Name}`", batch.Conditions)))}
+
+            {ServiceAnswers.Rules}
+
+            {QueueAnswers.Rules}
+
             ## Known disagreements
 
-            Today's models disagree with these recordings. Those in `aimed` were constructed. They are not scored, and must
-            agree on most seeds. A close race agrees on one of {Replay.CloseRaceSeeds} seeds.
+            Today's models disagree with these recordings. Those in `aimed` were constructed. They are not scored, and those
+            of databases must agree on most seeds. A close race agrees on one of {Replay.CloseRaceSeeds} seeds.
 
             | product | recording | trigger | difference | cause |
             |---|---|---|---|---|
@@ -71,6 +100,8 @@ internal static class AgreementPage
 
             """;
 
+    private static bool IsOfDatabase(BlindScore score) => score.Recording is DatabaseRecording;
+
     /// <summary>Returns the total of each batch, and then each product's part of each batch.</summary>
     private static IEnumerable<string> ScoreRows(BlindScore[] scores) =>
         [
@@ -84,31 +115,54 @@ internal static class AgreementPage
         ];
 
     private static string VersionsOf(IEnumerable<BlindScore> scores) =>
-        string.Join(", ", scores.SelectMany(one => one.Recording.Real).Select(run => run.Version).Distinct());
+        string.Join(", ", scores.SelectMany(one => one.Recording.Runs).Select(run => run.Version).Distinct());
 
     private static string ScoreRow(string product, string version, BlindScore[] scores)
     {
-        string Among(Func<Recording, bool> isCounted)
-        {
-            BlindScore[] counted = [.. scores.Where(score => isCounted(score.Recording))];
-            return $"{counted.Count(score => score.Agrees)} of {counted.Length}";
-        }
+        string Among(Func<DatabaseRecording, bool> isCounted) =>
+            Count(
+                scores.Where(score => isCounted((DatabaseRecording)score.Recording)),
+                score => score.Agrees
+            );
 
         return Row(
             product,
             version,
             $"`{scores[0].Recording.Batch}`",
             Among(_ => true),
-            $"{scores.Count(score => score.FirstSeedAgrees)} of {scores.Length}",
+            Count(scores, score => score.FirstSeedAgrees),
             Among(one => one.Faults.Length == 1),
             Among(one => one.Faults.Length > 1),
-            Among(one => Answers.Of(one, one.Real[0]).IsEventful)
+            Among(one => one.IsEventful)
         );
     }
 
-    private static string BatchRow(IGrouping<string, Recording> batch)
+    /// <summary>Returns each product's part of each batch, next to how well the real runs agree with each other.</summary>
+    private static IEnumerable<string> RepeatedScoreRows(IEnumerable<BlindScore> scores) =>
+        scores
+            .GroupBy(score => (score.Recording.Product, score.Recording.Batch))
+            .OrderBy(part => part.Key.Product, StringComparer.Ordinal)
+            .Select(part =>
+                Row(
+                    part.Key.Product,
+                    VersionsOf(part),
+                    $"`{part.Key.Batch}`",
+                    Count(part, score => score.Agrees),
+                    Count(part, score => score.FirstSeedAgrees),
+                    Count(
+                        part.Where(score => score.Recording.Runs.Count > 1),
+                        score => score.Recording.RealRunsAgree
+                    ),
+                    Seconds(part.SelectMany(score => score.Recording.Runs).Max(run => run.Late))
+                )
+            );
+
+    private static string Count(IEnumerable<BlindScore> scores, Func<BlindScore, bool> agrees) =>
+        $"{scores.Count(agrees)} of {scores.Count()}";
+
+    private static string BatchRow(IGrouping<string, DatabaseRecording> batch)
     {
-        RealRun[] runs = [.. batch.SelectMany(one => one.Real)];
+        DatabaseRun[] runs = [.. batch.SelectMany(one => one.Real)];
         return Row(
             $"`{batch.Key}`",
             $"{batch.Count()}",

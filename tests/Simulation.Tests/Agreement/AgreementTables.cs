@@ -40,6 +40,11 @@ internal sealed record LeftOutEntry(
     Recording? Recording
 );
 
+/// <summary>How a batch of services or queues was recorded.</summary>
+/// <param name="Name">The batch's name.</param>
+/// <param name="Conditions">The state of the machine, and anything else that limits the score's meaning.</param>
+internal sealed record BatchNote(string Name, string Conditions);
+
 /// <summary>Reads the tables in <c>tests/data/agreement</c>.</summary>
 internal static class AgreementTables
 {
@@ -70,6 +75,9 @@ internal static class AgreementTables
                     row[6] == "-" ? null : Recording.All[row[6]]
                 )),
         ];
+
+    public static BatchNote[] ReadBatches() =>
+        [.. Rows("batches.tsv", columns: 2).Select(row => new BatchNote(row[0], row[1]))];
 
     /// <summary>Returns the scores in the order in which they were taken.</summary>
     public static BlindScore[] ReadBlind() =>

@@ -17,12 +17,17 @@ internal enum FinalLeader
     Other,
 }
 
-/// <summary>What a real or simulated run of a schedule is compared by.</summary>
+/// <summary>What a real or simulated run of a database is compared by.</summary>
 /// <param name="Lost">The number of lost acknowledged writes, or null if it is unknown.</param>
 /// <param name="Leader">Who leads at the end.</param>
 /// <param name="LongestSeconds">The longest time without an acknowledged write.</param>
 /// <param name="TotalSeconds">The sum of all such times.</param>
-internal sealed record Answers(int? Lost, FinalLeader Leader, double LongestSeconds, double TotalSeconds)
+internal sealed record DatabaseAnswers(
+    int? Lost,
+    FinalLeader Leader,
+    double LongestSeconds,
+    double TotalSeconds
+)
 {
     /// <summary>The shortest time without a write that the recorder stores. Its client writes every 0.1 s.</summary>
     private const double GapMinSeconds = 0.45;
@@ -33,12 +38,12 @@ internal sealed record Answers(int? Lost, FinalLeader Leader, double LongestSeco
     /// <summary>Whether the run has an outage, a loss or a new leader.</summary>
     public bool IsEventful => Lost > 0 || Leader != FinalLeader.First || LongestSeconds > 0;
 
-    public static Answers Of(Recording recording, RealRun run) =>
+    public static DatabaseAnswers Of(DatabaseRecording recording, DatabaseRun run) =>
         Of(recording, run.Gaps, run.Lost, run.Leaders.LastOrDefault());
 
-    public static Answers Of(Recording recording, WorkloadOutcome client, string? lastLeader)
+    public static DatabaseAnswers Of(DatabaseRecording recording, WorkloadOutcome client, string? lastLeader)
     {
-        SimTime start = SimTime.Zero + RecordedScenario.StartSeconds.Seconds;
+        SimTime start = SimTime.Zero + DatabaseScenario.StartSeconds.Seconds;
         double[] times =
         [
             0,
@@ -60,7 +65,7 @@ internal sealed record Answers(int? Lost, FinalLeader Leader, double LongestSeco
     }
 
     /// <summary>Returns the names of the answers in which a simulated run differs from this real one.</summary>
-    public string[] DifferencesOf(Answers simulated, Recording recording)
+    public string[] DifferencesOf(DatabaseAnswers simulated, DatabaseRecording recording)
     {
         // The recorder's crash keeps unsynced writes, so a second of them may be lost in the model only.
         bool losesUnsynced =
@@ -71,21 +76,21 @@ internal sealed record Answers(int? Lost, FinalLeader Leader, double LongestSeco
             || Math.Abs(real - model) <= (losesUnsynced ? 12 : 2);
         bool isBackSame = (Leader == FinalLeader.None) == (simulated.Leader == FinalLeader.None);
         bool comparesTotal = recording.Strict || recording.ComparesTotal;
-        (string Name, bool IsSame)[] answers =
-        [
+        return Tolerance.Differing(
             ("lost", isLossSame),
             ("back", isBackSame),
             ("leader", Leader == simulated.Leader || !isBackSame),
-            ("outage", IsClose(LongestSeconds, simulated.LongestSeconds)),
-            ("total", !comparesTotal || IsClose(TotalSeconds, simulated.TotalSeconds)),
-        ];
-        return [.. answers.Where(answer => !answer.IsSame).Select(answer => answer.Name)];
+            ("outage", Tolerance.IsSameDuration(LongestSeconds, simulated.LongestSeconds)),
+            ("total", !comparesTotal || Tolerance.IsSameDuration(TotalSeconds, simulated.TotalSeconds))
+        );
     }
 
-    private static bool IsClose(double realSeconds, double simulatedSeconds) =>
-        Math.Abs(realSeconds - simulatedSeconds) <= Math.Max(2, 0.3 * realSeconds);
-
-    private static Answers Of(Recording recording, double[][] gaps, int? lost, string? lastLeader)
+    private static DatabaseAnswers Of(
+        DatabaseRecording recording,
+        double[][] gaps,
+        int? lost,
+        string? lastLeader
+    )
     {
         bool isBack = !gaps.Any(gap => gap[1] >= recording.Duration && gap[1] - gap[0] > FinalGapMaxSeconds);
         FinalLeader leader =

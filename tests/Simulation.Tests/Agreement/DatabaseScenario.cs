@@ -3,18 +3,18 @@ using System.Text.Json.Nodes;
 
 namespace Simulation.Tests.Agreement;
 
-/// <summary>Writes the scenario that has a recording's deployment, client and faults.</summary>
-internal static class RecordedScenario
+/// <summary>Writes the scenario that has a database recording's deployment, client and faults.</summary>
+internal static class DatabaseScenario
 {
     /// <summary>The second of the client's first write, by which every product has its first leader.</summary>
     public const int StartSeconds = 40;
 
     /// <summary>Returns the scenario for one real run. A restarted server is down until it had started there.</summary>
-    public static string Of(Recording recording, RealRun run)
+    public static string Of(DatabaseRecording recording, DatabaseRun run)
     {
         string[] nodes = [.. recording.Data.Union(recording.Arbiters)];
         IEnumerable<string> faults = recording.Faults.Select(
-            (fault, index) => FaultOf(fault, index + 1, run.Startup[index])
+            (fault, index) => fault.ToYaml($"f{index + 1}", StartSeconds, run.Startup[index])
         );
         if (recording.Product == "etcd")
         {
@@ -31,7 +31,7 @@ internal static class RecordedScenario
             warmup: {{StartSeconds}}s
             duration: {{StartSeconds + recording.Duration}}s
             topology:
-              regions: {lab: {nodes: {{List(nodes)}} }, app: {} }
+              regions: {lab: {nodes: {{JsonSerializer.Serialize(nodes)}} }, app: {} }
               links: [{within: [lab], latency: 200us}, {between: [lab, app], latency: 200us}]
             components:
               db: {{StoreOf(recording, nodes).ToJsonString()}}
@@ -50,7 +50,7 @@ internal static class RecordedScenario
             """;
     }
 
-    private static JsonObject StoreOf(Recording recording, string[] nodes)
+    private static JsonObject StoreOf(DatabaseRecording recording, string[] nodes)
     {
         JsonObject store = recording.Settings.DeepClone().AsObject();
         store["product"] = recording.Product;
@@ -79,16 +79,4 @@ internal static class RecordedScenario
 
         return store;
     }
-
-    private static string FaultOf(RecordedFault fault, int number, double startupSeconds)
-    {
-        string duration = fault.For is { } seconds ? $", for: {Time(seconds + startupSeconds)}" : "";
-        string kind = fault.Kind == "kill" ? "crash, lose-unsynced: false" : fault.Kind;
-        string target = fault.Groups is null ? $"nodes: [{fault.Node}]" : $"groups: {List(fault.Groups)}";
-        return $"{{id: f{number}, at: {Time(StartSeconds + fault.At)}{duration}, inject: {kind}, {target}}}";
-    }
-
-    private static string Time(double seconds) => $"{(long)Math.Round(1000 * seconds)}ms";
-
-    private static string List<T>(T[] items) => JsonSerializer.Serialize(items);
 }

@@ -3,7 +3,7 @@ using Simulation.Testing;
 
 namespace Simulation.Tests.Agreement;
 
-/// <summary>Compares the product models with recordings of real servers under faults. No server is needed.</summary>
+/// <summary>Compares the models with recordings of real servers under faults. No server is needed.</summary>
 [Landing]
 public sealed class RecordedAgreementTests
 {
@@ -36,7 +36,7 @@ public sealed class RecordedAgreementTests
 
         var replay = Replay.Of(recording, known?.IsCloseRace == true ? Replay.CloseRaceSeeds : Replay.Seeds);
 
-        string details = $"\n{replay}\n{RecordedScenario.Of(recording, recording.Real[0])}";
+        string details = $"\n{replay}\n{recording.Scenario}";
         if (known is null or { IsCloseRace: true })
         {
             Assert.True(replay.Agrees, $"The model disagrees with the real servers.{details}");
@@ -66,7 +66,8 @@ public sealed class RecordedAgreementTests
         string page = AgreementPage.Write(
             AgreementTables.ReadBlind(),
             AgreementTables.ReadKnown(),
-            AgreementTables.ReadLeftOut()
+            AgreementTables.ReadLeftOut(),
+            AgreementTables.ReadBatches()
         );
 
         Assert.Equal(
@@ -77,18 +78,22 @@ public sealed class RecordedAgreementTests
     }
 
     /// <summary>Takes the eventful recordings whose first seed agreed, and counts those that survive a mistake.</summary>
-    private static void AssertDetected(Func<Recording, Recording> withMistake, double fractionMax)
+    private static void AssertDetected(
+        Func<DatabaseRecording, DatabaseRecording> withMistake,
+        double fractionMax
+    )
     {
-        Recording[] eventful =
+        DatabaseRecording[] eventful =
         [
             .. AgreementTables
                 .ReadBlind()
                 .Where(score => score is { Recording.Batch: FirstBatch, FirstSeedAgrees: true })
                 .Select(score => score.Recording)
-                .Where(recording => Answers.Of(recording, recording.Real[0]).IsEventful),
+                .OfType<DatabaseRecording>()
+                .Where(recording => recording.IsEventful),
         ];
 
-        int agreeing = eventful.Count(one => Replay.Compare(withMistake(one), one.Real[0], seed: 1).Agrees);
+        int agreeing = eventful.Count(one => withMistake(one).Compare(seed: 1)[0].Agrees);
 
         Assert.NotEmpty(eventful);
         Assert.True(
@@ -97,7 +102,7 @@ public sealed class RecordedAgreementTests
         );
     }
 
-    private static Recording WithTripledTimers(Recording recording)
+    private static DatabaseRecording WithTripledTimers(DatabaseRecording recording)
     {
         JsonObject settings = recording.Settings.DeepClone().AsObject();
         foreach (string timer in Timers.Where(settings.ContainsKey))

@@ -5,31 +5,29 @@ using Simulation.Testing;
 
 namespace Simulation.Tests.Agreement;
 
+/// <summary>What every run on real servers stores.</summary>
+internal interface IRealRun
+{
+    /// <summary>The servers' versions.</summary>
+    string Version { get; }
+
+    /// <summary>The longest delay of a step of the recorder, in seconds.</summary>
+    double Late { get; }
+}
+
 /// <summary>A fault schedule and its runs on real servers, as <c>tests/Agreement</c> writes them.</summary>
-/// <param name="Product">The product's name.</param>
-/// <param name="Data">The nodes that hold data. The first leads at the start.</param>
-/// <param name="Arbiters">The nodes of the Sentinels, of Patroni's etcd, or of MongoDB's arbiter.</param>
-/// <param name="Settings">The product's settings, by the vendor's names.</param>
-/// <param name="Faults">The schedule.</param>
-/// <param name="Duration">The seconds for which the client writes.</param>
-/// <param name="Real">The runs on real servers, in order.</param>
-internal sealed record Recording(
-    string Product,
-    string[] Data,
-    string[] Arbiters,
-    JsonObject Settings,
-    RecordedFault[] Faults,
-    int Duration,
-    RealRun[] Real
-)
+internal abstract record Recording
 {
     /// <summary>The folder of the constructed schedules, which are never scored.</summary>
     public const string Aimed = "aimed";
 
-    private static readonly JsonSerializerOptions Json = new()
-    {
-        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
-    };
+    /// <summary>The format of the recorder's JSON. A missing field is an error unless it has a default.</summary>
+    public static JsonSerializerOptions Json { get; } =
+        new()
+        {
+            PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
+            RespectRequiredConstructorParameters = true,
+        };
 
     /// <summary>All recordings by their <see cref="Name"/>.</summary>
     public static SortedDictionary<string, Recording> All { get; } =
@@ -41,6 +39,9 @@ internal sealed record Recording(
             StringComparer.Ordinal
         );
 
+    /// <summary>The product's name in the recorder's catalogue.</summary>
+    public required string Product { get; init; }
+
     /// <summary>The name of the file's folder.</summary>
     [JsonIgnore]
     public string Batch { get; private init; } = "";
@@ -49,19 +50,40 @@ internal sealed record Recording(
     [JsonIgnore]
     public string Name { get; private init; } = "";
 
-    /// <summary>Whether most seeds must agree with the median real run, and also in their total outage.</summary>
+    /// <summary>
+    /// Whether most seeds must agree. For a database, they must agree with the median real run, and also in their total
+    /// outage.
+    /// </summary>
     public bool Strict { get; init; }
 
-    /// <summary>Whether the total time without writes is compared. The first batch did not compare it.</summary>
-    public bool ComparesTotal { get; init; }
+    /// <summary>The runs on real servers, in order.</summary>
+    public abstract IReadOnlyList<IRealRun> Runs { get; }
+
+    /// <summary>The scenario for the first real run.</summary>
+    public abstract string Scenario { get; }
+
+    /// <summary>Whether there is a second real run, and it has all answers of the first.</summary>
+    public abstract bool RealRunsAgree { get; }
 
     /// <summary>Returns the path of a file in <c>tests/data/agreement</c>.</summary>
     public static string PathOf(string file) => Repository.PathOf("tests", "data", "agreement", file);
 
+    /// <summary>Simulates one seed, and compares it with each real run up to the first that agrees.</summary>
+    public abstract IReadOnlyList<Comparison> Compare(ulong seed);
+
+    private static Type KindOf(string product) =>
+        product switch
+        {
+            "service" => typeof(ServiceRecording),
+            "rabbitmq" => typeof(QueueRecording),
+            _ => typeof(DatabaseRecording),
+        };
+
     private static Recording Read(string path)
     {
         string batch = Path.GetFileName(Path.GetDirectoryName(path))!;
-        return JsonSerializer.Deserialize<Recording>(File.ReadAllText(path), Json)! with
+        JsonNode file = JsonNode.Parse(File.ReadAllText(path))!;
+        return (Recording)file.Deserialize(KindOf((string)file["product"]!), Json)! with
         {
             Batch = batch,
             Name = $"{batch}/{Path.GetFileNameWithoutExtension(path)}",
@@ -69,26 +91,56 @@ internal sealed record Recording(
     }
 }
 
-/// <summary>A fault of a schedule, with its times in seconds from the client's first write.</summary>
-/// <param name="Kind"><c>crash</c> for a machine, <c>kill</c> for its processes, <c>pause</c> or <c>partition</c>.</param>
-/// <param name="At">The start.</param>
-/// <param name="For">The duration, or null for a permanent fault.</param>
-/// <param name="Node">The target, or null for a partition.</param>
-/// <param name="Groups">The sides of a partition, or null.</param>
-internal sealed record RecordedFault(string Kind, double At, double? For, string? Node, string[][]? Groups);
+/// <summary>The base of each kind of recording, which supplies its scenario, its answers and their tolerances.</summary>
+/// <typeparam name="TRun">What the recorder stores for a run.</typeparam>
+/// <typeparam name="TAnswers">What real and simulated runs are compared by. A failing test prints it.</typeparam>
+internal abstract record Recording<TRun, TAnswers> : Recording
+    where TRun : class, IRealRun
+    where TAnswers : class
+{
+    /// <summary>The runs on real servers, in order.</summary>
+    public required TRun[] Real { get; init; }
 
-/// <summary>The outcome of a schedule on real servers.</summary>
-/// <param name="Version">The servers' version.</param>
-/// <param name="Leaders">The nodes that lead at the end.</param>
-/// <param name="Lost">The number of lost acknowledged writes, or null if no server could be read.</param>
-/// <param name="Gaps">The start and end of each period without an acknowledged write, in seconds.</param>
-/// <param name="Startup">For each fault, the seconds that its restarted servers took to start.</param>
-/// <param name="Late">The longest delay of a step of the recorder, in seconds.</param>
-internal sealed record RealRun(
-    string Version,
-    string[] Leaders,
-    int? Lost,
-    double[][] Gaps,
-    double[] Startup,
-    double Late
-);
+    public override IReadOnlyList<IRealRun> Runs => Real;
+
+    public override string Scenario => ScenarioOf(Real[0]);
+
+    public override bool RealRunsAgree =>
+        Real is [var first, var second, ..] && Differences(AnswersOf(first), AnswersOf(second)) is [];
+
+    /// <summary>The real runs with which a seed may agree.</summary>
+    protected virtual TRun[] ComparedRuns => Real;
+
+    public override IReadOnlyList<Comparison> Compare(ulong seed)
+    {
+        List<Comparison> comparisons = [];
+        Dictionary<string, TAnswers> simulatedByScenario = [];
+        foreach (TRun run in ComparedRuns)
+        {
+            string scenario = ScenarioOf(run);
+            if (!simulatedByScenario.TryGetValue(scenario, out TAnswers? simulated))
+            {
+                simulated = simulatedByScenario[scenario] = Simulate(scenario, seed);
+            }
+
+            TAnswers real = AnswersOf(run);
+            comparisons.Add(new(seed, real, simulated, Differences(real, simulated)));
+            if (comparisons[^1].Agrees)
+            {
+                break;
+            }
+        }
+
+        return comparisons;
+    }
+
+    /// <summary>Returns the scenario that is compared with a real run.</summary>
+    protected abstract string ScenarioOf(TRun run);
+
+    protected abstract TAnswers AnswersOf(TRun run);
+
+    protected abstract TAnswers Simulate(string scenario, ulong seed);
+
+    /// <summary>Returns the names of the answers in which another run differs from a real one.</summary>
+    protected abstract string[] Differences(TAnswers real, TAnswers other);
+}

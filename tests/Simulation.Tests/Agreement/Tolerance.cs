@@ -1,0 +1,17 @@
+namespace Simulation.Tests.Agreement;
+
+/// <summary>The parts of a comparison that all kinds of recording share.</summary>
+internal static class Tolerance
+{
+    /// <summary>Returns whether a duration is within 30% or 2 s of the real one.</summary>
+    public static bool IsSameDuration(double realSeconds, double otherSeconds) =>
+        Math.Abs(realSeconds - otherSeconds) <= Math.Max(2, 0.3 * realSeconds);
+
+    /// <summary>Returns whether the larger of two values is at most a multiple of the smaller.</summary>
+    public static bool IsWithinFactor(double factor, double one, double other) =>
+        Math.Max(one, other) <= factor * Math.Min(one, other);
+
+    /// <summary>Returns the names of the answers that are not the same.</summary>
+    public static string[] Differing(params (string Name, bool IsSame)[] answers) =>
+        [.. answers.Where(answer => !answer.IsSame).Select(answer => answer.Name)];
+}
