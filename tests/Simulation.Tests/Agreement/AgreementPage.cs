@@ -137,7 +137,7 @@ internal static class AgreementPage
         );
     }
 
-    /// <summary>Returns each product's part of each batch, next to how well the real runs agree with each other.</summary>
+    /// <summary>Returns each product's part of each batch, with the agreement between its real runs.</summary>
     private static IEnumerable<string> RepeatedScoreRows(IEnumerable<BlindScore> scores) =>
         scores
             .GroupBy(score => (score.Recording.Product, score.Recording.Batch))

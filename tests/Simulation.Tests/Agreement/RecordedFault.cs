@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace Simulation.Tests.Agreement;
 
 /// <summary>A fault of a lab's nodes, with its times in seconds from the client's first write.</summary>
-/// <param name="Kind"><c>crash</c> for a machine, <c>kill</c> for its processes, <c>pause</c> or <c>partition</c>.</param>
+/// <param name="Kind">A <c>crash</c> of a machine, a <c>kill</c>, a <c>pause</c> or a <c>partition</c>.</param>
 /// <param name="At">The start.</param>
 /// <param name="For">The duration, or null for a permanent fault.</param>
 /// <param name="Node">The target. A partition does not need one.</param>
@@ -19,7 +19,7 @@ internal sealed record RecordedFault(
     /// <summary>Returns the fault as an entry of a scenario's <c>faults</c>.</summary>
     /// <param name="id">The fault's id, which seeds its random choices.</param>
     /// <param name="startSeconds">The simulated time of the client's first write.</param>
-    /// <param name="startupSeconds">The time that the real server took to start, for which the fault lasts longer.</param>
+    /// <param name="startupSeconds">The start-up time of the real server, which prolongs the fault.</param>
     public string ToYaml(string id, double startSeconds, double startupSeconds)
     {
         string duration = For is { } seconds ? $", for: {Time(seconds + startupSeconds)}" : "";

@@ -91,7 +91,7 @@ internal abstract record Recording
     }
 }
 
-/// <summary>The base of each kind of recording, which supplies its scenario, its answers and their tolerances.</summary>
+/// <summary>A kind of recording, which supplies its scenario, its answers and their tolerances.</summary>
 /// <typeparam name="TRun">What the recorder stores for a run.</typeparam>
 /// <typeparam name="TAnswers">What real and simulated runs are compared by. A failing test prints it.</typeparam>
 internal abstract record Recording<TRun, TAnswers> : Recording

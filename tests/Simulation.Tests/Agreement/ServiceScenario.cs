@@ -62,7 +62,7 @@ internal static class ServiceScenario
     private static string TimeOf(ServiceDesign design, int meanMs) =>
         design.Times == "constant" ? $"{meanMs}ms" : $"exponential({meanMs}ms)";
 
-    /// <summary>Returns the time of all attempts and backoffs, because the real client has no overall timeout.</summary>
+    /// <summary>Returns the time of all attempts and backoffs. The real client has no overall timeout.</summary>
     private static int RequestTimeoutMs(ServiceDesign design) =>
         (design.AttemptTimeoutMs * (design.Retries + 1)) + (design.BackoffMs * ((1 << design.Retries) - 1));
 
