@@ -102,7 +102,9 @@ internal sealed partial class MarkdownPage(string file)
     private static bool IsKept(string file)
     {
         string[] folders = file.Split('/')[..^1];
-        return !folders.Any(folder => folder is "bin" or "obj" or "Goldens" || folder.StartsWith('.'))
+        return !folders.Any(folder =>
+                folder is "bin" or "obj" or "node_modules" or "Goldens" || folder.StartsWith('.')
+            )
             && folders is not ["tests", "data", ..]
             && (
                 folders is not ["results", var results, ..]
