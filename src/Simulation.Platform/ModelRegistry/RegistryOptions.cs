@@ -1,3 +1,4 @@
+using Simulation.Components.Calls;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
@@ -50,8 +51,10 @@ public sealed record AliasMove
 /// Sources of defaults: MLflow documentation, "Model Registry" (versions and aliases), and NVIDIA Triton
 /// Inference Server documentation, "Model Management" (the repository is polled every 15 s).
 /// </remarks>
-public sealed record RegistryOptions : IValidatedOptions
+public sealed record RegistryOptions : IValidatedOptions, IHasBackends
 {
+    IReadOnlyList<string> IHasBackends.Backends => [Store];
+
     /// <summary>The alias of the version in production.</summary>
     internal const string Champion = "champion";
 

@@ -77,9 +77,7 @@ internal static class ComponentGraph
     )
     {
         IReadOnlyList<string> path = EndOfRequestPath(components, target, endpoint);
-        return
-            AfterLastEndpoint(components, path) is { } receiver
-            && StoresBehind(components, receiver).Count > 0
+        return AfterLastEndpoint(components, path) is not null && StoresBehind(components, path[^1]).Count > 0
             ? path[^1]
             : null;
     }
@@ -247,7 +245,10 @@ internal static class ComponentGraph
     private static EndpointCall? ForwardedBy(PlannedComponent component, string? endpoint) =>
         component.EndpointFor(endpoint) is { } own
             ? own.Forwarded
-            : PassOn(component, endpoint).LastOrDefault();
+            : PassOn(component, endpoint)
+                .LastOrDefault(call =>
+                    (component.Options as IHasBackends)?.Backends.Contains(call.Component) != false
+                );
 
     /// <summary>Returns the parent of a component, such as a deployment's cluster, or else its own name.</summary>
     public static string RootOf(IReadOnlyList<PlannedComponent> components, string name) =>

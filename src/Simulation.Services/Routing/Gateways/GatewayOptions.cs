@@ -12,7 +12,7 @@ namespace Simulation.Components.Routing.Gateways;
 /// The defaults are from Envoy's v3 API: "Router" (timeout), "JWT authentication", "Rate limit" and
 /// "Admission control".
 /// </remarks>
-public sealed record GatewayOptions : IValidatedOptions, IReplicaLimits
+public sealed record GatewayOptions : IValidatedOptions, IReplicaLimits, IHasBackends
 {
     [Option(
         "The nodes, zones, regions or clouds that host the replicas, with one replica per node.",
@@ -54,6 +54,8 @@ public sealed record GatewayOptions : IValidatedOptions, IReplicaLimits
     /// <summary>The distinct backends in route order.</summary>
     internal IReadOnlyList<string> Backends =>
         [.. Routes.SelectMany(route => route.AllBackends).Distinct(StringComparer.Ordinal)];
+
+    IReadOnlyList<string> IHasBackends.Backends => Backends;
 
     /// <summary>All components that the gateway depends on.</summary>
     internal IReadOnlyList<string> Uses
