@@ -97,7 +97,7 @@ expect:
   - that: availability < 75%                    # a third of the calls go to the slow replica
     during: slow
     when: {policy: none}
-  - that: availability >= 99.5%
+  - that: availability >= 98%                   # one call in 81 reaches the slow replica four times
     during: slow
     when: {policy: retry}
   - that: retry.attempts / retry.calls > 1.05   # retries add load

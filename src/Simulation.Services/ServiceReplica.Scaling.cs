@@ -14,7 +14,7 @@ internal sealed partial class ServiceReplica
         Address.Node.IsDraining || !_isDesired || (set is not null && _startupTimer.IsSet);
 
     /// <summary>Whether the replica is not yet ready to serve.</summary>
-    private bool IsStarting => _startupTimer.IsSet || _model?.IsReady == false;
+    public bool IsStarting => _startupTimer.IsSet || _model?.IsReady == false;
 
     private void ReportLoad(ProcessRef scaler, LoadProbe probe)
     {

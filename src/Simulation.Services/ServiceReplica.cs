@@ -50,6 +50,9 @@ internal sealed partial class ServiceReplica(
     private RpcMeters? _rpcMeters;
 
     /// <inheritdoc/>
+    internal override bool NamesTries => true;
+
+    /// <inheritdoc/>
     public override string Describe() => $"{_workers.BusyCount} served, {_workers.QueuedCount} waiting";
 
     /// <inheritdoc/>
@@ -136,11 +139,7 @@ internal sealed partial class ServiceReplica(
                 OnMessage(inbound.Peer, inbound.Message);
                 break;
             case HealthProbe probe:
-                if (!IsStarting)
-                {
-                    _callContext.Send(source, new HealthAnswer(probe.Number, IsHealthy: !IsDraining));
-                }
-
+                HandleProbe(source, probe);
                 break;
             case ProbeRequest probe:
                 HandleProbe(source, probe);
@@ -173,7 +172,7 @@ internal sealed partial class ServiceReplica(
     {
         if (message is KvRequest request)
         {
-            OnMessage(target, KvReply.ConnectionRefused(request.Operation));
+            OnMessage(target, KvReply.ConnectionRefused(request));
         }
         else if (message is HealthProbe probe)
         {

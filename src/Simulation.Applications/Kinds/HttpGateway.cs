@@ -125,10 +125,7 @@ internal sealed class HttpGateway : IDisposable
         bool isRead = !isPage && KvFunctions.IsRead(request.Function);
         return response.Status switch
         {
-            Response.NotSent => KvReply.Unreachable(request.Operation).For(request) with
-            {
-                Reason = response.Error,
-            },
+            Response.NotSent => KvReply.Unreachable(request).For(request) with { Reason = response.Error },
             var status when isPage && template.IsSuccess(status) => KvReply.To(request, KvStatus.Done) with
             {
                 Result = isScripted ? ScriptedHttp.ResultOf(response.Message!, response.Body) : default,

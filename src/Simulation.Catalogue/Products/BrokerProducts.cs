@@ -381,6 +381,10 @@ internal static class BrokerProducts
                     "A broker starts without recovery time. A quorum queue's members cannot change."
                 ),
                 Approximation("Clients connect only to brokers that have a replica of the queue."),
+                ReportedByComponent(
+                    "A consumer that loses its connection is assumed to wait 5 s before it connects again, which is "
+                        + "the default of the .NET client. Other clients can be back at once."
+                ),
                 Approximation(
                     "A classic queue's write takes as long as a sync. A power failure undoes its last 35 s, which is "
                         + "the most that Linux leaves unwritten by default."

@@ -360,5 +360,26 @@ internal static class MeshProducts
                     ]
                 ),
             ]
-        );
+        )
+        {
+            Version = "2.6",
+            Gaps =
+            [
+                ReportedByComponent(
+                    "Every check is an HTTP check, as with 'option httpchk'. The default check only opens a "
+                        + "connection, so it keeps a hung or overloaded server."
+                ),
+                ReportedByComponent(
+                    "If no server is up, all of them still get requests. HAProxy answers 503."
+                ),
+                ReportedByComponent(
+                    "A refused connection fails the call at once. With the default 'retries 3', HAProxy tries the "
+                        + "same server three more times, 1 s apart."
+                ),
+                ReportedByComponent(
+                    "There is no key for 'option redispatch', which sends a refused connection to another server. "
+                        + "Write 'policy: {retry: {retry-on: connect-failure, backoff: 0s}}'."
+                ),
+            ],
+        };
 }

@@ -90,7 +90,7 @@ internal sealed class ComponentCaller
     /// Moves a key-value call to another replica after a refused connection. Returns false if it is not open.
     /// </summary>
     public bool TryHandleRefusal(ProcessRef target, KvRequest request) =>
-        _client.TryHandle(target, KvReply.Unreachable(request.Operation));
+        _client.TryHandle(target, KvReply.Unreachable(request));
 
     private void OnCompleted(CallResult result)
     {

@@ -91,9 +91,11 @@ internal sealed class KvCaller(
     }
 
     /// <summary>Sends an open call's request again because the caller's own client has retried it.</summary>
-    public void Repeat(int operation)
+    public void Repeat(KvRequest retry)
     {
-        if (_callsByOperation[operation] is { IsWaiting: true } call)
+        KvCall call = _callsByOperation[retry.Operation];
+        call.Request = retry.ReplacesEarlierTries ? retry : call.Request;
+        if (call.IsWaiting)
         {
             call.Copies.Remove(call.LastTarget!);
             call.Copies.TryAdd(call.LastTarget!);
@@ -124,7 +126,10 @@ internal sealed class KvCaller(
     public bool TryHandle(ProcessRef source, KvReply reply, out KvCallResult end)
     {
         end = default;
-        if (!_callsByOperation.TryGetValue(reply.Operation, out KvCall? call))
+        if (
+            !_callsByOperation.TryGetValue(reply.Operation, out KvCall? call)
+            || !call.Request!.Accepts(reply.TryId)
+        )
         {
             return false;
         }

@@ -18,7 +18,10 @@ public sealed record RetryStormOptions : IWorkloadTarget
     )]
     public int Retries { get; init; } = 10;
 
-    [Option("The timeout of one attempt.", Min = "1us")]
+    [Option(
+        "The timeout of each attempt, including the last. The client ignores a later reply.",
+        Min = "1us"
+    )]
     public SimDuration AttemptTimeout { get; init; } = 100.Milliseconds;
 }
 

@@ -32,7 +32,7 @@ internal sealed class ActorStore(ActorReplica replica)
             : request.Function;
         bool isRead = KvFunctions.IsRead(function);
         Action<KvReply>? answer = reply =>
-            replica.Reply(source, reply with { Operation = request.Operation });
+            replica.Reply(source, reply with { Operation = request.Operation, TryId = request.TryId });
         if (Class.Find(ScriptClass.MethodFor(function)?.Name) is not { } method)
         {
             answer(KvReply.Refused(0, "the type has no such function"));

@@ -143,5 +143,5 @@ public readonly record struct KvEffect(KvStatus Status, bool IsChange, Value Nex
         new(KvStatus.Done, true, next, result);
 
     /// <summary>Returns the client's reply.</summary>
-    internal KvReply ToReply(int operation) => new ApplyResult(Status, null, Result).ToReply(operation);
+    internal KvReply ToReply(KvRequest request) => new ApplyResult(Status, null, Result).ToReply(request);
 }

@@ -21,7 +21,9 @@ internal static class ReadReply
     {
         if (KvFunctions.IsOfManyKeys(request.Function))
         {
-            return KvReply.Done(request.Operation, VisibleRows(stored, server.Node.Clock.Now), token);
+            return KvReply
+                .Done(request.Operation, VisibleRows(stored, server.Node.Clock.Now), token)
+                .Answering(request);
         }
 
         Value visible = stored.IsList ? ExpiringRow.Visible(stored, server.Node.Clock.Now) : stored;
@@ -31,6 +33,7 @@ internal static class ReadReply
         Value result = PreloadedData.Read(server, request, KvFunctions.ReadFrom(visible, request.Function));
         return new KvReply(request.Operation, KvStatus.Done, result, null, null, token)
         {
+            TryId = request.TryId,
             Write = write == Applied.Nothing ? null : write,
         };
     }

@@ -45,15 +45,12 @@ internal sealed class ReplayDelay(ProcessRef replica)
         }
 
         _isReported = true;
-        (string, string, string?) assumption = (
-            "replay-delay",
-            $"{Description} The real rate depends on the machine's load. A run with only a few reads "
-                + "right after a write can miss this race, so use at least 200.",
-            null
-        );
-        if (!RunNotes.Of(replica.World).Assumptions.Contains(assumption))
-        {
-            RunNotes.Of(replica.World).Assumptions.Add(assumption);
-        }
+        RunNotes
+            .Of(replica.World)
+            .Assume(
+                "replay-delay",
+                $"{Description} The real rate depends on the machine's load. A run with only a few reads "
+                    + "right after a write can miss this race, so use at least 200."
+            );
     }
 }

@@ -194,7 +194,7 @@ internal sealed class ReplicaCpu(
             Rejected.Add();
         }
 
-        source.Tell(KvReply.Refused(request.Operation, Overloaded), Address);
+        source.Tell(KvReply.Refused(request.Operation, Overloaded).Answering(request), Address);
     }
 
     private static KvRequest? RequestIn(object message) =>

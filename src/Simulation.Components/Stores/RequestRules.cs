@@ -21,6 +21,13 @@ internal static class RequestRules
         && !LockFunctions.Includes(request.Function);
 
     /// <summary>
+    /// Returns whether a leader logs a write that it has seen before. A client that has closed its earlier try sends a
+    /// new command, which takes as long to commit as the first, even if applying it then changes nothing.
+    /// </summary>
+    public static bool LogsAgain(this KeyRules rules, KvRequest request) =>
+        request.ReplacesEarlierTries || rules.Repeats(request);
+
+    /// <summary>
     /// Adds the server's clock to an update whose effect may depend on it. Call it once, before the update is logged
     /// or passed to <see cref="KvFunctions.Apply"/>.
     /// </summary>

@@ -97,7 +97,7 @@ internal sealed class StoreCpu(World world, string component, CpuPlan plan)
     {
         if (_reportedAssumptions.Add(id))
         {
-            RunNotes.Of(world).Assumptions.Add((id, reason, Component: null));
+            RunNotes.Of(world).Assume(id, reason);
         }
     }
 

@@ -41,7 +41,7 @@ internal sealed class KeyStatement(KvRequest request, bool forUpdate, KeyRules r
         }
 
         KvEffect effect = KvFunctions.Apply(stored, rules.Stamp(request, server, server.Node.Clock.Now));
-        KvReply reply = effect.ToReply(request.Operation);
+        KvReply reply = effect.ToReply(request);
         if (
             !effect.IsChange
             || (effect.Next.IsAbsent && PreloadedData.Read(server, request.Key, stored).IsAbsent)

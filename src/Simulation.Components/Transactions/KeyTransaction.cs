@@ -108,9 +108,7 @@ internal sealed class KeyTransaction
 
         if (End == TransactionEnd.Commit)
         {
-            return ReadsInCommit
-                ? KvFunctions.Apply(results[0], _request).ToReply(_request.Operation)
-                : Reply;
+            return ReadsInCommit ? KvFunctions.Apply(results[0], _request).ToReply(_request) : Reply;
         }
 
         if (HasIdempotencyRow && results[0].Items is [Value firstResult])
@@ -149,7 +147,7 @@ internal sealed class KeyTransaction
             writes.Add(new(TransactionFunction.Write, IdempotencyRow, Value.Of([effect.Result])));
         }
 
-        KvReply reply = effect.ToReply(_request.Operation);
+        KvReply reply = effect.ToReply(_request);
         Reply = writes.Count == 0 ? reply with { ChangedNothing = true } : reply;
         Commit(ReadsInCommit ? [.. Steps, .. writes] : writes);
     }

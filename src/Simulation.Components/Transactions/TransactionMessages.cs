@@ -77,8 +77,20 @@ public sealed record TransactionRequest(
     int FirstStep,
     IReadOnlyList<TransactionStep> Steps,
     TransactionEnd End
-) : ISized
+) : ISized, ITryRequest
 {
+    /// <inheritdoc cref="ITryRequest.TryId"/>
+    internal int TryId { get; init; }
+
+    /// <summary>Whether the client has sent these steps before, and has closed that try without a reply.</summary>
+    internal bool ReplacesEarlierTries { get; init; }
+
+    int ITryRequest.TryId => TryId;
+
+    bool ITryRequest.ReplacesEarlierTries => ReplacesEarlierTries;
+
+    (int, int) ITryMessage.Exchange => (Operation, FirstStep);
+
     /// <summary>
     /// The number of the write that caused this one, for the <see cref="WriteLedger"/>. Null if the transaction keeps
     /// the number of its cause, or has no cause.
@@ -183,8 +195,15 @@ public sealed record TransactionReply(
     IReadOnlyList<Value> Results,
     ProcessRef? Target,
     string? Reason
-) : ISized
+) : ISized, ITryReply
 {
+    /// <inheritdoc cref="KvReply.TryId"/>
+    internal int? TryId { get; init; }
+
+    int? ITryReply.TryId => TryId;
+
+    (int, int) ITryMessage.Exchange => (Operation, FirstStep);
+
     /// <summary>
     /// The zero-based position of the transaction's last change in the global order. Null if there is no such order
     /// or no change.
@@ -204,4 +223,6 @@ public sealed record TransactionReply(
 
     /// <inheritdoc/>
     public long PayloadBytes => Payload.Sum(Results, Payload.Of);
+
+    ITryReply ITryReply.WithTryId(int tryId) => this with { TryId = tryId };
 }

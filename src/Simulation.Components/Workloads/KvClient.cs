@@ -22,8 +22,13 @@ internal class KvClient(Workload workload, int number) : LoadClient<KvClient.Ope
             throw new InvariantViolation($"a client understands {message}");
         }
 
-        if (FindOpen(reply.Operation) is { } open && !IsOfAbandonedAttempt(open, source, reply))
+        if (FindAwaiting(reply.Operation, reply.TryId) is { } open)
         {
+            if (reply.Status is KvStatus.Done or KvStatus.Mismatch)
+            {
+                NoteIfLate(open, reply.TryId);
+            }
+
             HandleReply(open, source, (KvRequest)open.Request!, reply);
         }
     }
@@ -31,7 +36,10 @@ internal class KvClient(Workload workload, int number) : LoadClient<KvClient.Ope
     /// <inheritdoc/>
     protected override void OnRefused(ProcessRef target, object message)
     {
-        if (Unwrap(message) is KvRequest request && FindOpen(request.Operation) is { } open)
+        if (
+            Unwrap(message) is KvRequest request
+            && FindAwaiting(request.Operation, request.TryId) is { } open
+        )
         {
             OnConnectionRefused(open, target);
         }
@@ -104,16 +112,6 @@ internal class KvClient(Workload workload, int number) : LoadClient<KvClient.Ope
         };
         Trace(open.Operation, Outcome.Lost, "invoked", argument);
     }
-
-    /// <summary>
-    /// Returns whether a success belongs to an attempt that has timed out, on a product that treats each attempt as a
-    /// new command. The application never sees that reply, so it goes on with its retry.
-    /// </summary>
-    private bool IsOfAbandonedAttempt(OpenRequest open, ProcessRef source, KvReply reply) =>
-        open is { RetryCount: > 0, IsRead: false, KeyRequest: { } request }
-        && reply.Status == KvStatus.Done
-        && !open.IsAwaiting(source)
-        && Workload.KeyRules.Repeats(request);
 
     private Value EmptyResultOf(KvRequest request, KvReply reply) =>
         Plan.IsPreloaded && request.Function == KvFunction.Read && reply.Result.PreloadedSize is null

@@ -23,9 +23,7 @@ internal abstract partial class LoadClient<TOpen>
         open.Sessions?.OnAttempt(open, replica);
         open.TargetIncarnation = open.UnansweredCount == 0 ? replica.Incarnation : open.TargetIncarnation;
         SimDuration attemptTimeout =
-            RetryPlanOf(open) is { } retry && open.RetryCount < retry.Count
-                ? retry.AttemptTimeout
-                : open.TimeRemaining(Now);
+            RetryPlanOf(open)?.TimeoutAfter(open.RetryCount) ?? open.TimeRemaining(Now);
         Transmit(open, replica, open.StartAttempt(replica, Now, attemptTimeout));
     }
 
@@ -44,6 +42,21 @@ internal abstract partial class LoadClient<TOpen>
         }
 
         open.Timer.Set(timeout);
+    }
+
+    /// <summary>Returns the operation that waits for a reply, or null if it has ended or has closed that attempt.</summary>
+    /// <param name="operation">The operation of the reply, or of a request that was refused.</param>
+    /// <param name="tryId">The message's attempt; null for the first.</param>
+    protected TOpen? FindAwaiting(int operation, int? tryId) =>
+        FindOpen(operation) is { } open && (!open.HasClosedTries || open.TryId == tryId) ? open : null;
+
+    /// <summary>Reports the default attempt timeout if a client uses the success of an attempt that it has left.</summary>
+    protected void NoteIfLate(TOpen open, int? tryId)
+    {
+        if (open.TryId != (tryId ?? 0))
+        {
+            workload.Assumptions.CountLateReply();
+        }
     }
 
     /// <summary>Follows a redirect from a replica at which the attempt had no effect.</summary>
@@ -102,7 +115,31 @@ internal abstract partial class LoadClient<TOpen>
         }
         else
         {
+            if (Plan.WrittenFailFast is null && open.IsAwaiting(target))
+            {
+                workload.Assumptions.CountResend();
+            }
+
             FollowRedirect(open, target, null, RedirectHint.Unreachable, Reason);
+        }
+    }
+
+    /// <summary>Retries after an attempt has timed out. If that is not allowed, gives up unless it is still open.</summary>
+    private void OnAttemptTimeout(TOpen open)
+    {
+        open.Target.Selector.OnTimeout(open);
+        if (Retry(open))
+        {
+            return;
+        }
+
+        if (RetryPlanOf(open) is { ClosesAttempts: true })
+        {
+            GiveUp(open);
+        }
+        else
+        {
+            open.Timer.Set(open.TimeRemaining(Now));
         }
     }
 
@@ -122,6 +159,7 @@ internal abstract partial class LoadClient<TOpen>
 
         SimDuration pause = retry.PauseAfter(open.RetryCount, _jitterRandom);
         open.RetryCount++;
+        open.EndTry(World.Network.NextTryId(), retry.ClosesAttempts);
         workload.CountRetry();
         Pause(open, pause);
         return true;

@@ -196,7 +196,7 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     {
         open.Begin(Now + timeout);
         open.WatchDuplicates(Address);
-        open.RetryCount = 0;
+        open.ResetTries();
         open.InvokedAt = World.Loop.Now;
         open.Roam = planned.Roam;
         RequestWaits waits = workload.Waits?.Begin(Address) ?? default;
@@ -254,15 +254,15 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
             case CallStep.GiveUp when open.IsRejected && Now < open.Deadline && Retry(open):
                 break;
             case CallStep.GiveUp:
+                if (open.IsWaiting)
+                {
+                    open.Target.Selector.OnTimeout(open);
+                }
+
                 GiveUp(open);
                 break;
             case CallStep.AskAnother:
-                open.Target.Selector.OnTimeout(open);
-                if (!Retry(open))
-                {
-                    open.Timer.Set(open.TimeRemaining(Now));
-                }
-
+                OnAttemptTimeout(open);
                 break;
             default:
                 SendAttempt(
@@ -275,11 +275,6 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
 
     private void GiveUp(TOpen open)
     {
-        if (open.IsWaiting)
-        {
-            open.Target.Selector.OnTimeout(open);
-        }
-
         if (open.MayTakeEffect)
         {
             EndIndeterminate(open, "no answer in time");

@@ -37,19 +37,14 @@ internal static class LockWorkload
         };
 
     /// <summary>Reports the assumption that a SQL database's locks are rows.</summary>
-    public static void NoteRowLocks(World world, string database)
-    {
-        (string, string, string?) assumption = (
-            "lock-row",
-            $"A lock in '{database}' is a row with an owner, a token and an expiry. It is not an "
-                + "advisory lock, which would end with its connection.",
-            null
-        );
-        if (!RunNotes.Of(world).Assumptions.Contains(assumption))
-        {
-            RunNotes.Of(world).Assumptions.Add(assumption);
-        }
-    }
+    public static void NoteRowLocks(World world, string database) =>
+        RunNotes
+            .Of(world)
+            .Assume(
+                "lock-row",
+                $"A lock in '{database}' is a row with an owner, a token and an expiry. It is not an "
+                    + "advisory lock, which would end with its connection."
+            );
 
     /// <summary>Returns each invalid key of a lock workload with an error message.</summary>
     public static IEnumerable<(string Key, string Message)> Validate(WorkloadOptions options)

@@ -2,6 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Transactions;
+using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
@@ -14,6 +15,9 @@ namespace Simulation.Components.Workloads;
 /// <param name="timer">Fires when the operation's next step is due.</param>
 internal class OpenOperation(ProcessTimer timer) : RoutedCall
 {
+    /// <summary>The request of the latest attempt that the client has closed, or null.</summary>
+    private object? _closedRequest;
+
     /// <summary>The component that the operation calls.</summary>
     public ClientTarget Target { get; set; } = null!;
 
@@ -41,13 +45,37 @@ internal class OpenOperation(ProcessTimer timer) : RoutedCall
     /// <param name="timeLeft">The attempt's timeout, or null if the target does not use deadlines.</param>
     public object MessageFor(SimDuration? timeLeft) =>
         Target.Route.Wrap(
-            timeLeft is not null && Request is KvRequest request
-                ? request with
+            Request switch
+            {
+                KvRequest request when timeLeft is not null || TryId != 0 => request with
                 {
                     TimeLeft = timeLeft,
-                }
-                : Request!
+                    TryId = TryId,
+                    ReplacesEarlierTries = HasClosedTries,
+                },
+                TransactionRequest request when TryId != 0 => request with
+                {
+                    TryId = TryId,
+                    ReplacesEarlierTries = ReferenceEquals(request, _closedRequest),
+                },
+                _ => Request!,
+            }
         );
+
+    /// <summary>The <see cref="ITryRequest.TryId"/> of the current attempt, or of the next one during a backoff.</summary>
+    public int TryId { get; private set; }
+
+    /// <summary>Whether the client has closed the attempts before the current one.</summary>
+    public bool HasClosedTries => _closedRequest is not null;
+
+    /// <summary>Starts the first attempt of a new operation.</summary>
+    public void ResetTries() => (RetryCount, TryId, _closedRequest) = (0, 0, null);
+
+    /// <summary>Ends the current attempt. A redirect and the next steps of a transaction do not.</summary>
+    /// <param name="nextTryId">The id of the next attempt.</param>
+    /// <param name="closes">Whether the client ignores replies to the earlier attempts.</param>
+    public void EndTry(int nextTryId, bool closes) =>
+        (TryId, _closedRequest) = (nextTryId, closes ? Request : null);
 
     /// <inheritdoc/>
     public override KvRequest? KeyRequest => Request as KvRequest;

@@ -12,10 +12,20 @@ public sealed record RetryOptions
     [Decision("2", IsMain = true, ProlongsWait = true)]
     public int Max { get; init; } = 3;
 
-    [Option("The timeout of one attempt.")]
+    [Option(
+        "The timeout of each attempt, including the last. The client ignores a later reply. Without this key, it "
+            + "retries after 250ms but still accepts a reply to an earlier attempt."
+    )]
     [AlsoWritten("per-try-timeout")]
     [Decision]
-    public SimDuration AttemptTimeout { get; init; } = 250.Milliseconds;
+    public SimDuration AttemptTimeout
+    {
+        get => WrittenAttemptTimeout ?? RetryPlan.DefaultAttemptTimeout;
+        init => WrittenAttemptTimeout = value;
+    }
+
+    /// <summary>The <c>attempt-timeout</c> that the scenario sets, or null.</summary>
+    internal SimDuration? WrittenAttemptTimeout { get; private init; }
 
     [Option("The delay before the first retry. It doubles with each further retry.")]
     [Decision(ProlongsWait = true)]

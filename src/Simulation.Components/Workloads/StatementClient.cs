@@ -43,7 +43,7 @@ internal class StatementClient(Workload workload, int number) : KvClient(workloa
             return;
         }
 
-        if (FindStatement(reply.Operation, reply.FirstStep) is not { } open)
+        if (FindStatement(reply.Operation, reply.FirstStep, reply.TryId) is not { } open)
         {
             return;
         }
@@ -51,6 +51,7 @@ internal class StatementClient(Workload workload, int number) : KvClient(workloa
         switch (reply.Status)
         {
             case TransactionStatus.Done:
+                NoteIfLate(open, reply.TryId);
                 Advance(open, source, reply.Results);
                 break;
             case TransactionStatus.Aborted:
@@ -71,7 +72,7 @@ internal class StatementClient(Workload workload, int number) : KvClient(workloa
     {
         if (
             message is TransactionRequest request
-            && FindStatement(request.Operation, request.FirstStep) is { } open
+            && FindStatement(request.Operation, request.FirstStep, request.TryId) is { } open
         )
         {
             OnConnectionRefused(open, target);
@@ -104,8 +105,10 @@ internal class StatementClient(Workload workload, int number) : KvClient(workloa
     }
 
     /// <summary>Returns the operation that waits for the given steps, or null if a reply to them is stale.</summary>
-    private OpenStatement? FindStatement(int operation, int firstStep) =>
-        FindOpen(operation) is OpenStatement open && open.Transaction.FirstStep == firstStep ? open : null;
+    private OpenStatement? FindStatement(int operation, int firstStep, int? tryId) =>
+        FindAwaiting(operation, tryId) is OpenStatement open && open.Transaction.FirstStep == firstStep
+            ? open
+            : null;
 
     private void Advance(OpenStatement open, ProcessRef source, IReadOnlyList<Value> results)
     {

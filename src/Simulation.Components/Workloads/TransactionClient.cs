@@ -23,9 +23,9 @@ internal sealed class TransactionClient(Workload workload, int number)
             throw new InvariantViolation($"a client of a database understands {message}");
         }
 
-        // A reply to an earlier attempt at the same steps is valid. A reply to other steps is stale.
+        // A reply to other steps is stale.
         if (
-            FindOpen(reply.Operation) is { } open
+            FindAwaiting(reply.Operation, reply.TryId) is { } open
             && ((TransactionRequest)open.Request!).FirstStep == reply.FirstStep
         )
         {
@@ -38,7 +38,7 @@ internal sealed class TransactionClient(Workload workload, int number)
     {
         if (
             message is TransactionRequest request
-            && FindOpen(request.Operation) is { } open
+            && FindAwaiting(request.Operation, request.TryId) is { } open
             && ((TransactionRequest)open.Request!).FirstStep == request.FirstStep
         )
         {
@@ -82,6 +82,7 @@ internal sealed class TransactionClient(Workload workload, int number)
         switch (reply.Status)
         {
             case TransactionStatus.Done:
+                NoteIfLate(open, reply.TryId);
                 Advance(open, source, reply.Results);
                 break;
             case TransactionStatus.Aborted:

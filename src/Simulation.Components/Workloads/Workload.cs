@@ -29,6 +29,7 @@ public sealed class Workload
     {
         RouteOf = routeOf;
         Plan = plan;
+        Assumptions = new ClientAssumptions(RunNotes.Of(world), plan);
         Recorder = recorder;
         Runs = plan.Function is null ? null : new HistoryRecorder(plan.Name);
         Replicas = replicas;
@@ -54,6 +55,8 @@ public sealed class Workload
     public ulong LoadFingerprint => Source.Fingerprint;
 
     internal HistoryRecorder Recorder { get; }
+
+    internal ClientAssumptions Assumptions { get; }
 
     /// <summary>Records each run of the script's function, or null if the workload has none.</summary>
     internal HistoryRecorder? Runs { get; }

@@ -239,7 +239,14 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
         "Whether a refused connection fails the attempt, as in an HTTP client. If false, the client keeps "
             + "trying replicas until 'timeout', as a database driver does."
     )]
-    public bool FailFast { get; init; }
+    public bool FailFast
+    {
+        get => WrittenFailFast ?? false;
+        init => WrittenFailFast = value;
+    }
+
+    /// <summary>The <c>fail-fast</c> that the scenario sets, or null.</summary>
+    internal bool? WrittenFailFast { get; private init; }
 
     [Option(
         "The transport between clients and the component. 'datagrams' never retransmits a lost message. 'tcp' "

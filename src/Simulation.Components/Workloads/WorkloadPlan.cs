@@ -85,7 +85,10 @@ public sealed record WorkloadPlan
     internal Stores.Levels.RequestConsistency? Consistency { get; init; }
 
     /// <summary>Whether a refused connection fails the attempt.</summary>
-    internal bool FailsFast { get; init; }
+    internal bool FailsFast => WrittenFailFast ?? false;
+
+    /// <summary>The <c>fail-fast</c> that the scenario sets, or null.</summary>
+    internal bool? WrittenFailFast { get; init; }
 
     /// <summary>The transport between the clients and the target.</summary>
     public Transport Transport { get; init; }
@@ -211,8 +214,27 @@ public sealed record RetryPlan
     /// <summary>The maximum number of retries after the first attempt; at least 1.</summary>
     public int Count { get; init; } = 3;
 
-    /// <summary>The timeout of one attempt.</summary>
-    public SimDuration AttemptTimeout { get; init; } = 250.Milliseconds;
+    /// <summary>
+    /// The timeout of one attempt. If it is set, it closes the attempt, so that a later reply is ignored. The default
+    /// of 250 ms only starts the next attempt.
+    /// </summary>
+    public SimDuration AttemptTimeout
+    {
+        get => WrittenAttemptTimeout ?? DefaultAttemptTimeout;
+        init => WrittenAttemptTimeout = value;
+    }
+
+    internal static SimDuration DefaultAttemptTimeout => 250.Milliseconds;
+
+    /// <summary>The <see cref="AttemptTimeout"/> that was set, or null.</summary>
+    internal SimDuration? WrittenAttemptTimeout { get; init; }
+
+    /// <summary>Whether a timeout closes its attempt. The default must not fail a slow but healthy system.</summary>
+    internal bool ClosesAttempts => WrittenAttemptTimeout is not null;
+
+    /// <summary>Returns the timeout of the attempt after some retries, or null if it lasts until the deadline.</summary>
+    internal SimDuration? TimeoutAfter(int retries) =>
+        retries < Count ? AttemptTimeout : WrittenAttemptTimeout;
 
     /// <summary>The delay before the first retry. It doubles with each further retry.</summary>
     public SimDuration BackOff { get; init; } = 50.Milliseconds;

@@ -211,6 +211,7 @@ internal sealed class CacheDefinition : ComponentDefinition<CacheOptions>
                 layout.Resharder?.IsActive(process.Node) != false || !layout.IsCacheNode(process),
             Holders = store.Holders,
             CachedStore = store.Name,
+            NeedsLeaseToFill = layout.Options.Defence == CacheDefence.Leases,
             CountLookup = layout.Metrics.CountLookup,
             IsDataStore = true,
             FollowsCallerTimeout = true,

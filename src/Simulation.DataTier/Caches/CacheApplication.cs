@@ -28,6 +28,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
     private CacheNodeSelector _nodeSelector = null!;
     private CacheCoherence _coherence = null!;
     private DirectCacheCalls _directCalls = null!;
+    private StepUpdates _stepUpdates = null!;
     private NearCache? _nearCache;
     private InvalidationSender? _invalidations;
     private ProcessTimer? _resendTimer;
@@ -62,6 +63,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
 
         _coherence = new CacheCoherence(layout, _nearCache, _storeLoads, _invalidations, callContext, World);
         _directCalls = new DirectCacheCalls(layout, callContext, _nodeSelector, _nearCache, _coherence);
+        _stepUpdates = new StepUpdates(layout, callContext, _nodeSelector, _coherence);
     }
 
     /// <inheritdoc/>
@@ -70,8 +72,10 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         switch (message)
         {
             case KvRequest { CacheAccess: CacheAccess.Fill or CacheAccess.Invalidate } request:
-                _coherence.Update(request);
-                Send(source, KvReply.Done(request.Operation));
+                _stepUpdates.Begin(source, request);
+                break;
+            case CacheMessage.Updated updated:
+                _stepUpdates.OnUpdated(source, updated.Operation);
                 break;
             case KvRequest { CacheAccess: CacheAccess.Direct } request:
                 _directCalls.Begin(source, request.Received(Now));
@@ -91,7 +95,9 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
                 _invalidations!.Acknowledge(source, invalidated.Number);
                 break;
             case KvReply reply
-                when _pendingByOperation.Remove(reply.Operation, out PendingCacheRequest? pending):
+                when _pendingByOperation.TryGetValue(reply.Operation, out PendingCacheRequest? pending)
+                    && pending.Request.Accepts(reply.TryId):
+                _pendingByOperation.Remove(reply.Operation);
                 _timers.Stop(pending.Timer!);
                 pending.Wait.End(reply.AttemptError);
                 _nodeSelector.RecordReply(source);
@@ -120,17 +126,23 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         )
         {
             _timers.Stop(forwarded.Timer!);
-            forwarded.Wait.End(KvReply.ConnectionRefused(request.Operation).Reason);
+            forwarded.Wait.End(KvReply.ConnectionRefused(request).Reason);
             Bypass(forwarded);
         }
         else if (
             message is CacheMessage.Get get
             && _pendingByCallId.TryGetValue(get.Call, out PendingCacheRequest? pending)
-            && _options.LookupTimeoutFor(pending.Request) > _options.Timeout
+            && _options.ShortensWaitOnRefusal(pending.Request)
         )
         {
-            // The caller's longer timeout is for a node that may still answer.
             pending.Timer!.Set(_options.Timeout);
+        }
+        else if (
+            ((message as CacheMessage.Set)?.Receipt ?? (message as CacheMessage.Delete)?.Receipt) is
+            { } receipt
+        )
+        {
+            _stepUpdates.OnRefused(target, receipt);
         }
     }
 
@@ -145,7 +157,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         {
             OnRequestTimer(pending!);
         }
-        else
+        else if (!_stepUpdates.TryExpire(timer))
         {
             _directCalls.OnTimer(timer);
         }
@@ -155,6 +167,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
     {
         if (_storeCaller.IsOpen(request.Operation) || _pendingByOperation.ContainsKey(request.Operation))
         {
+            Address.Postpone(client, request);
             return;
         }
 
@@ -345,6 +358,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
                 KvReply.Mismatch(pending.Request.Operation) with
                 {
                     Result = Value.Of(lease),
+                    TryId = pending.Request.TryId,
                     Lookup = outcome,
                 }
             );
@@ -449,7 +463,10 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
             else
             {
                 string reason = end.DefiniteReply?.Reason ?? "the store is silent";
-                Send(waiting.Client, KvReply.Refused(waiting.Request.Operation, reason));
+                Send(
+                    waiting.Client,
+                    KvReply.Refused(waiting.Request.Operation, reason).Answering(waiting.Request)
+                );
             }
         }
     }
@@ -467,5 +484,8 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
     }
 
     private void ReplyToClient(PendingCacheRequest pending, Value value) =>
-        Send(pending.Client, KvReply.Done(pending.Request.Operation, value, pending.Outcome));
+        Send(
+            pending.Client,
+            KvReply.Done(pending.Request.Operation, value, pending.Outcome).Answering(pending.Request)
+        );
 }

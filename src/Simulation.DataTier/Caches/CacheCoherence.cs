@@ -25,47 +25,50 @@ internal sealed class CacheCoherence(
     World world
 )
 {
-    /// <summary>
-    /// Invalidates a key that the application wrote, or may have written, directly to the store.
-    /// </summary>
-    public void Publish(string key)
+    /// <summary>Invalidates a key that was, or may have been, written to the store, if the pattern does that.</summary>
+    /// <returns>Whether a delete with the receipt went to the cache nodes.</returns>
+    public bool OnWritten(string key, KvRequest? write = null, UpdateReceipt? receipt = null)
     {
-        if (invalidations is null)
+        layout.Mechanisms.RecordWrite(world, key, write);
+        if (layout.Options.Pattern == CachePattern.WriteAround)
         {
-            SendToReplicas(key, new CacheMessage.Delete(key));
+            return false;
         }
-        else
+
+        if (invalidations is not null)
         {
             InvalidateLocal(key);
             invalidations.Publish(key, layout.ReplicasOf(key));
         }
-    }
 
-    /// <summary>Invalidates a key that was, or may have been, written to the store, if the pattern does that.</summary>
-    public void OnWritten(string key, KvRequest? write = null)
-    {
-        layout.Mechanisms.RecordWrite(world, key, write);
-        if (layout.Options.Pattern != CachePattern.WriteAround)
+        // Published invalidations have no reply, so a step that waits also deletes the entry itself.
+        bool deletes = invalidations is null || receipt is { IsAwaited: true };
+        if (deletes)
         {
-            Publish(key);
+            SendToReplicas(key, new CacheMessage.Delete(key) { Receipt = receipt });
         }
+
+        return deletes;
     }
 
     /// <summary>Fills or invalidates a key for a caller that has read or written the store itself.</summary>
-    public void Update(KvRequest request)
+    /// <returns>Whether a message with the receipt went to the cache nodes.</returns>
+    public bool Update(KvRequest request, UpdateReceipt? receipt)
     {
-        if (request.CacheAccess == CacheAccess.Fill)
+        if (request.CacheAccess != CacheAccess.Fill)
         {
-            layout.Metrics.Loads.Add();
-            SendToReplicas(
-                request.Key,
-                new CacheMessage.Set(request.Key, request.Argument, 0, request.Expected.AsNumber)
-            );
+            return OnWritten(request.Key, write: null, receipt);
         }
-        else
-        {
-            OnWritten(request.Key);
-        }
+
+        layout.Metrics.Loads.Add();
+        SendToReplicas(
+            request.Key,
+            new CacheMessage.Set(request.Key, request.Argument, 0, request.Expected.AsNumber)
+            {
+                Receipt = receipt,
+            }
+        );
+        return true;
     }
 
     /// <summary>Invalidates a key that its cache node wrote, or may have written, to the store.</summary>

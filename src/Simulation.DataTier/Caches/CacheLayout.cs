@@ -44,6 +44,8 @@ internal sealed class CacheLayout(CacheOptions options, CacheMetrics metrics, Co
 
     public CacheMechanisms Mechanisms { get; } = new(options);
 
+    public UnawaitedUpdates UnawaitedUpdates { get; } = new();
+
     /// <summary>The near cache and invalidation metrics, or null if neither feature is used.</summary>
     public NearMetrics? NearCacheMetrics { get; init; }
 

@@ -55,6 +55,9 @@ internal abstract record CacheMessage
         /// <inheritdoc cref="CacheEntry.Write"/>
         internal int? Write { get; init; }
 
+        /// <summary>The receipt that the sender expects, or null for none.</summary>
+        internal UpdateReceipt? Receipt { get; init; }
+
         /// <inheritdoc/>
         public long PayloadBytes => Payload.Of(Key, Value);
 
@@ -65,12 +68,19 @@ internal abstract record CacheMessage
     /// <summary>Removes an entry after an application has written its key to the store.</summary>
     public sealed record Delete(string Key) : CacheMessage, ISized, ICarriesOperations
     {
+        /// <inheritdoc cref="Set.Receipt"/>
+        internal UpdateReceipt? Receipt { get; init; }
+
         /// <inheritdoc/>
         public long PayloadBytes => Key.Length;
 
         void ICarriesOperations.Count(OperationCounter counter) =>
             counter.SetExecuted(isWrite: true, CpuPriority.Request);
     }
+
+    /// <summary>The reply to a <see cref="Set"/> or <see cref="Delete"/> that a service waits for.</summary>
+    /// <param name="Operation">The operation of the service's request.</param>
+    public sealed record Updated(int Operation) : CacheMessage;
 
     /// <summary>Notifies a cache that its copy of a key is stale.</summary>
     /// <param name="Number">An id that is unique within the run.</param>

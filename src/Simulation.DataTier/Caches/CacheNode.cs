@@ -152,10 +152,12 @@ internal sealed class CacheNode(CacheLayout layout) : Process, IExecutesOperatio
                 break;
             case CacheMessage.Set set:
                 OnSet(set);
+                Confirm(source, set.Receipt);
                 break;
             case CacheMessage.Delete delete:
                 _table.Remove(delete.Key);
                 _leases.Revoke(delete.Key);
+                Confirm(source, delete.Receipt);
                 break;
             case CacheMessage.Invalidate invalidate:
                 OnInvalidate(source, invalidate);
@@ -188,7 +190,7 @@ internal sealed class CacheNode(CacheLayout layout) : Process, IExecutesOperatio
     {
         if (message is KvRequest request && !_storeCaller.TryHandleRefusal(target, request))
         {
-            OnMessage(target, KvReply.Unreachable(request.Operation));
+            OnMessage(target, KvReply.Unreachable(request));
         }
     }
 
@@ -208,6 +210,18 @@ internal sealed class CacheNode(CacheLayout layout) : Process, IExecutesOperatio
         }
 
         UpdateMetrics();
+    }
+
+    private void Confirm(ProcessRef application, UpdateReceipt? receipt)
+    {
+        if (receipt is { IsAwaited: true } awaited)
+        {
+            Send(application, new CacheMessage.Updated(awaited.Operation));
+        }
+        else if (receipt is { } unawaited)
+        {
+            layout.UnawaitedUpdates.OnApplied(World, unawaited.Operation);
+        }
     }
 
     private void OnInvalidate(ProcessRef source, CacheMessage.Invalidate invalidate)
@@ -320,7 +334,7 @@ internal sealed class CacheNode(CacheLayout layout) : Process, IExecutesOperatio
 
         if (result != LookupResult.Hit)
         {
-            Waiter? waiter = result == LookupResult.Miss ? new Waiter(source, request.Operation) : null;
+            Waiter? waiter = result == LookupResult.Miss ? new Waiter(source, request) : null;
             _storeLoads.Begin(request, waiter, lease: 0);
         }
     }
@@ -351,9 +365,9 @@ internal sealed class CacheNode(CacheLayout layout) : Process, IExecutesOperatio
         foreach (Waiter waiter in load.Waiters)
         {
             KvReply answer = isLoaded
-                ? KvReply.Done(waiter.Operation, reply!.Result)
-                : KvReply.Refused(waiter.Operation, reply?.Reason ?? "the store is silent");
-            Send(waiter.Source, answer with { Lookup = LookupOutcome.Miss });
+                ? KvReply.Done(waiter.Request.Operation, reply!.Result)
+                : KvReply.Refused(waiter.Request.Operation, reply?.Reason ?? "the store is silent");
+            Send(waiter.Source, answer with { Lookup = LookupOutcome.Miss, TryId = waiter.Request.TryId });
         }
     }
 
@@ -390,5 +404,5 @@ internal sealed class CacheNode(CacheLayout layout) : Process, IExecutesOperatio
     }
 
     /// <summary>A request that is waiting for a load.</summary>
-    private sealed record Waiter(ProcessRef Source, int Operation);
+    private sealed record Waiter(ProcessRef Source, KvRequest Request);
 }

@@ -351,9 +351,16 @@ public sealed record CacheOptions : IValidatedOptions, IConditionalOptions, ICac
 
     /// <summary>Returns how long a read waits for a cache node. The caller that falls back decides.</summary>
     internal SimDuration LookupTimeoutFor(KvRequest request) =>
-        _timeout is null && request.CacheAccess is CacheAccess.Lookup or CacheAccess.Direct
+        _timeout is null && request.CacheAccess != CacheAccess.None
             ? request.ExtendDefault(Timeout)
             : Timeout;
+
+    /// <summary>
+    /// Returns whether a refused connection cuts the wait for a cache node short, to <see cref="Timeout"/>. A timeout
+    /// that a step inherits from its service is meant for calls that may still be answered.
+    /// </summary>
+    internal bool ShortensWaitOnRefusal(KvRequest request) =>
+        !request.CacheStep.HasOwnTimeout && LookupTimeoutFor(request) > Timeout;
 
     /// <summary>
     /// Returns whether an entry must be revalidated. Without a validity period it always must, even if its age is

@@ -84,7 +84,7 @@ internal sealed class DirectEntries(
                 Stamp = new(Now, KeyRules.Generic, IsPreloaded: entry is { Value.IsNil: true }),
             }
         );
-        KvReply reply = effect.ToReply(request.Operation);
+        KvReply reply = effect.ToReply(request);
         if (!effect.IsChange)
         {
             return reply;

@@ -50,6 +50,9 @@ internal sealed class DerivedApplication(DerivedLayout layout) : Process
             case KvRequest request when _pendingOperationIds.Add(request.Operation):
                 Serve(new PendingRequest(source, request.Received(Now), CallIdAllocator.Of(World)));
                 break;
+            case KvRequest retry:
+                Address.Postpone(source, retry);
+                break;
             case Progressed progressed:
                 if (_tokenGate.OnProgress(source, progressed) is { } open)
                 {

@@ -68,13 +68,13 @@ internal sealed class RequestForwarder
     public void ResetRoutes() => _callers.Reset();
 
     /// <summary>
-    /// Forwards a client's request. A retry of an in-flight request is forwarded too, and the first reply ends both.
+    /// Forwards a client's request. A retry of an in-flight request is forwarded too, and the first reply that the client accepts ends both.
     /// </summary>
     public void Forward(ProcessRef client, KvRequest request, int shard)
     {
         if (_inFlight.TryGetValue(request.Operation, out ForwardedRequest forwarded))
         {
-            forwarded.Caller.Repeat(request.Operation);
+            forwarded.Caller.Repeat(request);
         }
         else
         {

@@ -53,8 +53,17 @@ internal sealed class ShardRoutes : Route
 /// <summary>A request from a client that selects the shard itself.</summary>
 /// <param name="Shard">The addressed shard, or -1 if the client has no map yet.</param>
 /// <param name="Epoch">The epoch of the client's map, or 0 if it has none.</param>
-internal sealed record RoutedRequest(KvRequest Request, int Shard, long Epoch) : ICorruptible, ISized
+internal sealed record RoutedRequest(KvRequest Request, int Shard, long Epoch)
+    : ICorruptible,
+        ISized,
+        ITryRequest
 {
+    int ITryRequest.TryId => Request.TryId;
+
+    bool ITryRequest.ReplacesEarlierTries => Request.ReplacesEarlierTries;
+
+    (int, int) ITryMessage.Exchange => (Request.Operation, 0);
+
     /// <inheritdoc/>
     public long PayloadBytes => Request.PayloadBytes + Payload.Mark;
 

@@ -120,7 +120,7 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
     {
         if (message is KvRequest request)
         {
-            OnMessage(target, KvReply.Unreachable(request.Operation));
+            OnMessage(target, KvReply.Unreachable(request));
         }
     }
 
@@ -213,6 +213,7 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
     {
         if (_scatterGather.IsInFlight(request.Operation) || _forwarder.IsInFlight(request.Operation))
         {
+            Address.Postpone(client, request);
             return;
         }
 

@@ -20,6 +20,7 @@ public sealed class Network
     private readonly Counter _sentBytes;
     private PacketRule[] _rules = [];
     private long _connectionCount;
+    private int _lastTryId;
     private LostMessage? _currentRetransmit;
 
     internal Network(World world)
@@ -43,6 +44,12 @@ public sealed class Network
 
     internal Counter DeliveredCounter { get; }
 
+    /// <summary>Whether any client has retried. Until then, no message needs <see cref="ReceivedRetries"/>.</summary>
+    internal bool HasRetries => _lastTryId != 0;
+
+    /// <summary>Returns a new <see cref="ITryRequest.TryId"/>.</summary>
+    internal int NextTryId() => ++_lastTryId;
+
     /// <summary>Starts counting messages per node and bytes per link by time.</summary>
     public void CountByTime() => Counts ??= new MessageCounts(_world.Loop);
 
@@ -55,6 +62,17 @@ public sealed class Network
 
     /// <summary>Sends a message, which may be delayed, duplicated or lost.</summary>
     public void Send(ProcessRef source, ProcessRef target, object message, long sizeBytes)
+    {
+        if (HasRetries && source.CurrentProcess?.Retries is { } retries && message is ITryReply reply)
+        {
+            message = retries.OnReply(target, reply);
+        }
+
+        SendUnchanged(source, target, message, sizeBytes);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void SendUnchanged(ProcessRef source, ProcessRef target, object message, long sizeBytes)
     {
         CountSent(source, target, message, sizeBytes);
         if (source.SharesHostWith(target))
@@ -104,7 +122,7 @@ public sealed class Network
     internal void Retransmit(LostMessage lost)
     {
         _currentRetransmit = lost;
-        Send(lost.Packet.Source, lost.Packet.Target, lost.Packet.Message, lost.Packet.SizeBytes);
+        SendUnchanged(lost.Packet.Source, lost.Packet.Target, lost.Packet.Message, lost.Packet.SizeBytes);
         _currentRetransmit = null;
     }
 

@@ -37,6 +37,12 @@ public abstract class Process : UntypedActor
     /// <summary>The client libraries that see this process's inputs first, or null if there are none.</summary>
     internal IProcessInterceptor? Interceptor { get; set; }
 
+    /// <summary>The unanswered retries of clients, or null if the process has received none.</summary>
+    internal ReceivedRetries? Retries { get; private set; }
+
+    /// <summary>Whether every reply sets <see cref="ITryReply.TryId"/>, so that the process needs no <see cref="Retries"/>.</summary>
+    internal virtual bool NamesTries => false;
+
     /// <summary>Whether the program that this process hosts has ended, although its node is running.</summary>
     internal virtual bool HasProgramExited => false;
 
@@ -319,6 +325,12 @@ public abstract class Process : UntypedActor
                 OnStop();
                 break;
             default:
+                if (World.Network.HasRetries && message is ITryRequest request && !NamesTries)
+                {
+                    Retries ??= request.TryId == 0 ? null : new ReceivedRetries(Address);
+                    Retries?.OnRequest(source ?? Address, request);
+                }
+
                 if (Interceptor?.TryHandleMessage(source ?? Address, message) != true)
                 {
                     OnMessage(source ?? Address, message);

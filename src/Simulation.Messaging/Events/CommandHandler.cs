@@ -78,7 +78,8 @@ internal sealed class CommandHandler(int number, EventLayout layout) : Process
             case TransactionRequest request when _pendingOperationIds.Add(request.Operation):
                 Begin(new PendingCommand(source, request));
                 break;
-            case TransactionRequest:
+            case TransactionRequest retry:
+                Address.Postpone(source, retry);
                 break;
             case EventReply reply:
                 if (_store.TryHandle(source, reply, out StoreCallResult end))

@@ -53,7 +53,7 @@ internal sealed class ClientRetries(WorkloadPlan plan, RandomStream jitter)
         {
             SimDuration left = plan.Timeout - SimDuration.From(Stopwatch.GetElapsedTime(startedAt));
             SimDuration attemptTimeout =
-                repeats < retry.Count && retry.AttemptTimeout < left ? retry.AttemptTimeout : left;
+                retry.TimeoutAfter(repeats) is { } limit && limit < left ? limit : left;
             Answer answer = await Send(adapter, request with { Patience = attemptTimeout }, duplication);
             if (answer.Outcome == Outcome.Succeeded)
             {

@@ -11,8 +11,8 @@ internal sealed record AssumptionView(string Id, string Reason, IReadOnlyList<st
 {
     private const int ExplainedMin = 2;
 
-    /// <summary>Whether the assumption makes some results suspect, unknown or a lower bound.</summary>
-    private bool HasConsequence { get; init; }
+    /// <summary>Whether the assumption took effect in a run, or makes some results suspect, unknown or a lower bound.</summary>
+    private bool IsAlwaysExplained { get; init; }
 
     /// <summary>Returns the assumptions of all runs, in file order.</summary>
     public static IReadOnlyList<AssumptionView> Of(Report report) =>
@@ -28,14 +28,15 @@ internal sealed record AssumptionView(string Id, string Reason, IReadOnlyList<st
                     string.Join(
                         ' ',
                         entries
-                            .Select(one => one.Reason.Trim().TrimEnd('.') + ".")
+                            .GroupBy(one => one.Reason.Trim().TrimEnd('.') + ".", StringComparer.Ordinal)
+                            .Select(runs => runs.Key + Frequency([.. runs.Select(one => one.Count)]))
                             .Concat(entries.Select(Consequence).OfType<string>())
                             .Distinct(StringComparer.Ordinal)
                     ),
                     [.. entries.Select(ValueLine).OfType<string>().Distinct(StringComparer.Ordinal)]
                 )
                 {
-                    HasConsequence = entries.Any(one => Consequence(one) is not null),
+                    IsAlwaysExplained = entries.Any(one => one.Count > 0 || Consequence(one) is not null),
                 }),
         ];
 
@@ -57,8 +58,8 @@ internal sealed record AssumptionView(string Id, string Reason, IReadOnlyList<st
         AssumptionView[] explained =
         [
             .. assumptions
-                .OrderByDescending(one => one.HasConsequence)
-                .Where((one, index) => one.HasConsequence || index < ExplainedMin),
+                .OrderByDescending(one => one.IsAlwaysExplained)
+                .Where((one, index) => one.IsAlwaysExplained || index < ExplainedMin),
         ];
         string[] others = [.. assumptions.Except(explained).Select(one => one.Id)];
         return explained
@@ -70,6 +71,7 @@ internal sealed record AssumptionView(string Id, string Reason, IReadOnlyList<st
     public static JsonMap Json(AssumptionOutcome assumption) =>
         new JsonMap()
             .With("alternative", assumption.Alternative)
+            .WithOnly(assumption.Count > 0, "count", assumption.Count)
             .With("id", assumption.Id)
             .With("marks", assumption.Mark)
             .With("path", assumption.Path)
@@ -108,6 +110,16 @@ internal sealed record AssumptionView(string Id, string Reason, IReadOnlyList<st
             );
         return run.Faults.SelectMany(fault => fault.Hits).Any(Touches);
     }
+
+    /// <summary>Returns a sentence with the total of the counts of several runs, or an empty string for zero.</summary>
+    private static string Frequency(long[] counts) =>
+        counts.Sum() switch
+        {
+            0 => "",
+            1 => " It happened once.",
+            long total =>
+                $" It happened {Figures.Some(total, "time")}{(counts.Length > 1 ? $" in {counts.Length} runs" : "")}.",
+        };
 
     private static string? Consequence(AssumptionOutcome assumption)
     {

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Simulation.Components;
 using Simulation.Components.Workloads;
+using Simulation.Kernel.Topologies;
 using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Options;
 using Simulation.Scenarios.Problems;
@@ -36,10 +37,13 @@ internal static class Assumptions
                     )
             );
 
+    /// <summary>Returns the assumptions of a scenario in the form that reports show.</summary>
+    public static IReadOnlyList<AssumptionOutcome> OutcomesOf(ScenarioCell cell) => OutcomesOf(cell, []);
+
     /// <summary>Returns the assumptions of a scenario and of its components in the form that reports show.</summary>
     public static IReadOnlyList<AssumptionOutcome> OutcomesOf(
         ScenarioCell cell,
-        params IEnumerable<(string Id, string Reason, string? Component)> ofComponents
+        IEnumerable<ModelAssumption> ofComponents
     ) =>
         [
             .. cell.Options.Assumptions.Select(one =>
@@ -54,6 +58,7 @@ internal static class Assumptions
                 {
                     NeedsFault = one.Component is not null,
                     Component = one.Component,
+                    Count = one.Count,
                 }
             ),
         ];

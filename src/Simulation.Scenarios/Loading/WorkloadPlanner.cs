@@ -49,7 +49,7 @@ internal static class WorkloadPlanner
             Transport = options.Transport,
             Endpoint = new EndpointContext(options.Endpoint) { Workload = options.Name },
             Consistency = RequestConsistency.Of(options.Reads, options.Writes),
-            FailsFast = options.FailFast,
+            WrittenFailFast = options.WrittenFailFast,
             RedirectBackOff = cell.Options.Drivers.Backoff,
             Start = SimTime.Zero + options.Starts,
             Stop = kind.Language == ClientLanguage.Messages ? stop - options.Drain : stop,
@@ -184,7 +184,7 @@ internal static class WorkloadPlanner
             : new RetryPlan
             {
                 Count = options.Max,
-                AttemptTimeout = options.AttemptTimeout,
+                WrittenAttemptTimeout = options.WrittenAttemptTimeout,
                 BackOff = options.Backoff,
                 HasJitter = options.Jitter == BackoffJitter.Full,
                 Budget = options.Budget,

@@ -4,6 +4,7 @@ using Simulation.Components.Services.Balancing;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Topologies;
 
 namespace Simulation.Components.Services;
 
@@ -19,6 +20,7 @@ internal sealed class ActiveChecks
     private readonly CallIdAllocator? _readIds;
     private readonly Action<int> _onEjected;
     private readonly Target[] _targets;
+    private ModelAssumption? _allEjected;
 
     /// <summary>Starts the checks.</summary>
     /// <param name="options">The interval, timeout and thresholds.</param>
@@ -67,7 +69,7 @@ internal sealed class ActiveChecks
         Target due = _targets[index];
         if (due.IsInFlight)
         {
-            CompleteCheck(index, isGood: false);
+            OnTimeout(index);
             return true;
         }
 
@@ -76,7 +78,7 @@ internal sealed class ActiveChecks
         _callContext.Send(
             _balancer.ReplicaAt(index),
             _readIds is null
-                ? new HealthProbe(due.CheckNumber)
+                ? new HealthProbe(due.CheckNumber) { IsHttp = true }
                 : new KvRequest(
                     due.CheckNumber,
                     due.CheckNumber,
@@ -98,6 +100,47 @@ internal sealed class ActiveChecks
     /// <returns>Whether the read was a check.</returns>
     public bool TryHandleReply(int index, KvReply reply) =>
         _readIds is not null && OnReply(index, reply.Operation, reply.Status != KvStatus.Refused);
+
+    /// <summary>Records that a request goes to a replica, and reports it if the checks have ejected all.</summary>
+    public void OnRequest(int index)
+    {
+        if (!_targets[index].Health.IsHealthy && !_balancer.HasHealthyReplica())
+        {
+            _allEjected ??= RunNotes
+                .Of(_callContext.Address.World)
+                .Assume(
+                    "all-ejected",
+                    $"'{_callContext.Address.GroupName}' kept calling '{_balancer.ReplicaAt(index).GroupName}' after "
+                        + "'balance.check' had ejected all its replicas. HAProxy would answer 503, which sheds that load."
+                );
+            _allEjected.Count++;
+        }
+    }
+
+    /// <summary>Fails a check, and reports it if that ejects a replica which a TCP check would have kept.</summary>
+    private void OnTimeout(int index)
+    {
+        bool wasHealthy = _targets[index].Health.IsHealthy;
+        CompleteCheck(index, isGood: false);
+        (ProcessRef caller, ProcessRef replica) = (_callContext.Address, _balancer.ReplicaAt(index));
+        if (
+            wasHealthy
+            && !_targets[index].Health.IsHealthy
+            && replica
+                is { AcceptsConnections: true, CurrentProcess: not ServiceReplica { IsStarting: true } }
+            && caller.World.Network.Connects(caller, replica)
+        )
+        {
+            RunNotes
+                .Of(caller.World)
+                .Assume(
+                    "http-check",
+                    $"'balance.check' of '{caller.GroupName}' ejected a live replica of '{replica.GroupName}' that did not "
+                        + "answer, as an HTTP check does. HAProxy's default check only opens a connection, and would keep it."
+                )
+                .Count++;
+        }
+    }
 
     private bool OnReply(int index, int number, bool isHealthy)
     {

@@ -18,9 +18,6 @@ internal sealed class AttemptTracker(CallContext callContext, ProcessRef? callee
     private readonly Stack<Attempt> _attemptPool = new();
     private readonly Stack<List<Attempt>> _listPool = new();
 
-    /// <summary>Whether the component echoes <see cref="KvRequest.TryId"/>, so that late replies are ignored.</summary>
-    public bool MatchesTries { get; init; }
-
     /// <summary>Opens an attempt without sending it.</summary>
     /// <param name="call">The call that the attempt belongs to.</param>
     /// <param name="deadline">The time at which the attempt times out.</param>
@@ -43,17 +40,18 @@ internal sealed class AttemptTracker(CallContext callContext, ProcessRef? callee
     /// <summary>Returns whether an operation has an open attempt.</summary>
     public bool IsOpen(int operation) => _byOperation.ContainsKey(operation);
 
-    /// <summary>Returns the attempt that a reply belongs to, or null if none is waiting for it.</summary>
-    public Attempt? Find(ProcessRef source, KvReply reply)
+    /// <summary>Returns the attempt that a reply belongs to, or null if that attempt is closed.</summary>
+    /// <param name="source">The replica that the attempt must be waiting for, or null for any.</param>
+    public Attempt? Find(ProcessRef? source, KvReply reply)
     {
         _byOperation.TryGetValue(reply.Operation, out List<Attempt>? open);
         for (int index = 0; index < open?.Count; index++)
         {
             Attempt one = open[index];
             if (
-                one.IsAwaiting(source)
+                (source is null ? one.IsWaiting : one.IsAwaiting(source))
                 && (reply.Client ?? one.Request!.Client) == one.Request!.Client
-                && (!MatchesTries || reply.TryId == one.Request.TryId || reply.Hint is not null)
+                && (reply.TryId ?? 0) == one.Request.TryId
             )
             {
                 return one;
@@ -62,10 +60,6 @@ internal sealed class AttemptTracker(CallContext callContext, ProcessRef? callee
 
         return null;
     }
-
-    /// <summary>Returns the oldest attempt of an operation that awaits a reply from any replica, or null.</summary>
-    public Attempt? FindWaiting(int operation) =>
-        _byOperation.GetValueOrDefault(operation)?.Find(attempt => attempt.IsWaiting);
 
     /// <summary>Returns an open attempt for a request, or null if there is none.</summary>
     public Attempt? FindByJob(Job job) =>

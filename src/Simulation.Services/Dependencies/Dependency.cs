@@ -31,10 +31,7 @@ internal sealed class Dependency(
     Route route
 ) : IDependency
 {
-    private readonly AttemptTracker _tracker = new(callContext, balancer.ReplicaAt(0), route)
-    {
-        MatchesTries = routing.Rules is not null,
-    };
+    private readonly AttemptTracker _tracker = new(callContext, balancer.ReplicaAt(0), route);
     private readonly Queue<Attempt> _unresolvedAttempts = new();
     private readonly Reconnection _reconnection = new(callContext, balancer);
 
@@ -57,6 +54,9 @@ internal sealed class Dependency(
 
     /// <summary>Whether a replica that refuses connections is skipped until it accepts them, as in Linkerd.</summary>
     public bool SkipsUnconnected { get; init; }
+
+    /// <summary>Called when a refused connection fails an attempt. May be null.</summary>
+    public Action? OnConnectFailure { get; init; }
 
     /// <summary>The number of replicas.</summary>
     public int ReplicaCount => balancer.Count;
@@ -153,7 +153,7 @@ internal sealed class Dependency(
             && balancer.IndexOf(source) >= 0
         )
         {
-            attempt ??= _tracker.FindWaiting(reply.Operation);
+            attempt ??= _tracker.Find(source: null, reply);
         }
 
         if (attempt is null)
@@ -176,6 +176,11 @@ internal sealed class Dependency(
         if (SkipsUnconnected && reply.Failure == FailureKind.ConnectFailure && TryMoveToOtherReplica(attempt))
         {
             return null;
+        }
+
+        if (reply.Failure == FailureKind.ConnectFailure)
+        {
+            OnConnectFailure?.Invoke();
         }
 
         balancer.RecordLatency(attempt.ReplicaIndex, callContext.Now - attempt.SentAt);
@@ -365,6 +370,7 @@ internal sealed class Dependency(
         }
 
         balancer.BeginRequest(index);
+        HealthChecks?.OnRequest(index);
         SimDuration wait = attempt.StartAttempt(
             replica,
             callContext.Now,

@@ -35,6 +35,9 @@ internal sealed class DependencyRouting(LoadBalancer balancer, ReplicaSelector s
     /// <summary>The mesh rules for these calls, or null outside a mesh.</summary>
     public MeshTarget? Rules { get; init; }
 
+    /// <summary>Observes the picks of a default balancer that spans regions, or is null.</summary>
+    public RemoteCalls? RemoteCalls { get; init; }
+
     /// <summary>Restricts the balancer to the endpoints that the route lists now.</summary>
     public void Refresh()
     {
@@ -57,7 +60,14 @@ internal sealed class DependencyRouting(LoadBalancer balancer, ReplicaSelector s
 
         return IsDriver
             ? selector.OrPrimary(attempt, required ?? PickAsDriver(attempt))
-            : required ?? balancer.ReplicaAt(balancer.Pick(attempt.Request!.Key, route.DrawGroup()));
+            : required ?? PickAmongAll(attempt);
+    }
+
+    private ProcessRef PickAmongAll(Attempt attempt)
+    {
+        ProcessRef picked = balancer.ReplicaAt(balancer.Pick(attempt.Request!.Key, route.DrawGroup()));
+        RemoteCalls?.OnPicked(picked);
+        return picked;
     }
 
     private ProcessRef PickAsDriver(Attempt attempt)

@@ -213,11 +213,12 @@ internal sealed class MeshTries(
                 : "the mesh retried a failed call, which repeats every call behind it";
         attempts.Add();
         attempt.ScheduleRetry(pause, callContext.Now, reason, isIndeterminate);
-        if (isIndeterminate)
+        attempt.Request = attempt.Request! with
         {
-            attempt.Request = attempt.Request! with { TryId = ids.Next() };
-        }
-
+            TryId = callContext.Address.World.Network.NextTryId(),
+            ReplacesEarlierTries = true,
+            MeshRetryId = isIndeterminate ? ids.Next() : attempt.Request!.MeshRetryId,
+        };
         return true;
     }
 }

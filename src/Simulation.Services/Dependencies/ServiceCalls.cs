@@ -127,6 +127,7 @@ internal sealed class ServiceCalls
     public void Retry(Call call)
     {
         Open.Begin(call);
+        call.BeginRetry(_context.World.Network.NextTryId(), isHedge: false);
         BeginAttempt(call);
     }
 
@@ -385,6 +386,14 @@ internal sealed class ServiceCalls
         IDependency dependency = _dependencies[call.Dependency];
         var completion = new TaskCompletionSource<Outcome<KvReply?>>();
         call.Join(_sessions[call.Dependency]);
+        if (call.WasAttempted)
+        {
+            call.BeginRetry(
+                _context.World.Network.NextTryId(),
+                isHedge: dependency.AttemptFor(call.Job) is not null
+            );
+        }
+
         Attempt attempt = dependency.Begin(call.ForAttempt());
         attempt.Completion = completion;
         attempt.ReleaseConnection = pool?.UseFor(call);

@@ -1,5 +1,6 @@
 using Simulation.Components.Services.Jobs;
 using Simulation.Components.Stores;
+using Simulation.Histories;
 
 namespace Simulation.Components.Services;
 
@@ -62,21 +63,39 @@ internal sealed class CacheAsideStep(
 
     private void OnLoaded(string? failure)
     {
-        if (_state is { LookupReply: { } miss, Loaded: { } value })
+        // Code that falls back to the store fills the cache as after a miss. But it has no lease if the lookup failed,
+        // and a policy that refused the lookup refuses the fill too.
+        bool fills =
+            _state.LookupReply is not null
+            || !(calls.CalledBy(step).NeedsLeaseToFill || _state.IsLookupRejected);
+        if (fills && _state.Loaded is { } value)
         {
-            calls.UpdateCache(step, CacheAccess.Fill, Job.Request.Key, value, lease: miss.Result);
+            Update(new(CacheAccess.Fill, value, _state.LookupReply?.Result ?? Value.Of(0)), failure);
         }
-
-        onEnded(failure);
+        else
+        {
+            onEnded(failure);
+        }
     }
 
     private void OnWritten(string? failure)
     {
         if (!KvFunctions.IsRead(Job.Request.Function) && (Job.Reply is not null || Job.MayHaveTakenEffect))
         {
-            calls.UpdateCache(step, CacheAccess.Invalidate, Job.Request.Key);
+            Update(new(CacheAccess.Invalidate), failure);
         }
-
-        onEnded(failure);
+        else
+        {
+            onEnded(failure);
+        }
     }
+
+    private void Update(CacheUpdate update, string? failure) =>
+        calls.UpdateCache(step, Inner, update, () => onEnded(failure));
 }
+
+/// <summary>A fill or delete of the entry that a step has looked up.</summary>
+/// <param name="Access">The operation.</param>
+/// <param name="Value">The value of a fill.</param>
+/// <param name="Lease">The lease of a fill, which is 0 if the lookup gave none.</param>
+internal readonly record struct CacheUpdate(CacheAccess Access, Value Value = default, Value Lease = default);

@@ -19,6 +19,9 @@ internal sealed class EnclosingStep(EnclosingStep? parent)
     /// <summary>The cache's reply to the lookup, or null if the lookup failed.</summary>
     public KvReply? LookupReply { get; set; }
 
+    /// <summary>Whether the step's policy has refused the lookup, as an open circuit breaker does.</summary>
+    public bool IsLookupRejected { get; set; }
+
     /// <summary>The value that an inner step read from <see cref="CachedStore"/>, or null if none did.</summary>
     public Value? Loaded { get; private set; }
 

@@ -39,7 +39,11 @@ internal sealed class HandlerTask(ScriptHandlers handlers, EndpointRequest reque
         {
             End(pending, reply);
         }
-        else if (outgoing.CanRetry && !IsAbandoned && Rules.Retries?.NextDelay(pending.Retries) is { } delay)
+        else if (
+            outgoing.CanRetry
+            && !IsAbandoned
+            && Rules.Retries?.NextDelay(pending.Retries, call.FailureOf(reply)) is { } delay
+        )
         {
             handlers.Calls.After(delay, () => Send(pending));
         }

@@ -87,26 +87,29 @@ internal sealed class StepCalls
     /// <summary>Returns the component that a step calls.</summary>
     public Component CalledBy(StepOptions step) => _components[_targetsByStep[step].Dependency];
 
-    /// <summary>Fills or invalidates a key of the cache that a step looks up. No request waits for the reply.</summary>
-    public void UpdateCache(
-        StepOptions step,
-        CacheAccess access,
-        string key,
-        Value value = default,
-        Value lease = default
-    )
+    /// <summary>
+    /// Fills or invalidates a key of the cache that a step looks up, and then runs an action. Only a step with
+    /// <c>await-fill</c> waits for the reply.
+    /// </summary>
+    public void UpdateCache(StepOptions step, StepScope scope, CacheUpdate update, Action onEnded)
     {
-        int id = _callIds.Next();
-        Target target = _targetsByStep[step];
-        var request = new KvRequest(id, id, 1, KvFunction.Read, key, value, lease) { CacheAccess = access };
+        var open = new OpenStep(step, scope, _targetsByStep[step], _ => onEnded()) { Update = update };
+        if (step.AwaitFill && !scope.IsAbandoned)
+        {
+            Send(open);
+            return;
+        }
+
+        KvRequest request = RequestOf(open, update);
         var job = new Job(_replica.Self, request, _replica.Line.Now);
         Calls.Begin(
-            new Call(job, target.Dependency, request, replicaIndex: null, providesResponse: false)
+            new Call(job, open.Target.Dependency, request, replicaIndex: null, providesResponse: false)
             {
-                Timeout = target.Rules.Timeout ?? _options.CallTimeout,
+                Timeout = open.Target.Rules.Timeout ?? _options.CallTimeout,
             },
             policy: null
         );
+        onEnded();
     }
 
     /// <summary>Cancels the calls that an abandoned request waits for.</summary>
@@ -149,7 +152,12 @@ internal sealed class StepCalls
             return;
         }
 
-        KvRequest request = RequestOf(open);
+        KvRequest request = open.Update is { } update
+            ? RequestOf(open, update) with
+            {
+                Waits = open.Scope.IsAsync ? default : parent.Request.Waits,
+            }
+            : RequestOf(open);
         var job = new Job(_replica.Self, request, _replica.Line.Now)
         {
             Span = open.Scope.IsAsync ? null : parent.Span,
@@ -212,11 +220,31 @@ internal sealed class StepCalls
             CallerTimeout = open.Target.Rules.Timeout ?? default,
             Deadline = open.Scope.IsAsync ? null : received.Deadline,
             CacheAccess = open.IsLookup ? CacheAccess.Lookup : CacheAccess.None,
+            CacheStep = open.IsLookup ? open.CacheRules : default,
             Endpoint = endpoint,
             Waits = waits,
             Consistency = consistency,
         };
         return open.Step.Write ? AsOwnWrite(read, open) : read;
+    }
+
+    private KvRequest RequestOf(OpenStep open, CacheUpdate update)
+    {
+        int id = _callIds.Next();
+        return new KvRequest(
+            id,
+            id,
+            1,
+            KvFunction.Read,
+            open.Scope.Request.Job.Request.Key,
+            update.Value,
+            update.Lease
+        )
+        {
+            CacheAccess = update.Access,
+            CacheStep = open.CacheRules,
+            CallerTimeout = open.Target.Rules.Timeout ?? default,
+        };
     }
 
     /// <summary>Returns the write of a new key, which no client reads, and records it for the audit.</summary>
@@ -237,6 +265,15 @@ internal sealed class StepCalls
 
         if (call.Job.Owner is not OpenStep open)
         {
+            if (
+                reply is null
+                && call.Request
+                    is { CacheAccess: CacheAccess.Fill or CacheAccess.Invalidate, CacheStep.AwaitsFill: null }
+            )
+            {
+                CacheStepRules.CountUnawaited(_replica.World);
+            }
+
             return;
         }
 
@@ -251,19 +288,27 @@ internal sealed class StepCalls
             {
                 open.Scope.Enclosing!.LookupReply = reply;
             }
-            else if (!open.Step.Write)
+            else if (open is { Step.Write: false, Update: null })
             {
                 open.Scope.Enclosing?.OnRead(open.Step.Call!, reply.Result);
             }
 
             open.OnEnded(null);
         }
-        else if (!open.Scope.IsAbandoned && open.Target.Rules.Retries?.NextDelay(open.Retries) is { } delay)
+        else if (
+            !open.Scope.IsAbandoned
+            && open.Target.Rules.Retries?.NextDelay(open.Retries, call.FailureOf(reply)) is { } delay
+        )
         {
             After(delay, () => Send(open));
         }
         else
         {
+            if (open.IsLookup)
+            {
+                open.Scope.Enclosing!.IsLookupRejected = call.IsRejected;
+            }
+
             string reason = reply?.Reason ?? $"{open.Step.Call} did not answer";
             open.Scope.Request.FailedCalls.Add(
                 (reason, reply?.FailedIn ?? CalledBy(open.Step).StoreFor(call.Request.Key).Name)
@@ -287,7 +332,13 @@ internal sealed class StepCalls
     {
         public RetryState Retries { get; } = new();
 
-        public bool IsLookup => Step is { OnMiss.Count: > 0, HitRatio: null };
+        /// <summary>The fill or delete that follows the step's lookup, or null for the step's own call.</summary>
+        public CacheUpdate? Update { get; init; }
+
+        public bool IsLookup => Update is null && Step is { OnMiss.Count: > 0, HitRatio: null };
+
+        public CacheStepRules CacheRules =>
+            new(HasOwnTimeout: Step.Policy?.Timeout is not null, Step.WrittenAwaitFill);
 
         public bool IsForwarding => ReferenceEquals(Step, Scope.Request.Endpoint.ForwardingStep);
     }

@@ -217,6 +217,9 @@ internal sealed class Call(
     /// <summary>Whether a policy has made an attempt.</summary>
     public bool WasAttempted { get; private set; }
 
+    /// <summary>Whether a circuit breaker, a bulkhead or a rate limit has refused the last attempt.</summary>
+    public bool IsRejected { get; set; }
+
     /// <summary>Whether the audit takes a success for the acknowledgement of a write.</summary>
     public bool IsAudited { get; init; } = true;
 
@@ -233,8 +236,18 @@ internal sealed class Call(
     public string? ReasonForScript(KvReply? reply) =>
         Request.Endpoint is { IsFromScript: true } ? (reply ?? job.UnknownReply)?.Reason : null;
 
+    /// <summary>Returns how the latest attempt failed, given its refusal or null for an unknown outcome.</summary>
+    public FailureKind FailureOf(KvReply? refusal) =>
+        (refusal ?? job.UnknownReply)?.Failure ?? FailureKind.Timeout;
+
     /// <summary>Gives the next attempt the current token of a session. With null, it keeps the caller's.</summary>
     public void Join(DriverSession? session) => Request = session?.Attach(Request) ?? Request;
+
+    /// <summary>Gives the next attempt an id of its own, so that no reply to an earlier one can end it.</summary>
+    /// <param name="tryId">The id.</param>
+    /// <param name="isHedge">Whether an earlier attempt is still open.</param>
+    public void BeginRetry(int tryId, bool isHedge) =>
+        Request = Request with { TryId = tryId, ReplacesEarlierTries = !isHedge };
 
     /// <summary>Returns the call for another attempt of a policy.</summary>
     public Call ForAttempt()
@@ -333,7 +346,7 @@ internal sealed class Job(ProcessRef source, KvRequest request, SimTime arrivedA
     {
         if (FailureReason is null)
         {
-            return Reply!.TryId == request.TryId ? Reply : Reply with { TryId = request.TryId };
+            return (Reply!.TryId ?? 0) == request.TryId ? Reply : Reply.Answering(request);
         }
 
         bool hasChanged = Reply is not null && !KvFunctions.IsRead(request.Function);

@@ -38,6 +38,18 @@ public sealed record StepOptions : IValidatedOptions
     public IReadOnlyList<StepOptions> OnMiss { get; init; } = [];
 
     [Option(
+        "Whether the request waits for the fill after a miss and for the delete after a write, as code that awaits "
+            + "its SET and DEL does. Each has the lookup's policy and timeout, and its failure is ignored. Requires "
+            + "'on-miss' and a component of kind cache."
+    )]
+    [Decision]
+    public bool AwaitFill
+    {
+        get => WrittenAwaitFill ?? false;
+        init => WrittenAwaitFill = value;
+    }
+
+    [Option(
         "The percentage of successful calls that skip 'on-miss', if the called component is not of kind cache.",
         Max = "100%"
     )]
@@ -132,6 +144,9 @@ public sealed record StepOptions : IValidatedOptions
     )]
     public WriteOptions Writes { get; init; } = new();
 
+    /// <summary>The <c>await-fill</c> that the scenario sets, or null.</summary>
+    internal bool? WrittenAwaitFill { get; private init; }
+
     /// <summary>The key and steps of the group, or of <c>on-miss</c>. Other calls have no steps.</summary>
     internal (string Key, IReadOnlyList<StepOptions> Steps) Group =>
         Parallel is not [] ? ("parallel", Parallel)
@@ -163,6 +178,14 @@ public sealed record StepOptions : IValidatedOptions
         if (HitRatio is not null && OnMiss.Count == 0)
         {
             yield return ("hit-ratio", "'hit-ratio' requires 'on-miss'");
+        }
+
+        if (AwaitFill && (OnMiss.Count == 0 || HitRatio is not null))
+        {
+            yield return (
+                "await-fill",
+                "'await-fill' requires 'on-miss' and a component of kind cache, which has no 'hit-ratio'"
+            );
         }
 
         if (Forward is not null && OnMiss.Count > 0)

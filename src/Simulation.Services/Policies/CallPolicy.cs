@@ -69,6 +69,7 @@ internal sealed class CallPolicy
                     (call, attempt)
                 )
                 .ConfigureAwait(false);
+            call.IsRejected = outcome.Exception is BrokenCircuitException or RateLimiterRejectedException;
             return ReplyOf(call, outcome);
         }
         finally

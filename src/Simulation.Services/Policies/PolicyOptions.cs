@@ -1,5 +1,6 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Extensions;
+using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
@@ -118,9 +119,22 @@ public sealed record PolicyRetryOptions : IValidatedOptions
     [Decision("10%")]
     public Ratio? Budget { get; init; }
 
+    [Option(
+        "The failures that are retried, with the names of a mesh's 'retry-on': connect-failure, reset (any attempt "
+            + "without a response), gateway-error, 5xx, or a status such as 503. The retry goes to the balancer's next "
+            + "pick, so connect-failure is like HAProxy's 'option redispatch'.",
+        Default = "every failure"
+    )]
+    public IReadOnlyList<string>? RetryOn { get; init; }
+
     /// <inheritdoc/>
     public IEnumerable<(string Key, string Message)> Validate()
     {
+        foreach (string problem in RetryConditions.ProblemsIn(RetryOn ?? []))
+        {
+            yield return ("retry-on", problem);
+        }
+
         if (Backoff.First > PauseMax || Backoff.Max > PauseMax)
         {
             yield return ("backoff", "a delay must not exceed one day");

@@ -84,7 +84,12 @@ internal static class PolicyPipeline
 
         if (options.Retry is { } retry)
         {
-            RetryStrategyOptions<KvReply?> strategy = CreateRetry(retry, random, budget);
+            RetryStrategyOptions<KvReply?> strategy = CreateRetry(
+                retry,
+                new RetryFilter(retry),
+                random,
+                budget
+            );
             strategy.OnRetry = _ => meters.OnRetry();
             builder.AddRetry(strategy);
         }
@@ -173,6 +178,7 @@ internal static class PolicyPipeline
 
     private static RetryStrategyOptions<KvReply?> CreateRetry(
         PolicyRetryOptions retry,
+        RetryFilter filter,
         RandomStream random,
         RetryBudget? budget
     ) =>
@@ -196,6 +202,7 @@ internal static class PolicyPipeline
                     HasFailed(arguments.Outcome)
                         && CanRetry(arguments.Context)
                         && arguments.AttemptNumber < retry.Max
+                        && filter.Allows(FailureOf(arguments.Outcome, arguments.Context))
                         && (budget is null || budget.TrySpend())
                 ),
         };
@@ -222,6 +229,15 @@ internal static class PolicyPipeline
     }
 
     private static bool CanRetry(ResilienceContext context) => CallPolicy.CallOf(context).CanRetry;
+
+    /// <summary>Returns how an attempt failed, or null if the pipeline has rejected it.</summary>
+    private static FailureKind? FailureOf(Outcome<KvReply?> outcome, ResilienceContext context) =>
+        outcome.Exception switch
+        {
+            null => CallPolicy.CallOf(context).FailureOf(outcome.Result),
+            TimeoutRejectedException => FailureKind.Timeout,
+            _ => null,
+        };
 
     private static bool HasFailed(Outcome<KvReply?> outcome) =>
         outcome.Exception

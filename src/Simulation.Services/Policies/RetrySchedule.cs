@@ -1,4 +1,5 @@
 using Simulation.Components.Calls;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
@@ -23,13 +24,17 @@ internal sealed class RetrySchedule(PolicyRetryOptions options, RandomStream ran
         ? new(fraction) { Owner = caller }
         : null;
 
+    private readonly RetryFilter _filter = new(options);
+
     /// <summary>Adds a call to the retry budget.</summary>
     public void OnCall() => _budget?.Earn();
 
     /// <summary>Counts a retry and returns its delay, or returns null if the call must not be retried.</summary>
-    public SimDuration? NextDelay(RetryState call)
+    /// <param name="call">The call's retries so far.</param>
+    /// <param name="failure">How its latest attempt failed.</param>
+    public SimDuration? NextDelay(RetryState call, FailureKind failure)
     {
-        if (call.Count >= options.Max || _budget?.TrySpend() == false)
+        if (call.Count >= options.Max || !_filter.Allows(failure) || _budget?.TrySpend() == false)
         {
             return null;
         }

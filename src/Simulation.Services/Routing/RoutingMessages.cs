@@ -30,7 +30,11 @@ internal sealed record DnsAnswer(
 
 /// <summary>A shallow health check.</summary>
 /// <param name="Number">The probe ID, which the reply echoes.</param>
-internal sealed record HealthProbe(int Number) : IProbeMessage;
+internal sealed record HealthProbe(int Number) : IProbeMessage
+{
+    /// <summary>Whether the probe is an HTTP request, which a server with a thread per request must queue.</summary>
+    internal bool IsHttp { get; init; }
+}
 
 /// <summary>The reply to a health check.</summary>
 /// <param name="Number">The probe ID.</param>

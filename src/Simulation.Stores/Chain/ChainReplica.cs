@@ -227,11 +227,14 @@ internal sealed class ChainReplica(
         {
             Send(client, KvReply.Refused(request.Operation, refusal));
         }
-        else if (_log.StateMachine.RecordedResultOf(request) is { Status: not null } known)
+        else if (
+            !request.ReplacesEarlierTries
+            && _log.StateMachine.RecordedResultOf(request) is { Status: not null } known
+        )
         {
-            Send(client, known.ToReply(request.Operation));
+            Send(client, known.ToReply(request));
         }
-        else if (!_log.IsPending(request))
+        else if (request.ReplacesEarlierTries || !_log.IsPending(request))
         {
             _log.Append(
                 new ChainEntry(_log.LastSequence + 1, KeyRules.Generic.Stamp(request, Address, Now), client)
@@ -407,7 +410,7 @@ internal sealed class ChainReplica(
 
             if (isTail && result.Status is not null)
             {
-                Send(entry.Client, result.ToReply(entry.Request.Operation));
+                Send(entry.Client, result.ToReply(entry.Request));
             }
         }
     }

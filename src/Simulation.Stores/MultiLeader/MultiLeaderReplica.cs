@@ -120,7 +120,7 @@ internal sealed class MultiLeaderReplica(
             SendToPeers(new Replicate([write]));
         }
 
-        KvReply reply = KvReply.Done(request.Operation);
+        KvReply reply = KvReply.Done(request.Operation).Answering(request);
         if (options.Sync == WriteSync.EachWrite)
         {
             _unsyncedReplies.Enqueue((_log.Sync(), client, reply));

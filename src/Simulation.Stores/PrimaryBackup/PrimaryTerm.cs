@@ -254,11 +254,11 @@ internal sealed class PrimaryTerm(long epoch, long start, IReadOnlyList<BackupPr
     }
 
     /// <summary>
-    /// Registers a client that waits for a record. Returns false if the operation is already pending.
+    /// Registers a client that waits for a record. Returns false if the reply to a pending try serves it.
     /// </summary>
-    public bool TryAddWaiter(int operation, long position, ProcessRef client)
+    public bool TryAddWaiter(KvRequest request, long position, ProcessRef client)
     {
-        if (!_pendingOperationIds.Add(operation))
+        if (!_pendingOperationIds.Add(request.Operation) && !request.ReplacesEarlierTries)
         {
             return false;
         }

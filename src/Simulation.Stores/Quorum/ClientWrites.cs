@@ -14,7 +14,10 @@ internal sealed class ClientWrites(VersionOrder order, long actor, int node)
 {
     private readonly Dictionary<int, (long Sequence, KvReply? Reply)> _lastWriteByClient = [];
     private readonly Dictionary<(int Client, string Key), VectorClock> _causalContexts = [];
-    private readonly Dictionary<int, (long Sequence, KeyVersion Version)> _timedOutByClient = [];
+    private readonly Dictionary<
+        int,
+        (long Sequence, KeyVersion Version, bool HasTimedOut)
+    > _lastVersionByClient = [];
     private long _writeCount;
 
     /// <summary>
@@ -50,22 +53,34 @@ internal sealed class ClientWrites(VersionOrder order, long actor, int node)
         }
     }
 
-    /// <summary>Keeps the version of a write that missed its quorum, in case the client sends it again.</summary>
-    public void TimeOut(KvRequest request, KeyVersion version)
+    /// <summary>Keeps the version of a client's last write, in case the client sends the write again.</summary>
+    /// <param name="hasTimedOut">Whether the write has missed its quorum.</param>
+    public void Keep(KvRequest request, KeyVersion version, bool hasTimedOut)
     {
         if (_lastWriteByClient[request.Client].Sequence == request.Sequence)
         {
-            _timedOutByClient[request.Client] = (request.Sequence, version);
+            _lastVersionByClient[request.Client] = (request.Sequence, version, hasTimedOut);
         }
     }
 
-    /// <summary>Returns and forgets the version of a write if its last attempt timed out, or returns null.</summary>
-    public KeyVersion? TakeTimedOut(KvRequest request) =>
-        _timedOutByClient.TryGetValue(request.Client, out (long Sequence, KeyVersion Version) last)
-        && last.Sequence == request.Sequence
-        && _timedOutByClient.Remove(request.Client)
-            ? last.Version
-            : null;
+    /// <summary>
+    /// Returns the version of a write that must go to the replicas again, because the coordinator or the client has
+    /// given up its earlier try. Returns null for any other write.
+    /// </summary>
+    public KeyVersion? TakeRepeated(KvRequest request)
+    {
+        if (
+            !_lastVersionByClient.TryGetValue(request.Client, out var last)
+            || last.Sequence != request.Sequence
+            || !(last.HasTimedOut || request.ReplacesEarlierTries)
+        )
+        {
+            return null;
+        }
+
+        _lastVersionByClient[request.Client] = last with { HasTimedOut = false };
+        return last.Version;
+    }
 
     /// <summary>Records the versions of a key that a client has seen.</summary>
     public void SetContext(KvRequest request, VectorClock context)

@@ -94,7 +94,7 @@ internal sealed class CounterWrites(QuorumCoordinator coordinator, VersionStore 
         KvEffect effect = coordinator.Apply(request, previous is null ? [] : [previous]);
         if (!effect.IsChange || Siblings.Shown(versions) is { IsCounterShard: false })
         {
-            Reply(KvEffect.NotAnInteger.ToReply(request.Operation));
+            Reply(KvEffect.NotAnInteger.ToReply(request));
             return;
         }
 

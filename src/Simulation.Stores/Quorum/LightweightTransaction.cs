@@ -148,7 +148,7 @@ internal sealed class LightweightTransaction(
         KvEffect effect = coordinator.Apply(request, versions);
         if (!effect.IsChange)
         {
-            return (null, effect.ToReply(request.Operation));
+            return (null, effect.ToReply(request));
         }
 
         // Paxos orders even an unconditional write after the version that it has read.
@@ -166,7 +166,7 @@ internal sealed class LightweightTransaction(
             Siblings.Context(versions),
             new SimTime(_ballot.Nanoseconds)
         );
-        return (version, effect.ToReply(request.Operation));
+        return (version, effect.ToReply(request));
     }
 
     private void OnProposed(PaxosPoll poll, PaxosProposal proposal, KvReply result)

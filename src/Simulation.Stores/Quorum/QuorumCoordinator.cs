@@ -89,7 +89,7 @@ internal sealed class QuorumCoordinator
         {
             Read(request, client);
         }
-        else if (ClientWrites.TakeTimedOut(request) is { } version)
+        else if (ClientWrites.TakeRepeated(request) is { } version)
         {
             // The version keeps its timestamp and clock, so it cannot overwrite a write that has followed it.
             Write(request, client, version);
@@ -98,7 +98,11 @@ internal sealed class QuorumCoordinator
         {
             if (known is not null)
             {
-                Context.Send(client, known with { Operation = request.Operation });
+                Context.Send(client, known with { Operation = request.Operation, TryId = request.TryId });
+            }
+            else
+            {
+                Context.Address.Postpone(client, request);
             }
         }
         else if (!Peers.CanWrite(request))
@@ -213,8 +217,12 @@ internal sealed class QuorumCoordinator
         }
     }
 
-    private void Write(KvRequest request, ProcessRef client, Value value, VectorClock seen) =>
-        Write(request, client, ClientWrites.NewVersion(request, value, seen, Context.Now));
+    private void Write(KvRequest request, ProcessRef client, Value value, VectorClock seen)
+    {
+        KeyVersion version = ClientWrites.NewVersion(request, value, seen, Context.Now);
+        ClientWrites.Keep(request, version, hasTimedOut: false);
+        Write(request, client, version);
+    }
 
     private void Write(KvRequest request, ProcessRef client, KeyVersion version, QuorumStep? step = null)
     {
@@ -365,7 +373,7 @@ internal sealed class QuorumCoordinator
             }
         }
 
-        Context.Send(coordination.Client, reply);
+        Context.Send(coordination.Client, reply.Answering(coordination.Request));
     }
 
     /// <summary>
@@ -429,7 +437,7 @@ internal sealed class QuorumCoordinator
         }
         else if (!coordination.HasRepliedToClient)
         {
-            ClientWrites.TimeOut(coordination.Request, coordination.Version!);
+            ClientWrites.Keep(coordination.Request, coordination.Version!, hasTimedOut: true);
             ReportDropped(coordination, hasTimedOut: true);
         }
 

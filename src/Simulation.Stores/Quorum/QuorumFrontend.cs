@@ -26,6 +26,10 @@ internal sealed class QuorumFrontend(
         {
             Begin(client, request);
         }
+        else
+        {
+            coordinator.Context.Address.Postpone(client, request);
+        }
     }
 
     private void Begin(ProcessRef client, KvRequest request)

@@ -1,10 +1,13 @@
 namespace Simulation.Tests.Agreement;
 
 /// <summary>
-/// Writes the scenario of a service's recording. It has no keys for the kind of health check or for redispatch.
+/// Writes the scenario of a service's recording. It has no keys for a TCP check or for retries at one server.
 /// </summary>
 internal static class ServiceScenario
 {
+    /// <summary>What <c>simlab explain haproxy</c> says to write for <c>option redispatch</c>.</summary>
+    private const string Redispatch = "policy: {retry: {retry-on: connect-failure, backoff: 0s}}";
+
     public static string Of(ServiceRecording recording)
     {
         ServiceDesign design = recording.Design;
@@ -21,6 +24,7 @@ internal static class ServiceScenario
                 calls: [app]
                 call-timeout: {{design.ServerTimeoutMs}}ms
                 balance: {{BalanceOf(design)}}
+                {{(design.Redispatch ? Redispatch : "")}}
               app:
                 kind: service
                 replicas: {{design.Replicas}}
@@ -34,6 +38,7 @@ internal static class ServiceScenario
                     service-time: {{TimeOf(design, design.ServiceMs)}}
                     steps:
                       - call: cache
+                        await-fill: {{(design.AwaitFill ? "true" : "false")}}
                         policy: {timeout: {{design.CacheTimeoutMs}}ms}
                         on-miss: [{call: db}]
               cache: {kind: cache, of: db, nodes: 1, entries: {{recording.Entries}}, ttl: {{design.TtlSeconds}}s, warm: true}

@@ -13,7 +13,11 @@ public sealed record BalancerOptions : IValidatedOptions
             + "key)."
     )]
     [Decision]
-    public BalancerStrategy By { get; init; } = BalancerStrategy.RoundRobin;
+    public BalancerStrategy By
+    {
+        get => WrittenBy ?? BalancerStrategy.RoundRobin;
+        init => WrittenBy = value;
+    }
 
     [Option("The number of random replicas that the choices strategy compares.", Min = "1", Max = "10000")]
     public int Choices { get; init; } = 2;
@@ -30,11 +34,14 @@ public sealed record BalancerOptions : IValidatedOptions
     public OutlierOptions? Outliers { get; init; }
 
     [Option(
-        "Active health checks, which each caller runs as HAProxy does. Unhealthy replicas get no requests "
-            + "unless all replicas are unhealthy."
+        "HTTP health checks, which each caller runs, like HAProxy's 'option httpchk'. A check waits for a worker "
+            + "of a replica with 'while-waiting: held'. Unhealthy replicas get no requests unless all are unhealthy."
     )]
     [Decision]
     public CheckOptions? Check { get; init; }
+
+    /// <summary>The <c>by</c> that the scenario sets, or null.</summary>
+    internal BalancerStrategy? WrittenBy { get; private init; }
 
     /// <summary>Whether the balancer ejects unhealthy replicas.</summary>
     internal bool EjectsReplicas => Outliers is not null || Check is not null;

@@ -218,6 +218,9 @@ internal sealed class LoadBalancer
 
     private bool IsHealthy(int index) => !_isExcluded[index] && _outliers?.IsEjected(index) != true;
 
+    /// <summary>Whether a replica is discovered, and neither excluded nor ejected.</summary>
+    public bool IsAvailable(int index) => IsDiscovered(index) && IsHealthy(index);
+
     /// <summary>Whether any discovered replica is neither excluded nor ejected.</summary>
     /// <param name="group">The subset of discovered replicas to check, or null for all.</param>
     public bool HasHealthyReplica(IReadOnlyList<ProcessRef>? group = null)

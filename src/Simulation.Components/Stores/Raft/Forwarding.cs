@@ -6,8 +6,14 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Stores.Raft;
 
 /// <summary>A client request that a follower forwards to the leader.</summary>
-internal sealed record Forwarded(KvRequest Request) : ISized, IForwardedRequest
+internal sealed record Forwarded(KvRequest Request) : ISized, IForwardedRequest, ITryRequest
 {
+    int ITryRequest.TryId => Request.TryId;
+
+    bool ITryRequest.ReplacesEarlierTries => Request.ReplacesEarlierTries;
+
+    (int, int) ITryMessage.Exchange => (Request.Operation, 0);
+
     /// <inheritdoc/>
     public long PayloadBytes => Request.PayloadBytes;
 }
@@ -25,17 +31,21 @@ internal sealed record Forwarded(KvRequest Request) : ISized, IForwardedRequest
 /// </remarks>
 internal sealed class Forwarding(ProcessRef self, ProcessTimer timer, SimDuration timeout)
 {
-    private readonly Dictionary<int, ProcessRef> _clientByOperation = [];
+    private readonly Dictionary<int, (ProcessRef Client, KvRequest Request)> _forwarded = [];
     private readonly Queue<(ProcessRef Client, KvRequest Request, SimTime Since)> _queuedRequests = new();
     private ProcessRef? _leader;
 
     /// <summary>Records the client that is waiting for a forwarded request.</summary>
     public void ExpectReply(ProcessRef client, KvRequest request) =>
-        _clientByOperation[request.Operation] = client;
+        _forwarded[request.Operation] = (client, request);
 
-    /// <summary>Removes and returns the client that is waiting for an operation, or null if there is none.</summary>
-    public ProcessRef? TakeClient(int operation) =>
-        _clientByOperation.Remove(operation, out ProcessRef? client) ? client : null;
+    /// <summary>Removes and returns the client that accepts the outcome of a try, or null if there is none.</summary>
+    public ProcessRef? TakeClient(int operation, int? tryId) =>
+        _forwarded.TryGetValue(operation, out var waiting)
+        && waiting.Request.Accepts(tryId)
+        && _forwarded.Remove(operation)
+            ? waiting.Client
+            : null;
 
     /// <summary>Queues a request until there is a leader.</summary>
     public void Enqueue(ProcessRef client, KvRequest request, SimTime now) =>
@@ -50,9 +60,9 @@ internal sealed class Forwarding(ProcessRef self, ProcessTimer timer, SimDuratio
             KvReply reply when ReferenceEquals(target, self) => reply.Operation,
             _ => (message as DroppedRequest)?.Operation,
         };
-        if (operation is { } lost && _clientByOperation.TryGetValue(lost, out ProcessRef? client))
+        if (operation is { } lost && _forwarded.TryGetValue(lost, out var waiting))
         {
-            LostMessages.Report(self, client, new DroppedRequest(lost));
+            LostMessages.Report(self, waiting.Client, new DroppedRequest(lost));
         }
     }
 

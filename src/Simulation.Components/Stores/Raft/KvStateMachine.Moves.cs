@@ -11,7 +11,7 @@ internal sealed partial class KvStateMachine
 
     /// <summary>Returns the redirect for a read that has moved away or not yet arrived, or null.</summary>
     public KvReply? RedirectOf(ProcessRef replica, KvRequest request) =>
-        IsFenced(request) ? new ApplyResult(KvStatus.Redirect, null).ToReply(request.Operation)
+        IsFenced(request) ? new ApplyResult(KvStatus.Redirect, null).ToReply(request)
         : Fences.LacksImport(request.Route) && !replica.World.Roles.IsLeading(replica)
             ? KvReply.RedirectOnce(request.Operation, null)
         : null;

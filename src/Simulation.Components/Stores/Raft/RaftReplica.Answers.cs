@@ -24,7 +24,7 @@ internal partial class RaftReplica
     private void AnswerWrite(ProcessRef client, KvRequest request, ApplyResult result)
     {
         LogToken? token = Reads.LevelOf(request) == LevelKind.Session ? new LogToken(LastApplied) : null;
-        Send(client, result.ToReply(request.Operation, token));
+        Send(client, result.ToReply(request, token));
     }
 
     private void Redirect(ProcessRef client, KvRequest request) =>

@@ -54,7 +54,7 @@ internal partial class RaftReplica(
             case Forwarded forwarded:
                 LostMessages.Report(Address, source, new DroppedRequest(forwarded.Request.Operation));
                 break;
-            case KvReply reply when _forwarding?.TakeClient(reply.Operation) is { } client:
+            case KvReply reply when _forwarding?.TakeClient(reply.Operation, reply.TryId) is { } client:
                 Reads.Replay?.OnReplied();
                 Send(client, reply);
                 break;
@@ -123,7 +123,8 @@ internal partial class RaftReplica(
 
         // A follower answers a forwarded write as soon as it applies it, because the leader may have crashed.
         ProcessRef? client =
-            _pendingWrites.Take(LastApplied, term) ?? _forwarding?.TakeClient(request.Operation);
+            _pendingWrites.Take(LastApplied, term)
+            ?? _forwarding?.TakeClient(request.Operation, request.TryId);
         if (client is not null && result.Status is not null)
         {
             AnswerWrite(client, request, result);
@@ -221,7 +222,7 @@ internal partial class RaftReplica(
         {
             Send(client, KvReply.Refused(request.Operation, refusal));
         }
-        else if (_stateMachine.StatusOf(request) is not null && !group.KeyRules.Repeats(request))
+        else if (_stateMachine.StatusOf(request) is not null && !group.KeyRules.LogsAgain(request))
         {
             AnswerWrite(client, request, _stateMachine.RecordedResultOf(request));
         }

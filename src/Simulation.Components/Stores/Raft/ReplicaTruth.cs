@@ -66,7 +66,8 @@ internal sealed class ReplicaTruth(GroundTruth truth, World world, Node node, Ke
     public void OnApplied(KvRequest request, int replaced, long position = 0)
     {
         bool isAcceptance =
-            IsFirstTime(request.TryId == 0 ? request.Operation : request.TryId) || position > _lastPosition;
+            IsFirstTime(request.MeshRetryId == 0 ? request.Operation : request.MeshRetryId)
+            || position > _lastPosition;
         _lastPosition = Math.Max(_lastPosition, position);
         Report(request.Key, request.Operation, replaced, isAcceptance);
     }

@@ -23,13 +23,19 @@ internal sealed class Rollback(
     {
         bool isAwaited = session.Phase != SessionPhase.Idle;
         bool isRequested = reason == AbortReason.Requested;
-        RollBackShards(session);
-        sessions.Close(session, reason);
-        metrics.CountAbort(reason);
+        AbortSilently(session, reason);
         if (isAwaited || isRequested)
         {
             context.Send(session.ReplyTo!, session.CreateReply(TransactionStatus.Aborted, reason));
         }
+    }
+
+    /// <summary>Aborts a transaction whose client no longer waits for a reply.</summary>
+    public void AbortSilently(Session session, string reason)
+    {
+        RollBackShards(session);
+        sessions.Close(session, reason);
+        metrics.CountAbort(reason);
     }
 
     /// <summary>Ends a transaction whose outcome cannot be determined, and reports it as unknown.</summary>

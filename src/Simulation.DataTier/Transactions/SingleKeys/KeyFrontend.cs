@@ -81,8 +81,8 @@ internal sealed class KeyFrontend(DatabaseLayout layout, DatabaseOptions options
             case KvRequest request when !_pendingOperations.ContainsKey(request.Operation):
                 Begin(source, request.Received(Now));
                 break;
-            case KvRequest:
-                // This is a retry of an in-flight request. The original's reply goes to the same client.
+            case KvRequest retry:
+                Address.Postpone(source, retry);
                 break;
             case TransactionReply reply:
                 if (_caller.TryHandle(source, reply, out TransactionCallResult end))

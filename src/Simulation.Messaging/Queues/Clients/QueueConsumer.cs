@@ -137,7 +137,7 @@ internal sealed class QueueConsumer(
     {
         if (_connection.Owns(connection))
         {
-            OnDisconnected(RecoveryPause);
+            OnConnectionLost();
         }
     }
 
@@ -156,7 +156,7 @@ internal sealed class QueueConsumer(
         {
             if (isDead)
             {
-                OnDisconnected(RecoveryPause);
+                OnConnectionLost();
             }
         }
         else
@@ -293,6 +293,19 @@ internal sealed class QueueConsumer(
     /// Handles a lost connection by dropping unacknowledged deliveries. The current message is still
     /// processed, even though it will be redelivered.
     /// </summary>
+    private void OnConnectionLost()
+    {
+        RunNotes
+            .Of(World)
+            .Assume(
+                "consumer-reconnect",
+                $"A consumer that lost its connection waited {RecoveryPause} before it connected again, as RabbitMQ's .NET "
+                    + "client does by default. Other clients can be back at once."
+            )
+            .Count++;
+        OnDisconnected(RecoveryPause);
+    }
+
     private void OnDisconnected(SimDuration? pause)
     {
         _connection.Disconnect(pause);

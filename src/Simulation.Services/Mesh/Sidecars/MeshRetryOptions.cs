@@ -76,13 +76,9 @@ public sealed record MeshRetryOptions : IValidatedOptions
             yield return ("more", "'more' requires 'budget'");
         }
 
-        foreach (string unknown in RetryConditions.UnknownIn(RetryOn ?? []))
+        foreach (string problem in RetryConditions.ProblemsIn(RetryOn ?? []))
         {
-            yield return (
-                "retry-on",
-                $"unsupported retry condition '{unknown}': use {string.Join(", ", RetryConditions.Names)}, "
-                    + "or a status from 400 to 599"
-            );
+            yield return ("retry-on", problem);
         }
     }
 }

@@ -3,7 +3,7 @@ using Simulation.Components.Stores;
 
 namespace Simulation.Components.Services.Mesh.Sidecars;
 
-/// <summary>The failures that a mesh retries, parsed from a list such as the <c>retryOn</c> of Istio.</summary>
+/// <summary>The failures that a mesh or a policy retries, parsed from a list such as the <c>retryOn</c> of Istio.</summary>
 /// <remarks>Source: Istio, <c>retry.go</c>; Envoy, <c>retry_state_impl.cc</c>; Linkerd 2.16, "Retries".</remarks>
 internal sealed class RetryConditions
 {
@@ -48,24 +48,31 @@ internal sealed class RetryConditions
     /// <summary>Returns the conditions of a mesh for HTTP or gRPC calls.</summary>
     public static RetryConditions Of(MeshOptions options, bool isRpc)
     {
-        bool isLinkerd = options.Like == MeshProduct.Linkerd;
-        string[] conditions = Split(
-            options.Retries.RetryOn ?? [options.Like == MeshProduct.Istio ? IstioDefault : AnyServerError]
+        RetryConditions listed = Of(
+            options.Retries.RetryOn ?? [options.Like == MeshProduct.Istio ? IstioDefault : AnyServerError],
+            isRpc
         );
+        return options.Like == MeshProduct.Linkerd ? new([.. listed._failures, FailureKind.Timeout]) : listed;
+    }
+
+    /// <summary>Returns the conditions of a list for HTTP or gRPC calls.</summary>
+    public static RetryConditions Of(IReadOnlyList<string> list, bool isRpc)
+    {
+        string[] conditions = Split(list);
         return new([
             .. Enum.GetValues<FailureKind>()
-                .Where(failure =>
-                    (isLinkerd && failure == FailureKind.Timeout)
-                    || Array.Exists(conditions, condition => IsMet(condition, failure, isRpc))
-                ),
+                .Where(failure => Array.Exists(conditions, condition => IsMet(condition, failure, isRpc))),
         ]);
     }
 
-    /// <summary>Returns the listed conditions that are neither a known name nor a status code or range.</summary>
-    public static IEnumerable<string> UnknownIn(IReadOnlyList<string> list) =>
+    /// <summary>Returns a message for each condition that is neither a known name nor a status code or range.</summary>
+    public static IEnumerable<string> ProblemsIn(IReadOnlyList<string> list) =>
         Split(list)
             .Except([.. Names, .. UnmetNames], StringComparer.Ordinal)
-            .Where(name => RangeOf(name) is null);
+            .Where(name => RangeOf(name) is null)
+            .Select(name =>
+                $"unsupported retry condition '{name}': use {string.Join(", ", Names)}, or a status from 400 to 599"
+            );
 
     /// <summary>Returns whether a failure has a 4xx status, which does not count against the replica.</summary>
     public static bool IsClientError(FailureKind failure) => StatusOf(failure) < 500;

@@ -37,6 +37,9 @@ internal sealed class GatewayReplica(
     private int _inFlightCount;
 
     /// <inheritdoc/>
+    internal override bool NamesTries => true;
+
+    /// <inheritdoc/>
     public override string Describe() => $"{_inFlightCount} open";
 
     /// <inheritdoc/>
@@ -109,7 +112,7 @@ internal sealed class GatewayReplica(
     {
         if (message is KvRequest request)
         {
-            OnMessage(target, KvReply.ConnectionRefused(request.Operation));
+            OnMessage(target, KvReply.ConnectionRefused(request));
         }
     }
 

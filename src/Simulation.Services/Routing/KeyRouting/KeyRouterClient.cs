@@ -80,7 +80,7 @@ internal sealed class KeyRouterClient : IComponentClient
     public bool TryHandleRefusal(ProcessRef target, object message) =>
         message is KvRequest request
         && _callsByOperation.GetValueOrDefault(request.Operation)?.Store is { } store
-        && store.Context.Client.TryHandle(target, KvReply.Unreachable(request.Operation));
+        && store.Context.Client.TryHandle(target, KvReply.Unreachable(request));
 
     public void OnTimer(ProcessTimer timer)
     {

@@ -170,7 +170,7 @@ internal static class OptionEffects
             "workload.reads.level" or "workload.writes.ack" => OperationLevel.Names.DistinctBy(
                 OperationLevel.Parse
             ),
-            "mesh.retries.retry-on" => RetryConditions.Names,
+            string path when path.EndsWith(".retry-on", StringComparison.Ordinal) => RetryConditions.Names,
             _ => null,
         };
 

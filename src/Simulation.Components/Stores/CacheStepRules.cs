@@ -1,0 +1,23 @@
+using Simulation.Kernel;
+
+namespace Simulation.Components.Stores;
+
+/// <summary>What a service's cache step specifies for its lookup, fill and delete.</summary>
+/// <param name="HasOwnTimeout">
+/// Whether the timeout is written on the step. It then also applies to a node that refuses connections, as in a client
+/// that queues its commands while it reconnects.
+/// </param>
+/// <param name="AwaitsFill">The step's <c>await-fill</c>, or null if it is not written.</param>
+internal readonly record struct CacheStepRules(bool HasOwnTimeout, bool? AwaitsFill)
+{
+    /// <summary>Counts a fill or delete without a timely reply, for which its step was assumed not to wait.</summary>
+    public static void CountUnawaited(World world) =>
+        RunNotes
+            .Of(world)
+            .Assume(
+                "await-fill",
+                "A cache did not answer a fill or delete within its timeout, and the request did not wait for it. If your "
+                    + "code awaits them, it waits twice for a cache that is down: set 'await-fill: true' on the step."
+            )
+            .Count++;
+}

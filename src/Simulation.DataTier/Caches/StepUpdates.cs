@@ -1,0 +1,113 @@
+using Simulation.Components.Calls;
+using Simulation.Components.Stores;
+using Simulation.Components.Waits;
+using Simulation.Kernel.Nodes;
+
+namespace Simulation.Components.Caches;
+
+/// <summary>Identifies a step's fill or delete at the cache nodes.</summary>
+/// <param name="Operation">The operation of the service's request.</param>
+/// <param name="IsAwaited">Whether a node replies. Otherwise it only reports to <see cref="UnawaitedUpdates"/>.</param>
+internal readonly record struct UpdateReceipt(int Operation, bool IsAwaited);
+
+/// <summary>Fills and deletes entries for the steps of services, which read and write the store themselves.</summary>
+/// <param name="layout">The cache's processes.</param>
+/// <param name="context">The application process.</param>
+/// <param name="selector">Chooses the node whose reply an awaited update needs.</param>
+/// <param name="coherence">Sends the updates.</param>
+internal sealed class StepUpdates(
+    CacheLayout layout,
+    CallContext context,
+    CacheNodeSelector selector,
+    CacheCoherence coherence
+)
+{
+    private readonly Dictionary<int, PendingCacheRequest> _awaited = [];
+    private readonly TimerPool<PendingCacheRequest> _timers = new(context, "cache-update");
+
+    /// <summary>Sends an update, and replies at once unless the step waits for the cache node.</summary>
+    public void Begin(ProcessRef client, KvRequest request)
+    {
+        bool? awaits = request.CacheStep.AwaitsFill;
+        bool isSent = coherence.Update(
+            request,
+            awaits == false ? null : new(request.Operation, awaits == true)
+        );
+        if (isSent && awaits == true)
+        {
+            Await(client, request);
+            return;
+        }
+
+        if (isSent && awaits is null)
+        {
+            layout.UnawaitedUpdates.OnSent(
+                context.Address.World,
+                request.Operation,
+                layout.Options.LookupTimeoutFor(request)
+            );
+        }
+
+        context.Send(client, KvReply.Done(request.Operation));
+    }
+
+    /// <summary>Handles a cache node's reply.</summary>
+    public void OnUpdated(ProcessRef source, int operation)
+    {
+        if (FindAwaiting(source, operation) is { } pending)
+        {
+            _timers.Stop(pending.Timer!);
+            End(pending, KvReply.Done(operation));
+        }
+    }
+
+    /// <summary>Handles a refused connection as a lookup does.</summary>
+    public void OnRefused(ProcessRef target, UpdateReceipt receipt)
+    {
+        if (
+            FindAwaiting(target, receipt.Operation) is { } pending
+            && layout.Options.ShortensWaitOnRefusal(pending.Request)
+        )
+        {
+            pending.Timer!.Set(layout.Options.Timeout);
+        }
+    }
+
+    /// <summary>Handles a timeout. Returns false if this instance does not own the timer.</summary>
+    public bool TryExpire(ProcessTimer timer)
+    {
+        if (!_timers.TryTake(timer, out PendingCacheRequest? pending))
+        {
+            return false;
+        }
+
+        // The step goes on after a failed update, as it does after a failed lookup.
+        _ = selector.TryFailOver(pending!.Target!, pending.Request.Key);
+        pending.Wait.End(OpenWait.NoReply);
+        End(pending, KvReply.Mismatch(pending.Request.Operation));
+        return true;
+    }
+
+    private void Await(ProcessRef client, KvRequest request)
+    {
+        var pending = new PendingCacheRequest(client, request) { Target = selector.SelectNode(request.Key) };
+        if (_awaited.TryAdd(request.Operation, pending))
+        {
+            pending.Timer = _timers.Start(pending, layout.Options.LookupTimeoutFor(request));
+            pending.Wait = request.Waits.BeginAttempt(context.Address, pending.Target);
+        }
+    }
+
+    private PendingCacheRequest? FindAwaiting(ProcessRef node, int operation) =>
+        _awaited.TryGetValue(operation, out PendingCacheRequest? pending)
+        && ReferenceEquals(pending.Target, node)
+            ? pending
+            : null;
+
+    private void End(PendingCacheRequest pending, KvReply reply)
+    {
+        _awaited.Remove(reply.Operation);
+        pending.Wait.End();
+        context.Send(pending.Client, reply);
+    }
+}
