@@ -161,6 +161,23 @@ internal sealed class Channels(IQueueBroker broker, QueueMeters meters)
         }
     }
 
+    /// <summary>Handles the publishes that waited for a leader, if one answers now.</summary>
+    public void RetryRegistrations()
+    {
+        foreach (
+            Channel channel in _channels.Where(one =>
+                !one.IsRegistered && one.UnregisteredPublishes.Count > 0
+            )
+        )
+        {
+            channel.IsRegistered = broker.TryRegister();
+            while (channel.IsRegistered && channel.UnregisteredPublishes.TryDequeue(out Publish? publish))
+            {
+                Publish(channel, publish);
+            }
+        }
+    }
+
     private void Publish(Channel channel, Publish publish)
     {
         // Dead letters move inside the broker, so an alarm does not block them.
@@ -176,6 +193,15 @@ internal sealed class Channels(IQueueBroker broker, QueueMeters meters)
             return;
         }
 
+        // A channel first registers with the leader, so it forwards nothing to one that does not answer. Otherwise each
+        // reconnection would leave another copy of its messages. Source: RabbitMQ, enqueue in rabbit_fifo_client.erl.
+        if (!channel.IsRegistered && (channel.UnregisteredPublishes.Count > 0 || !broker.TryRegister()))
+        {
+            channel.UnregisteredPublishes.Enqueue(publish);
+            return;
+        }
+
+        channel.IsRegistered = true;
         if (broker.IsFull)
         {
             meters.RecordRejectedPublish();

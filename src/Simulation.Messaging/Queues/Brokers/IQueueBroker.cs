@@ -33,4 +33,10 @@ internal interface IQueueBroker
 
     /// <summary>Stops retrying the pending publishes of a disconnected client.</summary>
     void Abandon(Channel channel);
+
+    /// <summary>
+    /// Returns whether a new publisher can register with the queue's leader, which takes no time. If not, the broker
+    /// calls <see cref="Channels.RetryRegistrations"/> later.
+    /// </summary>
+    bool TryRegister() => true;
 }

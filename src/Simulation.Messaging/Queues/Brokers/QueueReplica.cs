@@ -33,6 +33,9 @@ internal sealed class QueueReplica(int place, QueueLayout layout, QueueTruth tru
     /// <summary>The maximum random extra delay, which avoids split votes.</summary>
     private static readonly SimDuration ElectionJitter = 500.Milliseconds;
 
+    /// <summary>How often a publisher that waits for a silent leader checks whether one answers.</summary>
+    private static readonly SimDuration RegistrationInterval = 50.Milliseconds;
+
     private readonly List<Connection> _closedConnections = [];
     private readonly ReplicaEffects _effects = new(place, layout, truth);
     private QueueState _state = null!;
@@ -45,6 +48,7 @@ internal sealed class QueueReplica(int place, QueueLayout layout, QueueTruth tru
     private ProcessTimer _connectionEndTimer = null!;
     private ProcessTimer _reconnectTimer = null!;
     private ProcessTimer _electionTimer = null!;
+    private ProcessTimer _registrationTimer = null!;
     private ExpiryTimer _expiryTimer = null!;
     private Connection? _currentConnection;
     private ProcessRef? _failedLeader;
@@ -117,6 +121,19 @@ internal sealed class QueueReplica(int place, QueueLayout layout, QueueTruth tru
     }
 
     /// <inheritdoc/>
+    public bool TryRegister()
+    {
+        bool isSilent =
+            Leader is { } leader && !(leader.IsListening && World.Network.Connects(Address, leader));
+        if (isSilent)
+        {
+            _registrationTimer.Set(RegistrationInterval);
+        }
+
+        return !isSilent;
+    }
+
+    /// <inheritdoc/>
     public void Abandon(Channel channel) => _requests.Abandon(channel);
 
     /// <inheritdoc/>
@@ -137,6 +154,7 @@ internal sealed class QueueReplica(int place, QueueLayout layout, QueueTruth tru
         _connectionEndTimer = CreateTimer("connection-end");
         _reconnectTimer = CreateTimer("leader-link");
         _electionTimer = CreateTimer("stand");
+        _registrationTimer = CreateTimer("register");
         _expiryTimer = new ExpiryTimer(this, CreateTimer("message-ttl"));
         _channels = new Channels(this, layout.Meters);
         _requests = new PendingRequests(ReplicaIndex, Address.Incarnation);
@@ -219,6 +237,10 @@ internal sealed class QueueReplica(int place, QueueLayout layout, QueueTruth tru
         else if (ReferenceEquals(timer, _reconnectTimer))
         {
             _leaderLink.Retry();
+        }
+        else if (ReferenceEquals(timer, _registrationTimer))
+        {
+            _channels.RetryRegistrations();
         }
         else if (_expiryTimer.Owns(timer))
         {

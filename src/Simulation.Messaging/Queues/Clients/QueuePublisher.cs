@@ -40,6 +40,7 @@ internal sealed class QueuePublisher(
     private readonly SortedDictionary<long, SentMessage> _unconfirmedMessages = [];
     private readonly ProcessTimer _wakeTimer = createTimer("wake");
     private readonly ProcessTimer _timeoutTimer = createTimer("patience");
+    private SimTime _nextCheckAt;
     private SimTime _notBefore;
     private int _failureCount;
     private long _sentCount;
@@ -66,7 +67,7 @@ internal sealed class QueuePublisher(
         _unsentMessages.Add(_sentCount, new SentMessage(_sentCount, message, record, Now));
         if (!_timeoutTimer.IsSet)
         {
-            _timeoutTimer.Set(Shorter(options.Timeout, options.AttemptTimeout));
+            CheckTimeoutsAfter(Shorter(options.Timeout, options.AttemptTimeout));
         }
 
         return _sentCount++;
@@ -188,6 +189,11 @@ internal sealed class QueuePublisher(
             sent.MayBeEnqueued = true;
             sent.SentAt = Now;
             _unconfirmedMessages.Add(next, sent);
+            if (Now + options.AttemptTimeout < _nextCheckAt)
+            {
+                // While the publisher had no connection, the timer watched only the timeout of whole messages.
+                CheckTimeoutsAfter(options.AttemptTimeout);
+            }
         }
     }
 
@@ -285,8 +291,14 @@ internal sealed class QueuePublisher(
 
         if (next != SimDuration.MaxValue)
         {
-            _timeoutTimer.Set(next);
+            CheckTimeoutsAfter(next);
         }
+    }
+
+    private void CheckTimeoutsAfter(SimDuration delay)
+    {
+        _nextCheckAt = Now + delay;
+        _timeoutTimer.Set(delay);
     }
 
     private static SimDuration Shorter(SimDuration one, SimDuration other) => one < other ? one : other;
