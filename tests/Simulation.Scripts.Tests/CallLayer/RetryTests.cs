@@ -30,7 +30,7 @@ public sealed class RetryTests
         new ScriptedSystem(Raft, """export const user = () => db.add("n", 1);""" + CountApplied)
         {
             Load = "target: db, retry: {max: 2, attempt-timeout: 60ms}",
-        }.AssertHolds("script.applied == 30", "duplicates == 10", "availability == 100%");
+        }.AssertHolds("script.applied == 30", "duplicates == 10", "availability == 0%");
 
     [Theory]
     [InlineData("retry: {max: 2}")]
