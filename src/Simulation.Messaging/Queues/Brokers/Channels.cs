@@ -41,6 +41,18 @@ internal sealed class Channels(IQueueBroker broker, QueueMeters meters)
     /// <summary>The number of connected clients.</summary>
     public int Count => _channels.Count;
 
+    /// <summary>
+    /// Discards a new connection that its client closed while the broker was paused. A client sends nothing until the
+    /// broker has answered its handshake, which otherwise takes no time. Source: AMQP 0-9-1, section 2.2.4.
+    /// </summary>
+    public static void DiscardIfAbandoned(Connection connection)
+    {
+        if (!connection.Peer.IsListening)
+        {
+            connection.Close();
+        }
+    }
+
     /// <summary>Handles a client message. Returns false for any other type of message.</summary>
     public bool TryHandle(Connection connection, object message)
     {

@@ -151,6 +151,9 @@ internal sealed class ClassicQueue(QueueLayout layout, QueueTruth truth)
         throw new InvariantViolation("queue clients send messages only over connections");
 
     /// <inheritdoc/>
+    protected override void OnConnected(Connection connection) => Channels.DiscardIfAbandoned(connection);
+
+    /// <inheritdoc/>
     protected override void OnMessage(Connection connection, object message) =>
         Invariant.That(_deadLetters?.Owns(connection) == true || _channels.TryHandle(connection, message));
 

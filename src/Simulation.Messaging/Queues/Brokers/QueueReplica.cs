@@ -174,6 +174,9 @@ internal sealed class QueueReplica(int place, QueueLayout layout, QueueTruth tru
     }
 
     /// <inheritdoc/>
+    protected override void OnConnected(Connection connection) => Channels.DiscardIfAbandoned(connection);
+
+    /// <inheritdoc/>
     protected override void OnMessage(Connection connection, object message)
     {
         _currentConnection = connection;
