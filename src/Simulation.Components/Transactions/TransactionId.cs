@@ -11,7 +11,9 @@ namespace Simulation.Components.Transactions;
 /// <param name="Incarnation">The coordinator's incarnation.</param>
 internal readonly record struct TransactionId(int Operation, int Coordinator, int Incarnation)
 {
-    /// <summary>The number of times that this coordinator has rolled the transaction back for a client's retry.</summary>
+    /// <summary>
+    /// The number of times that this coordinator has rolled the transaction back for a client's retry.
+    /// </summary>
     public int Restarts { get; init; }
 
     /// <summary>Formats the id like <c>t7@2.1</c>, or like <c>t7@2.1+1</c> after a restart.</summary>

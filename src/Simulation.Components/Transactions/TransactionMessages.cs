@@ -130,6 +130,11 @@ public sealed record TransactionRequest(
     /// <summary>The position among the client's transactions, or null if their operation ids increase.</summary>
     internal int? Sequence { get; init; }
 
+    /// <summary>Whether the request commits, and none of its steps writes or locks.</summary>
+    internal bool CommitsOnlyReads =>
+        End == TransactionEnd.Commit
+        && Steps.All(step => step.Function is TransactionFunction.Read or TransactionFunction.ReadRange);
+
     /// <summary>A number that increases with each transaction of the client.</summary>
     internal int Order => Sequence ?? Operation;
 

@@ -15,13 +15,14 @@ internal sealed class PendingRequest(ProcessRef client, KvRequest request, CallI
     /// <summary>
     /// The client id of the transaction. A coordinator needs increasing operation ids from each client, and repeats
     /// its reply to a known one. Other components call in any order and resend aborted writes, so each of their
-    /// calls is its own client.
+    /// calls is its own client. So is the retry of a closed attempt, which is a new transaction.
     /// </summary>
     public int SourceClient { get; private set; } =
-        IsFromComponent(request) ? callIds.Next() : request.Client;
+        IsFromComponent(request) || request.ReplacesEarlierTries ? callIds.Next() : request.Client;
 
     /// <summary>The operation id of the transaction.</summary>
-    public int SourceOperation { get; private set; } = request.Operation;
+    public int SourceOperation { get; private set; } =
+        request.ReplacesEarlierTries ? callIds.Next() : request.Operation;
 
     /// <summary>The number of in-flight calls for this request.</summary>
     public int CallsInFlight { get; set; }

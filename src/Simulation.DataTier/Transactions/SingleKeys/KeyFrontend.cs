@@ -3,6 +3,7 @@ using Simulation.Components.Calls;
 using Simulation.Components.Products;
 using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions.Coordination;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
@@ -19,6 +20,9 @@ internal sealed class KeyFrontend(DatabaseLayout layout, DatabaseOptions options
     : Process
 {
     private readonly Dictionary<int, OpenKeyOperation> _pendingOperations = [];
+
+    /// <summary>The last definite outcome of each client. Its coordinator cannot run that operation again.</summary>
+    private readonly Dictionary<int, KvReply> _lastReplies = [];
     private readonly KeyRules _rules = KeyRules.Of(options.Product);
     private TransactionCaller _caller = null!;
 
@@ -78,6 +82,16 @@ internal sealed class KeyFrontend(DatabaseLayout layout, DatabaseOptions options
     {
         switch (message)
         {
+            case KvRequest retry
+                when _lastReplies.GetValueOrDefault(retry.Client) is { } known
+                    && known.Operation == retry.Operation:
+                if (retry.ReplacesEarlierTries)
+                {
+                    RepeatedRequests.CountJoinedRetry(World);
+                }
+
+                Send(source, known.Answering(retry));
+                break;
             case KvRequest request when !_pendingOperations.ContainsKey(request.Operation):
                 Begin(source, request.Received(Now));
                 break;
@@ -146,6 +160,9 @@ internal sealed class KeyFrontend(DatabaseLayout layout, DatabaseOptions options
         )
         {
             Waits = request.Waits,
+
+            // The ids of a component's calls decrease, but a coordinator ignores a client's lower numbers.
+            Sequence = Math.Abs(request.Operation),
         };
         open.StepCount += next.Steps.Count;
         _caller.Begin(asked, request.LimitTimeout(options.QueryTimeout, Now), open, coordinator);
@@ -185,6 +202,11 @@ internal sealed class KeyFrontend(DatabaseLayout layout, DatabaseOptions options
     private void End(OpenKeyOperation open, KvReply reply)
     {
         _pendingOperations.Remove(open.Request.Operation);
+        if (reply.Status != KvStatus.Unknown)
+        {
+            _lastReplies[open.Request.Client] = reply;
+        }
+
         Send(open.Client, reply);
     }
 
