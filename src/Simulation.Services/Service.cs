@@ -208,7 +208,7 @@ internal sealed class ServiceDefinition : ComponentDefinition<ServiceOptions>
         return options.CallOrder == CallOrder.FanOut
                 ? $"'{name}' is called over gRPC, which picks one replica per call: a fan-out requires "
                     + $"calls without 'rpc'"
-            : options.Balance != new BalancerOptions()
+            : !options.Balance.IsDefault
                 ? $"'balance' has no effect because '{name}' is called over gRPC: use 'rpc: {{pick: ...}}'"
             : null;
     }

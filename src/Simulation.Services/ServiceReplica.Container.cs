@@ -1,4 +1,3 @@
-using Simulation.Components.Routing;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
@@ -54,21 +53,6 @@ internal sealed partial class ServiceReplica
         _isStopping = true;
         _rpcServer?.DrainAll();
         InFlight.WhenEmpty(End);
-    }
-
-    /// <summary>Answers a health check. An HTTP check needs a worker if the workers block, as a kubelet's probe does.</summary>
-    private void HandleProbe(ProcessRef caller, HealthProbe probe)
-    {
-        void Answer() => _callContext.Send(caller, new HealthAnswer(probe.Number, IsHealthy: !IsDraining));
-
-        if (probe.IsHttp && options.WhileWaiting == WaitingWorkers.Held && TryProbe() is null)
-        {
-            QueueProbe(Answer);
-        }
-        else if (!IsStarting)
-        {
-            Answer();
-        }
     }
 
     private void HandleProbe(ProcessRef kubelet, ProbeRequest probe)

@@ -10,7 +10,7 @@ internal sealed partial class ServiceReplica
     private readonly LoadSampler _load = new();
 
     /// <summary>Whether the replica rejects new requests while finishing its in-flight ones.</summary>
-    private bool IsDraining =>
+    public bool IsDraining =>
         Address.Node.IsDraining || !_isDesired || (set is not null && _startupTimer.IsSet);
 
     /// <summary>Whether the replica is not yet ready to serve.</summary>

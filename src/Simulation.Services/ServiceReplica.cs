@@ -139,7 +139,7 @@ internal sealed partial class ServiceReplica(
                 OnMessage(inbound.Peer, inbound.Message);
                 break;
             case HealthProbe probe:
-                HandleProbe(source, probe);
+                new HealthEndpoint(this, options, _workers, _callContext).Handle(source, probe);
                 break;
             case ProbeRequest probe:
                 HandleProbe(source, probe);

@@ -6,9 +6,13 @@ namespace Simulation.Services.Tests;
 /// <summary>Tests the <c>deadline:</c> option of a service.</summary>
 public sealed class DeadlineRuleTests
 {
+    /// <summary>
+    /// The rush leaves (900 - 500) x 5 = 2,000 requests in the queue, which drains at 200 a second. Its wait therefore
+    /// exceeds the timeout until 17.5 s, unless expired requests are dropped.
+    /// </summary>
     [Theory]
     [InlineData("ignore", "< 20%", "== 0")]
-    [InlineData("propagate", ">= 99%", "> 1000")]
+    [InlineData("propagate", ">= 99%", "> 500")]
     public void Deadline_propagation_drains_a_queue_of_expired_requests(
         string rule,
         string availability,
@@ -41,7 +45,6 @@ public sealed class DeadlineRuleTests
                 rate: 300/s
                 mix: {read: 100%}
                 timeout: 1s
-                retry: {max: 3, attempt-timeout: 200ms, backoff: 10ms}
               - name: rush
                 clients: {eu: 20}
                 target: gate
@@ -52,7 +55,7 @@ public sealed class DeadlineRuleTests
                 timeout: 1s
             expect:
               - {that: availability(workload=shoppers) >= 99%, during: 1s..5s}
-              - {that: "availability(workload=shoppers) {{{availability}}}", during: 15s..29s}
+              - {that: "availability(workload=shoppers) {{{availability}}}", during: 12s..14s}
               - that: api.cancelled {{{cancelled}}}
             """
         );

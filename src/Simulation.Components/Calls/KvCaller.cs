@@ -94,7 +94,12 @@ internal sealed class KvCaller(
     public void Repeat(KvRequest retry)
     {
         KvCall call = _callsByOperation[retry.Operation];
-        call.Request = retry.ReplacesEarlierTries ? retry : call.Request;
+        if (retry.ReplacesEarlierTries)
+        {
+            call.Request = retry;
+            call.Copies.Clear();
+        }
+
         if (call.IsWaiting)
         {
             call.Copies.Remove(call.LastTarget!);

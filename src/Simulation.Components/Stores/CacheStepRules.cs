@@ -16,8 +16,9 @@ internal readonly record struct CacheStepRules(bool HasOwnTimeout, bool? AwaitsF
             .Of(world)
             .Assume(
                 "await-fill",
-                "A cache did not answer a fill or delete within its timeout, and the request did not wait for it. If your "
-                    + "code awaits them, it waits twice for a cache that is down: set 'await-fill: true' on the step."
+                "A cache did not answer a fill or delete within its timeout, and the request did not wait for "
+                    + "it. If your code awaits them, it waits twice for a cache that is down: set 'await-fill: true' "
+                    + "on the step."
             )
             .Count++;
 }

@@ -11,8 +11,15 @@ internal sealed class ClientAssumptions(RunNotes notes, WorkloadPlan plan)
     private ModelAssumption? _resends;
 
     /// <summary>Counts a reply that a client accepted although it had already given up that attempt.</summary>
-    public void CountLateReply()
+    /// <param name="current">The attempt that the client is making.</param>
+    /// <param name="answered">The attempt that the reply answers; null for the first.</param>
+    public void CountIfLate(int current, int? answered)
     {
+        if (current == (answered ?? 0))
+        {
+            return;
+        }
+
         _lateReplies ??= notes.Assume(
             "attempt-timeout",
             $"Clients of '{plan.Name}' accepted a late reply to an attempt that they had retried. If yours ignore "

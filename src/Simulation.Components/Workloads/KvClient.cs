@@ -24,9 +24,9 @@ internal class KvClient(Workload workload, int number) : LoadClient<KvClient.Ope
 
         if (FindAwaiting(reply.Operation, reply.TryId) is { } open)
         {
-            if (reply.Status is KvStatus.Done or KvStatus.Mismatch)
+            if (reply.Status != KvStatus.Redirect)
             {
-                NoteIfLate(open, reply.TryId);
+                Workload.Assumptions.CountIfLate(open.TryId, reply.TryId);
             }
 
             HandleReply(open, source, (KvRequest)open.Request!, reply);

@@ -44,20 +44,13 @@ internal abstract partial class LoadClient<TOpen>
         open.Timer.Set(timeout);
     }
 
-    /// <summary>Returns the operation that waits for a reply, or null if it has ended or has closed that attempt.</summary>
+    /// <summary>
+    /// Returns the operation that waits for a reply, or null if it has ended or has closed that attempt.
+    /// </summary>
     /// <param name="operation">The operation of the reply, or of a request that was refused.</param>
     /// <param name="tryId">The message's attempt; null for the first.</param>
     protected TOpen? FindAwaiting(int operation, int? tryId) =>
         FindOpen(operation) is { } open && (!open.HasClosedTries || open.TryId == tryId) ? open : null;
-
-    /// <summary>Reports the default attempt timeout if a client uses the success of an attempt that it has left.</summary>
-    protected void NoteIfLate(TOpen open, int? tryId)
-    {
-        if (open.TryId != (tryId ?? 0))
-        {
-            workload.Assumptions.CountLateReply();
-        }
-    }
 
     /// <summary>Follows a redirect from a replica at which the attempt had no effect.</summary>
     /// <param name="open">The operation.</param>
@@ -124,7 +117,9 @@ internal abstract partial class LoadClient<TOpen>
         }
     }
 
-    /// <summary>Retries after an attempt has timed out. If that is not allowed, gives up unless it is still open.</summary>
+    /// <summary>
+    /// Retries after an attempt has timed out. If that is not allowed, gives up unless it is still open.
+    /// </summary>
     private void OnAttemptTimeout(TOpen open)
     {
         open.Target.Selector.OnTimeout(open);

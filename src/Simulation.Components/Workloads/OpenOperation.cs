@@ -62,7 +62,9 @@ internal class OpenOperation(ProcessTimer timer) : RoutedCall
             }
         );
 
-    /// <summary>The <see cref="ITryRequest.TryId"/> of the current attempt, or of the next one during a backoff.</summary>
+    /// <summary>
+    /// The <see cref="ITryRequest.TryId"/> of the current attempt, or of the next one during a backoff.
+    /// </summary>
     public int TryId { get; private set; }
 
     /// <summary>Whether the client has closed the attempts before the current one.</summary>

@@ -51,7 +51,7 @@ internal class StatementClient(Workload workload, int number) : KvClient(workloa
         switch (reply.Status)
         {
             case TransactionStatus.Done:
-                NoteIfLate(open, reply.TryId);
+                Workload.Assumptions.CountIfLate(open.TryId, reply.TryId);
                 Advance(open, source, reply.Results);
                 break;
             case TransactionStatus.Aborted:

@@ -82,7 +82,7 @@ internal sealed class TransactionClient(Workload workload, int number)
         switch (reply.Status)
         {
             case TransactionStatus.Done:
-                NoteIfLate(open, reply.TryId);
+                Workload.Assumptions.CountIfLate(open.TryId, reply.TryId);
                 Advance(open, source, reply.Results);
                 break;
             case TransactionStatus.Aborted:

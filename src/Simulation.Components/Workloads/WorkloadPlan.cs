@@ -232,7 +232,9 @@ public sealed record RetryPlan
     /// <summary>Whether a timeout closes its attempt. The default must not fail a slow but healthy system.</summary>
     internal bool ClosesAttempts => WrittenAttemptTimeout is not null;
 
-    /// <summary>Returns the timeout of the attempt after some retries, or null if it lasts until the deadline.</summary>
+    /// <summary>
+    /// Returns the timeout of the attempt after some retries, or null if it lasts until the deadline.
+    /// </summary>
     internal SimDuration? TimeoutAfter(int retries) =>
         retries < Count ? AttemptTimeout : WrittenAttemptTimeout;
 

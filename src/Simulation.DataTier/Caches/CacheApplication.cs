@@ -103,7 +103,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
                 _nodeSelector.RecordReply(source);
                 EndLookup(pending, reply.Lookup);
                 reply = pending.ToClientReply(reply, Address);
-                UpdateNearCaches(pending, reply);
+                _coherence.OnForwardedReply(pending, reply);
                 Send(pending.Client, reply);
                 break;
             case KvReply or TransactionReply or IRoutingUpdate:
@@ -245,15 +245,6 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         _storeLoads.Begin(pending.Request, pending, lease: 0);
     }
 
-    private void RecordValidation(PendingCacheRequest pending, Value stored)
-    {
-        if (pending.CachedValue is { } held)
-        {
-            layout.NearCacheMetrics!.Validations.Add();
-            layout.NearCacheMetrics.ValidationsStale.Add(held.Equals(stored) ? 0 : 1);
-        }
-    }
-
     /// <summary>
     /// Forwards a request to the key's cache node, or to the store while that node is unresponsive.
     /// </summary>
@@ -369,26 +360,6 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         }
     }
 
-    /// <summary>Updates the near caches after a cache node has answered a forwarded request.</summary>
-    private void UpdateNearCaches(PendingCacheRequest pending, KvReply reply)
-    {
-        bool mayHaveChanged = reply.Status == KvStatus.Unknown && pending.Request.Function != KvFunction.Read;
-        if (_nearCache is null || (reply.Status != KvStatus.Done && !mayHaveChanged))
-        {
-            return;
-        }
-
-        string key = pending.Request.Key;
-        if (pending.Request.Function == KvFunction.Read)
-        {
-            _nearCache.Store(key, reply.Result, pending.NearCacheGeneration, Now, Now);
-        }
-        else
-        {
-            _coherence.PublishThrough(pending.Request);
-        }
-    }
-
     /// <summary>Handles a cache node timeout, or the end of a wait for another reader's lease.</summary>
     private void OnRequestTimer(PendingCacheRequest pending)
     {
@@ -453,7 +424,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         {
             if (isLoaded)
             {
-                RecordValidation(waiting, end.Reply.Result);
+                _coherence.RecordValidation(waiting, end.Reply.Result);
                 ReplyToClient(waiting, end.Reply.Result);
             }
             else if (_options.Planted == PlantedCacheBug.StaleIfError && waiting.CachedValue is { } cached)

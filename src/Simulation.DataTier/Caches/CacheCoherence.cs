@@ -1,5 +1,6 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;
+using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -25,6 +26,36 @@ internal sealed class CacheCoherence(
     World world
 )
 {
+    /// <summary>Updates the near caches after a cache node has answered a forwarded request.</summary>
+    public void OnForwardedReply(PendingCacheRequest pending, KvReply reply)
+    {
+        bool mayHaveChanged = reply.Status == KvStatus.Unknown && pending.Request.Function != KvFunction.Read;
+        if (near is null || (reply.Status != KvStatus.Done && !mayHaveChanged))
+        {
+            return;
+        }
+
+        if (pending.Request.Function == KvFunction.Read)
+        {
+            SimTime now = callContext.Now;
+            near.Store(pending.Request.Key, reply.Result, pending.NearCacheGeneration, now, now);
+        }
+        else
+        {
+            PublishThrough(pending.Request);
+        }
+    }
+
+    /// <summary>Counts the revalidation of a cached value, if the request made one.</summary>
+    public void RecordValidation(PendingCacheRequest pending, Value stored)
+    {
+        if (pending.CachedValue is { } held)
+        {
+            layout.NearCacheMetrics!.Validations.Add();
+            layout.NearCacheMetrics.ValidationsStale.Add(held.Equals(stored) ? 0 : 1);
+        }
+    }
+
     /// <summary>Invalidates a key that was, or may have been, written to the store, if the pattern does that.</summary>
     /// <returns>Whether a delete with the receipt went to the cache nodes.</returns>
     public bool OnWritten(string key, KvRequest? write = null, UpdateReceipt? receipt = null)

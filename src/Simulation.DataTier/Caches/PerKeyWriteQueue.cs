@@ -15,14 +15,14 @@ internal sealed class PerKeyWriteQueue(ComponentCaller caller, CacheOptions opti
     /// <summary>The number of queued and in-flight writes.</summary>
     public int Count { get; private set; }
 
-    /// <summary>Queues a write, unless it is a retry of a pending one.</summary>
+    /// <summary>Queues a write. Returns false if it is a retry of a pending one.</summary>
     /// <param name="client">The client to reply to, or null if the write is already acknowledged.</param>
     /// <param name="request">The write.</param>
-    public void Add(ProcessRef? client, KvRequest request)
+    public bool Add(ProcessRef? client, KvRequest request)
     {
         if (caller.IsOpen(request.Operation))
         {
-            return;
+            return false;
         }
 
         if (!_queuesByKey.TryGetValue(request.Key, out Queue<PendingWrite>? queue))
@@ -33,7 +33,7 @@ internal sealed class PerKeyWriteQueue(ComponentCaller caller, CacheOptions opti
 
         if (queue.Any(write => write.Request.Operation == request.Operation))
         {
-            return;
+            return false;
         }
 
         Count++;
@@ -46,6 +46,8 @@ internal sealed class PerKeyWriteQueue(ComponentCaller caller, CacheOptions opti
         {
             caller.RecordWait(request.Waits, request.Key);
         }
+
+        return true;
     }
 
     /// <summary>Removes a completed or timed-out write and sends the next write of its key.</summary>

@@ -41,7 +41,13 @@ internal sealed class WriteBack(
         _dirtyByKey.TryGetValue(key, out (Value Value, int) dirty) ? dirty.Value : null;
 
     /// <summary>Forwards a write to the store while its client waits.</summary>
-    public void WriteThrough(ProcessRef client, KvRequest request) => writes.Add(client, request);
+    public void WriteThrough(ProcessRef client, KvRequest request)
+    {
+        if (!writes.Add(client, request))
+        {
+            callContext.Address.Postpone(client, request);
+        }
+    }
 
     /// <summary>Completes a forwarded write after a reply or a timeout.</summary>
     public void EndWriteThrough(PendingWrite write) => writes.CompleteWrite(write);

@@ -67,19 +67,25 @@ internal sealed class RequestForwarder
     /// <summary>Discards the cached server addresses after replicas have moved.</summary>
     public void ResetRoutes() => _callers.Reset();
 
-    /// <summary>
-    /// Forwards a client's request. A retry of an in-flight request is forwarded too, and the first reply that the client accepts ends both.
-    /// </summary>
+    /// <summary>Forwards a client's request. A retry of an in-flight request is forwarded too.</summary>
     public void Forward(ProcessRef client, KvRequest request, int shard)
     {
-        if (_inFlight.TryGetValue(request.Operation, out ForwardedRequest forwarded))
+        if (!_inFlight.TryGetValue(request.Operation, out ForwardedRequest forwarded))
         {
-            forwarded.Caller.Repeat(request);
+            Begin(request, shard, new ForwardedRequest(null!, client, null, _timeout, Hops: 0));
+            return;
+        }
+
+        if (request.ReplacesEarlierTries)
+        {
+            _inFlight[request.Operation] = forwarded with { Client = client };
         }
         else
         {
-            Begin(request, shard, new ForwardedRequest(null!, client, null, _timeout, Hops: 0));
+            _context.Address.Postpone(client, request);
         }
+
+        forwarded.Caller.Repeat(request);
     }
 
     /// <summary>Sends one of the server's own requests to a shard.</summary>

@@ -20,7 +20,9 @@ internal interface ITryRequest : ITryMessage
 /// <summary>A reply that can name the try which it answers.</summary>
 internal interface ITryReply : ITryMessage
 {
-    /// <summary>The request's <see cref="ITryRequest.TryId"/>, or null to let <see cref="Nodes.ReceivedRetries"/> set it.</summary>
+    /// <summary>
+    /// The request's <see cref="ITryRequest.TryId"/>, or null to let <see cref="Nodes.ReceivedRetries"/> set it.
+    /// </summary>
     int? TryId { get; }
 
     /// <summary>Returns a copy that answers a try.</summary>

@@ -40,7 +40,9 @@ public abstract class Process : UntypedActor
     /// <summary>The unanswered retries of clients, or null if the process has received none.</summary>
     internal ReceivedRetries? Retries { get; private set; }
 
-    /// <summary>Whether every reply sets <see cref="ITryReply.TryId"/>, so that the process needs no <see cref="Retries"/>.</summary>
+    /// <summary>
+    /// Whether the process keeps tries apart by itself, both those that it serves and those that it sends.
+    /// </summary>
     internal virtual bool NamesTries => false;
 
     /// <summary>Whether the program that this process hosts has ended, although its node is running.</summary>
@@ -325,10 +327,10 @@ public abstract class Process : UntypedActor
                 OnStop();
                 break;
             default:
-                if (World.Network.HasRetries && message is ITryRequest request && !NamesTries)
+                if (World.Network.HasRetries && message is ITryRequest { TryId: not 0 } retry && !NamesTries)
                 {
-                    Retries ??= request.TryId == 0 ? null : new ReceivedRetries(Address);
-                    Retries?.OnRequest(source ?? Address, request);
+                    Retries ??= new ReceivedRetries(Address);
+                    Retries.OnRetry(source ?? Address, retry);
                 }
 
                 if (Interceptor?.TryHandleMessage(source ?? Address, message) != true)

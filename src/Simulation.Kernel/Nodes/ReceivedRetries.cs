@@ -14,27 +14,36 @@ namespace Simulation.Kernel.Nodes;
 /// </remarks>
 internal sealed class ReceivedRetries(ProcessRef server)
 {
-    /// <summary>The latest try of each client and exchange, and the unanswered one before it. Zero is the first.</summary>
+    /// <summary>
+    /// The latest try of each client and exchange, and the unanswered one before it. Zero is the first.
+    /// </summary>
     private readonly Dictionary<(int Client, (int, int) Exchange), (int Latest, int Earlier)> _tries = [];
     private readonly Dictionary<(int, int), (ProcessRef Client, ITryRequest Request)> _postponed = [];
 
-    /// <summary>Records a request that the server is about to handle.</summary>
-    public void OnRequest(ProcessRef client, ITryRequest request)
+    /// <summary>
+    /// Returns whether the reply to an earlier try is of no use for a request. A proxy holds each of its tries open on
+    /// a connection of its own.
+    /// </summary>
+    public static bool NeedsOwnReply(ProcessRef client, ITryRequest request) =>
+        request.ReplacesEarlierTries || (request.TryId != 0 && client.CurrentProcess?.NamesTries == true);
+
+    /// <summary>Records a retry that the server is about to handle.</summary>
+    public void OnRetry(ProcessRef client, ITryRequest request)
     {
         (int, (int, int)) key = (client.Index, request.Exchange);
-        _tries.Remove(key, out (int Latest, int) before);
-        if (request.TryId != 0)
-        {
-            _tries.Add(key, (request.TryId, Earlier: before.Latest));
-        }
+        _tries[key] = (request.TryId, Earlier: _tries.GetValueOrDefault(key).Latest);
     }
 
     /// <summary>
-    /// Leaves the next reply to the try that is running. If the client has closed that one, the retry is delivered
-    /// again after the reply.
+    /// Leaves the next reply to the try that is running. A retry that needs its own reply is delivered again after it.
     /// </summary>
     public void Postpone(ProcessRef client, ITryRequest request)
     {
+        if (request.TryId == 0)
+        {
+            return;
+        }
+
         (int, (int, int)) key = (client.Index, request.Exchange);
         _tries.Remove(key, out (int, int Earlier) tries);
         if (tries.Earlier != 0)
@@ -43,7 +52,7 @@ internal sealed class ReceivedRetries(ProcessRef server)
         }
 
         // A second copy of the running try needs no reply of its own.
-        if (request.ReplacesEarlierTries && request.TryId != tries.Earlier)
+        if (NeedsOwnReply(client, request) && request.TryId != tries.Earlier)
         {
             _postponed[request.Exchange] = (client, request);
         }

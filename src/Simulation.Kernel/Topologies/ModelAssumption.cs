@@ -12,6 +12,8 @@ internal sealed class ModelAssumption(string id, string reason, string? componen
 
     public string? Component => component;
 
-    /// <summary>The number of times that the assumption decided what happened, or zero if that is not counted.</summary>
+    /// <summary>
+    /// The number of times that the assumption decided what happened, or zero if that is not counted.
+    /// </summary>
     public long Count { get; set; }
 }

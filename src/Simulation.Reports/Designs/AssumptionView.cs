@@ -11,7 +11,9 @@ internal sealed record AssumptionView(string Id, string Reason, IReadOnlyList<st
 {
     private const int ExplainedMin = 2;
 
-    /// <summary>Whether the assumption took effect in a run, or makes some results suspect, unknown or a lower bound.</summary>
+    /// <summary>
+    /// Whether the assumption took effect in a run, or makes some results suspect, unknown or a lower bound.
+    /// </summary>
     private bool IsAlwaysExplained { get; init; }
 
     /// <summary>Returns the assumptions of all runs, in file order.</summary>

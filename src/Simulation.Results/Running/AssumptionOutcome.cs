@@ -24,6 +24,8 @@ internal sealed record AssumptionOutcome(
     /// <summary>Whether the assumption deserves a warning only if a fault has hit its component.</summary>
     public bool NeedsFault { get; init; }
 
-    /// <summary>The number of times that the assumption decided what happened, or zero if that is not counted.</summary>
+    /// <summary>
+    /// The number of times that the assumption decided what happened, or zero if that is not counted.
+    /// </summary>
     public long Count { get; init; }
 }

@@ -110,8 +110,9 @@ internal sealed class ActiveChecks
                 .Of(_callContext.Address.World)
                 .Assume(
                     "all-ejected",
-                    $"'{_callContext.Address.GroupName}' kept calling '{_balancer.ReplicaAt(index).GroupName}' after "
-                        + "'balance.check' had ejected all its replicas. HAProxy would answer 503, which sheds that load."
+                    $"'{_callContext.Address.GroupName}' kept calling '{_balancer.ReplicaAt(index).GroupName}' "
+                        + "after 'balance.check' had ejected all its replicas. HAProxy would answer 503, which sheds "
+                        + "that load."
                 );
             _allEjected.Count++;
         }
@@ -135,8 +136,9 @@ internal sealed class ActiveChecks
                 .Of(caller.World)
                 .Assume(
                     "http-check",
-                    $"'balance.check' of '{caller.GroupName}' ejected a live replica of '{replica.GroupName}' that did not "
-                        + "answer, as an HTTP check does. HAProxy's default check only opens a connection, and would keep it."
+                    $"'balance.check' of '{caller.GroupName}' ejected a live replica of '{replica.GroupName}' "
+                        + "that did not answer, as an HTTP check does. HAProxy's default check only opens a "
+                        + "connection, and would keep it."
                 )
                 .Count++;
         }

@@ -1,5 +1,6 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Services.Jobs;
+using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
@@ -62,6 +63,13 @@ internal sealed class ConnectionPool
             }
         );
     }
+
+    /// <summary>Returns the reply to a request of a service that got no connection.</summary>
+    public static KvReply RefusalOf(KvRequest request, string service) =>
+        KvReply.Refused(request.Operation, Exhausted) with
+        {
+            FailedIn = service,
+        };
 
     /// <summary>The calls in flight of the requests that have a connection, for reports.</summary>
     public OpenCallCounts Open { get; }

@@ -27,7 +27,9 @@ internal sealed class DependencyFactory(
     /// <summary>The event of a replica that the health checks eject.</summary>
     public const string ReplicaEjected = "replica-ejected";
 
-    /// <summary>Whether the service only balances requests, as a proxy does, and has no policy for their failures.</summary>
+    /// <summary>
+    /// Whether the service only balances requests, as a proxy does, and has no policy for their failures.
+    /// </summary>
     private bool IsProxyWithoutRetries =>
         options
             is { Endpoints.Count: 0, Policy: null, Balance: { WrittenBy: not null } or { Check: not null } };
@@ -128,9 +130,9 @@ internal sealed class DependencyFactory(
             .Of(world)
             .Assume(
                 "retry-on",
-                $"'{name}' failed a call at once when '{component.Name}' refused the connection. HAProxy first tries that "
-                    + "server three more times, 1 s apart. For its 'option redispatch', write "
-                    + "'policy: {retry: {retry-on: connect-failure, backoff: 0s}}'."
+                $"'{name}' failed a call at once when '{component.Name}' refused the connection. HAProxy first "
+                    + "tries that server three more times, 1 s apart. For its 'option redispatch', write 'policy: "
+                    + "{retry: {retry-on: connect-failure, backoff: 0s}}'."
             )
             .Count++;
 

@@ -65,7 +65,18 @@ internal sealed class DependencyRouting(LoadBalancer balancer, ReplicaSelector s
 
     private ProcessRef PickAmongAll(Attempt attempt)
     {
-        ProcessRef picked = balancer.ReplicaAt(balancer.Pick(attempt.Request!.Key, route.DrawGroup()));
+        IReadOnlyList<ProcessRef>? group = route.DrawGroup();
+        if (attempt.Call is { Redispatches: true, Job.RefusedBy: { } refusing })
+        {
+            // A replica that refuses connections has no open requests, so some strategies would always pick it.
+            ProcessRef[] others =
+            [
+                .. (group ?? balancer.Replicas).Where(one => !ReferenceEquals(one, refusing)),
+            ];
+            group = balancer.HasHealthyReplica(others) ? others : group;
+        }
+
+        ProcessRef picked = balancer.ReplicaAt(balancer.Pick(attempt.Request!.Key, group));
         RemoteCalls?.OnPicked(picked);
         return picked;
     }

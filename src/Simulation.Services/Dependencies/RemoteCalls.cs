@@ -32,8 +32,8 @@ internal sealed class RemoteCalls(ProcessRef caller, string callee, LoadBalancer
             .Of(caller.World)
             .Assume(
                 "balance.by",
-                $"Calls from '{caller.GroupName}' to '{callee}' left a region that had a healthy replica, because they take "
-                    + "turns among all replicas. To keep them local, "
+                $"Calls from '{caller.GroupName}' to '{callee}' left a region that had a healthy replica, "
+                    + "because they take turns among all replicas. To keep them local, "
                     + (hasBalanceKey ? "set" : "replace the gateway by a service with")
                     + " 'balance.by: nearest'."
             );

@@ -109,6 +109,7 @@ internal sealed class ServiceCalls
     public void Begin(Call call, CallPolicy? policy)
     {
         _callCount.Add();
+        call.Redispatches ??= _options.Policy?.Redispatches;
         Open.Begin(call);
         call.Request.Endpoint?.Entry?.Reach(_components[call.Dependency].Name);
         _writes[call.Dependency]?.Sent(call.Request);
@@ -327,16 +328,10 @@ internal sealed class ServiceCalls
                 }
                 else
                 {
-                    _onCallEnded(call, PoolRefusalOf(call));
+                    _onCallEnded(call, ConnectionPool.RefusalOf(call.Request, _context.ServiceName));
                 }
             }
         );
-
-    private KvReply PoolRefusalOf(Call call) =>
-        KvReply.Refused(call.Request.Operation, ConnectionPool.Exhausted) with
-        {
-            FailedIn = _context.ServiceName,
-        };
 
     /// <summary>Runs a call through the policy. An exception in the policy ends the run.</summary>
     private async Task RunPolicy(CallPolicy policy, Call call)
@@ -380,21 +375,14 @@ internal sealed class ServiceCalls
         {
             return token.IsCancellationRequested
                 ? Outcome.FromException<KvReply?>(new OperationCanceledException(token))
-                : Outcome.FromResult<KvReply?>(PoolRefusalOf(call));
+                : Outcome.FromResult<KvReply?>(ConnectionPool.RefusalOf(call.Request, _context.ServiceName));
         }
 
         IDependency dependency = _dependencies[call.Dependency];
         var completion = new TaskCompletionSource<Outcome<KvReply?>>();
         call.Join(_sessions[call.Dependency]);
-        if (call.WasAttempted)
-        {
-            call.BeginRetry(
-                _context.World.Network.NextTryId(),
-                isHedge: dependency.AttemptFor(call.Job) is not null
-            );
-        }
-
-        Attempt attempt = dependency.Begin(call.ForAttempt());
+        bool isHedge = call.WasAttempted && dependency.AttemptFor(call.Job) is not null;
+        Attempt attempt = dependency.Begin(call.ForAttempt(_context.World.Network, isHedge));
         attempt.Completion = completion;
         attempt.ReleaseConnection = pool?.UseFor(call);
         using CancellationTokenRegistration registration = token.Register(() =>

@@ -33,6 +33,9 @@ internal sealed class SidecarProxy(
     private SpanCollector? _spans;
 
     /// <inheritdoc/>
+    internal override bool NamesTries => true;
+
+    /// <inheritdoc/>
     public override string Describe() =>
         $"{_pendingAttempts.Count} calls open, rules {_meshRules.Config?.Number ?? 0}";
 

@@ -160,6 +160,7 @@ internal sealed class StepCalls
             : RequestOf(open);
         var job = new Job(_replica.Self, request, _replica.Line.Now)
         {
+            RefusedBy = open.RefusedBy,
             Span = open.Scope.IsAsync ? null : parent.Span,
             Owner = open,
         };
@@ -173,6 +174,7 @@ internal sealed class StepCalls
             Timeout = open.Target.Rules.Timeout ?? _options.CallTimeout,
             AttemptIds = open.IsForwarding || open.Step.Write ? null : _callIds,
             FailsFast = open.Step.FailFast,
+            Redispatches = open.Step.Policy?.Redispatches,
             Work = open.Target.Work,
             HasConnection = open.Scope.Enclosing?.Holds(open.Step.Call!) == true,
         };
@@ -300,6 +302,7 @@ internal sealed class StepCalls
             && open.Target.Rules.Retries?.NextDelay(open.Retries, call.FailureOf(reply)) is { } delay
         )
         {
+            open.RefusedBy = call.Job.RefusedBy;
             After(delay, () => Send(open));
         }
         else
@@ -331,6 +334,9 @@ internal sealed class StepCalls
     private sealed record OpenStep(StepOptions Step, StepScope Scope, Target Target, Action<string?> OnEnded)
     {
         public RetryState Retries { get; } = new();
+
+        /// <inheritdoc cref="Job.RefusedBy"/>
+        public ProcessRef? RefusedBy { get; set; }
 
         /// <summary>The fill or delete that follows the step's lookup, or null for the step's own call.</summary>
         public CacheUpdate? Update { get; init; }

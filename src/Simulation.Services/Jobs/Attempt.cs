@@ -220,6 +220,9 @@ internal sealed class Call(
     /// <summary>Whether a circuit breaker, a bulkhead or a rate limit has refused the last attempt.</summary>
     public bool IsRejected { get; set; }
 
+    /// <summary>Whether a retry avoids <see cref="Job.RefusedBy"/>, or null if the service's policy decides.</summary>
+    public bool? Redispatches { get; set; }
+
     /// <summary>Whether the audit takes a success for the acknowledgement of a write.</summary>
     public bool IsAudited { get; init; } = true;
 
@@ -250,8 +253,13 @@ internal sealed class Call(
         Request = Request with { TryId = tryId, ReplacesEarlierTries = !isHedge };
 
     /// <summary>Returns the call for another attempt of a policy.</summary>
-    public Call ForAttempt()
+    public Call ForAttempt(Network network, bool isHedge)
     {
+        if (WasAttempted)
+        {
+            BeginRetry(network.NextTryId(), isHedge);
+        }
+
         KvRequest? next =
             AttemptIds is not null ? Request with { Operation = AttemptIds.Next() }
             : WasAttempted && CreateRetry is not null ? CreateRetry() with { Token = Request.Token }
@@ -266,6 +274,7 @@ internal sealed class Call(
                 Work = Work,
                 CreateRetry = CreateRetry,
                 IsAudited = IsAudited,
+                Redispatches = Redispatches,
             };
     }
 }
@@ -334,6 +343,9 @@ internal sealed class Job(ProcessRef source, KvRequest request, SimTime arrivedA
 
     /// <summary>How the failure appears to the caller's proxy.</summary>
     public FailureKind Failure { get; set; }
+
+    /// <summary>The replica that last refused a connection for this request, or null.</summary>
+    public ProcessRef? RefusedBy { get; set; }
 
     /// <summary>Whether an unanswered write may have taken effect.</summary>
     public bool MayHaveTakenEffect { get; set; }

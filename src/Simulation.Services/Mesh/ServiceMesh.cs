@@ -60,7 +60,7 @@ internal sealed class ServiceMeshDefinition : ComponentDefinition<MeshOptions>
         dependencyOptions is GatewayOptions ? null
         : dependencyOptions is not ServiceOptions member
             ? $"'{dependency}' cannot be in a mesh because it is not a service or gateway"
-        : member.Balance != new BalancerOptions() && member.Dependencies.Any(options.Of.Contains)
+        : !member.Balance.IsDefault && member.Dependencies.Any(options.Of.Contains)
             ? $"'balance' has no effect on '{dependency}' because the mesh balances its calls: remove 'balance'"
         : options.Sidecars == SidecarMode.Processes
         && member.CallOrder == CallOrder.FanOut

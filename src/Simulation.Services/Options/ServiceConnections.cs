@@ -55,8 +55,7 @@ internal static class ServiceConnections
     private static ConnectionProblem? FindUnusedBalancing(ServiceOptions options, string target)
     {
         string cause = $"has no effect because the client library of '{target}' chooses the replica";
-        return options.Balance != new BalancerOptions()
-                ? new("balance", $"'balance' {cause}", "remove 'balance'")
+        return !options.Balance.IsDefault ? new("balance", $"'balance' {cause}", "remove 'balance'")
             : options.CallOrder == CallOrder.FanOut
                 ? new("call-order", $"'fan-out' {cause}", "use 'call-order: parallel'")
             : null;

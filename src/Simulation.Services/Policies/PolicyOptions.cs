@@ -60,6 +60,9 @@ public sealed record PolicyOptions : IValidatedOptions
         || CircuitBreaker is not null
         || Hedge is not null;
 
+    /// <summary>Whether the retry of a refused connection goes to another replica.</summary>
+    internal bool Redispatches => Retry?.RetryOn is not null;
+
     /// <inheritdoc/>
     public IEnumerable<(string Key, string Message)> Validate()
     {
@@ -121,8 +124,8 @@ public sealed record PolicyRetryOptions : IValidatedOptions
 
     [Option(
         "The failures that are retried, with the names of a mesh's 'retry-on': connect-failure, reset (any attempt "
-            + "without a response), gateway-error, 5xx, or a status such as 503. The retry goes to the balancer's next "
-            + "pick, so connect-failure is like HAProxy's 'option redispatch'.",
+            + "without a response), gateway-error, 5xx, or a status such as 503. The retry of a refused connection "
+            + "then goes to another replica, so connect-failure is like HAProxy's 'option redispatch'.",
         Default = "every failure"
     )]
     public IReadOnlyList<string>? RetryOn { get; init; }

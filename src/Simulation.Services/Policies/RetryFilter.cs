@@ -14,7 +14,9 @@ internal sealed class RetryFilter(PolicyRetryOptions options)
         ? RetryConditions.Of(list, isRpc: true)
         : null;
 
-    /// <summary>Returns whether a failure is retried. HTTP's and gRPC's names both apply, whatever the call uses.</summary>
+    /// <summary>
+    /// Returns whether a failure is retried. HTTP's and gRPC's names both apply, whatever the call uses.
+    /// </summary>
     /// <param name="failure">The failure, or null if the policy itself has rejected the attempt.</param>
     public bool Allows(FailureKind? failure) =>
         _http is null || (failure is { } kind && (_http.Matches(kind) || _rpc!.Matches(kind)));

@@ -234,7 +234,7 @@ internal sealed class ChainReplica(
         {
             Send(client, known.ToReply(request));
         }
-        else if (request.ReplacesEarlierTries || !_log.IsPending(request))
+        else if (ReceivedRetries.NeedsOwnReply(client, request) || !_log.IsPending(request))
         {
             _log.Append(
                 new ChainEntry(_log.LastSequence + 1, KeyRules.Generic.Stamp(request, Address, Now), client)

@@ -258,7 +258,7 @@ internal sealed class PrimaryTerm(long epoch, long start, IReadOnlyList<BackupPr
     /// </summary>
     public bool TryAddWaiter(KvRequest request, long position, ProcessRef client)
     {
-        if (!_pendingOperationIds.Add(request.Operation) && !request.ReplacesEarlierTries)
+        if (!_pendingOperationIds.Add(request.Operation) && !ReceivedRetries.NeedsOwnReply(client, request))
         {
             return false;
         }

@@ -1,5 +1,6 @@
 using Simulation.Histories;
 using Simulation.Kernel;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Stores.Quorum;
@@ -80,6 +81,32 @@ internal sealed class ClientWrites(VersionOrder order, long actor, int node)
 
         _lastVersionByClient[request.Client] = last with { HasTimedOut = false };
         return last.Version;
+    }
+
+    /// <summary>Creates the version of a plain write, and keeps it for the client's retry.</summary>
+    public KeyVersion KeepNewVersion(KvRequest request, Value value, VectorClock context, SimTime now)
+    {
+        KeyVersion version = NewVersion(request, value, context, now);
+        Keep(request, version, hasTimedOut: false);
+        return version;
+    }
+
+    /// <summary>Repeats the known reply to a duplicate. Without one, the first copy is still running.</summary>
+    public static void AnswerDuplicate(
+        IProcessContext server,
+        ProcessRef client,
+        KvRequest request,
+        KvReply? known
+    )
+    {
+        if (known is not null)
+        {
+            server.Send(client, known with { Operation = request.Operation, TryId = request.TryId });
+        }
+        else
+        {
+            server.Address.Postpone(client, request);
+        }
     }
 
     /// <summary>Records the versions of a key that a client has seen.</summary>

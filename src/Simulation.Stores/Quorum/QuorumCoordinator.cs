@@ -96,14 +96,7 @@ internal sealed class QuorumCoordinator
         }
         else if (ClientWrites.IsDuplicate(request, out KvReply? known))
         {
-            if (known is not null)
-            {
-                Context.Send(client, known with { Operation = request.Operation, TryId = request.TryId });
-            }
-            else
-            {
-                Context.Address.Postpone(client, request);
-            }
+            ClientWrites.AnswerDuplicate(Context, client, request, known);
         }
         else if (!Peers.CanWrite(request))
         {
@@ -217,12 +210,8 @@ internal sealed class QuorumCoordinator
         }
     }
 
-    private void Write(KvRequest request, ProcessRef client, Value value, VectorClock seen)
-    {
-        KeyVersion version = ClientWrites.NewVersion(request, value, seen, Context.Now);
-        ClientWrites.Keep(request, version, hasTimedOut: false);
-        Write(request, client, version);
-    }
+    private void Write(KvRequest request, ProcessRef client, Value value, VectorClock seen) =>
+        Write(request, client, ClientWrites.KeepNewVersion(request, value, seen, Context.Now));
 
     private void Write(KvRequest request, ProcessRef client, KeyVersion version, QuorumStep? step = null)
     {

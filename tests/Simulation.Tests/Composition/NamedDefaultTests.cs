@@ -51,6 +51,7 @@ public sealed class NamedDefaultTests
 
     [Theory]
     [InlineData(Check, Overloaded + ", while-waiting: held", "", "http-check all-ejected")]
+    [InlineData(Check, Overloaded + ", while-waiting: held, queue: {limit: 1}", "", "all-ejected")]
     [InlineData(Check, Overloaded, "", "")]
     [InlineData(
         Check,
@@ -70,8 +71,8 @@ public sealed class NamedDefaultTests
     [Theory]
     [InlineData("connect-failure", "workers: 9", Kill, "== 100%")]
     [InlineData("503", "workers: 9", Kill, "< 90%")]
-    [InlineData("connect-failure", "errors: 30%", "", "< 80%")]
-    [InlineData("5xx", "errors: 30%", "", "> 95%")]
+    [InlineData("connect-failure", "workers: 9, errors: 30%", "", "< 80%")]
+    [InlineData("5xx", "workers: 9, errors: 30%", "", "> 95%")]
     public void A_policy_retries_only_the_listed_failures(
         string conditions,
         string api,
@@ -80,6 +81,12 @@ public sealed class NamedDefaultTests
     )
     {
         string policy = $"policy: {{retry: {{retry-on: {conditions}, backoff: 0s}}}}";
+
+        // A dead replica has the fewest open requests, so this strategy picks it unless a retry avoids it.
+        Expect(
+            Proxy(policy + ", balance: {by: least-requests}", api + ", service-time: 200ms", fault),
+            $"availability {availability} during 6s..14s"
+        );
         string blocks = Proxy(policy, api, fault);
 
         Expect(blocks, $"availability {availability} during 6s..20s");
@@ -159,6 +166,10 @@ public sealed class NamedDefaultTests
 
         Assert.Equal(expected, run.Expectations.Single().Judgement);
     }
+
+    [Fact]
+    public void A_written_default_balancer_is_accepted_where_another_would_have_no_effect() =>
+        Expect(Proxy("rpc: {}, balance: {by: round-robin}", "rpc: {}", ""), "availability == 100%");
 
     private static string Proxy(string proxy, string api, string fault) =>
         $$"""

@@ -43,6 +43,10 @@ public sealed record BalancerOptions : IValidatedOptions
     /// <summary>The <c>by</c> that the scenario sets, or null.</summary>
     internal BalancerStrategy? WrittenBy { get; private init; }
 
+    /// <summary>Whether every option has its default value, even if the scenario writes it.</summary>
+    internal bool IsDefault =>
+        this with { By = By } == new BalancerOptions { By = BalancerStrategy.RoundRobin };
+
     /// <summary>Whether the balancer ejects unhealthy replicas.</summary>
     internal bool EjectsReplicas => Outliers is not null || Check is not null;
 

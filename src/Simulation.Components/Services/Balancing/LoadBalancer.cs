@@ -83,6 +83,9 @@ internal sealed class LoadBalancer
     /// <summary>The number of replicas.</summary>
     public int Count => _replicas.Length;
 
+    /// <summary>All replicas, nearest first.</summary>
+    public IReadOnlyList<ProcessRef> Replicas => _replicas;
+
     /// <summary>Returns the replica at an index.</summary>
     public ProcessRef ReplicaAt(int index) => _replicas[index];
 

@@ -289,23 +289,23 @@ internal sealed class QueueConsumer(
         }
     }
 
-    /// <summary>
-    /// Handles a lost connection by dropping unacknowledged deliveries. The current message is still
-    /// processed, even though it will be redelivered.
-    /// </summary>
     private void OnConnectionLost()
     {
         RunNotes
             .Of(World)
             .Assume(
                 "consumer-reconnect",
-                $"A consumer that lost its connection waited {RecoveryPause} before it connected again, as RabbitMQ's .NET "
-                    + "client does by default. Other clients can be back at once."
+                $"A consumer that lost its connection waited {RecoveryPause} before it connected again, as "
+                    + "RabbitMQ's .NET client does by default. Other clients can be back at once."
             )
             .Count++;
         OnDisconnected(RecoveryPause);
     }
 
+    /// <summary>
+    /// Handles a lost connection by dropping unacknowledged deliveries. The current message is still
+    /// processed, even though it will be redelivered.
+    /// </summary>
     private void OnDisconnected(SimDuration? pause)
     {
         _connection.Disconnect(pause);

@@ -3,7 +3,9 @@ using Simulation.Components.Stores;
 
 namespace Simulation.Components.Services.Mesh.Sidecars;
 
-/// <summary>The failures that a mesh or a policy retries, parsed from a list such as the <c>retryOn</c> of Istio.</summary>
+/// <summary>
+/// The failures that a mesh or a policy retries, parsed from a list such as the <c>retryOn</c> of Istio.
+/// </summary>
 /// <remarks>Source: Istio, <c>retry.go</c>; Envoy, <c>retry_state_impl.cc</c>; Linkerd 2.16, "Retries".</remarks>
 internal sealed class RetryConditions
 {

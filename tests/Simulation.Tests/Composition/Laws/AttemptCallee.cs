@@ -27,7 +27,9 @@ internal sealed record AttemptCallee(string Name, string Options)
 
     public bool IsBroker { get; init; }
 
-    /// <summary>Whether <c>slow-service</c> delays every request. It spares the application of a cache or derived store.</summary>
+    /// <summary>
+    /// Whether <c>slow-service</c> delays every request. It spares the application of a cache or derived store.
+    /// </summary>
     public bool CanBeSlowed { get; init; } = true;
 
     /// <summary>All callees.</summary>

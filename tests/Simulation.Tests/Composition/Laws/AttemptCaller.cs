@@ -70,6 +70,13 @@ internal sealed record AttemptCaller(string Name, string? Options)
             CanUse = IsPlainStore,
         },
         new("client-through-proxy", $"{Service}, calls: [to]") { Workload = $"target: it, {Retry}" },
+        new(
+            "client-through-proxies",
+            "kind: service, replicas: 3, workers: 100, call-timeout: 8s, calls: [to]"
+        )
+        {
+            Workload = $"target: it, roam: 100%, fail-fast: true, {Retry}",
+        },
         // The workload's default timeout closes none of its own attempts, but the proxy's timeout closes the proxy's.
         new(
             "proxy-of-retrying-client",

@@ -54,8 +54,9 @@ public sealed class AttemptLawTests
         CheckAll(pair => pair.Callee.SlowWork is not null, fault: "", served: false);
 
     /// <summary>
-    /// A store may answer a repeat from its record, which is not a slow reply. That happens if the client has not closed
-    /// its attempt, if a saga reads its own write, and for a workload's transaction that has begun to commit, where the run prints an assumption.
+    /// A store may answer a repeat from its record, which is not a slow reply. That happens if the client has not
+    /// closed its attempt, if a saga reads its own write, and for a workload's transaction that has begun to commit,
+    /// where the run prints an assumption.
     /// </summary>
     [Fact]
     public void No_write_succeeds_if_its_commit_takes_longer_than_its_attempt() =>
@@ -92,6 +93,54 @@ public sealed class AttemptLawTests
             "{id: slow, inject: pause, service: STORE, at: 8500ms, for: 1400ms}",
             served: true
         );
+
+    /// <summary>
+    /// The first sync ends after 1.2 s, when the first attempt has timed out and only its hedges are open.
+    /// </summary>
+    [Theory]
+    [InlineData("raft")]
+    [InlineData("chain")]
+    [InlineData("mongodb")]
+    [InlineData("patroni-kv")]
+    [InlineData("proxied-kv")]
+    [InlineData("direct-kv")]
+    public void A_hedge_is_answered_although_the_store_was_already_working_on_the_first_attempt(string callee)
+    {
+        AttemptCaller caller = AttemptCaller.All.Single(one => one.Name == "hedge");
+        string scenario = ScenarioOf(
+            caller,
+            AttemptCallee.All.Single(one => one.Name == callee),
+            "{id: slow, inject: disk-latency, zones: [callee], add: 1200ms, at: 8240ms, for: 12ms}",
+            "write: 100%"
+        );
+
+        Assert.Equal((7, 7), Run(scenario, caller));
+    }
+
+    /// <summary>
+    /// A write with a global index is a transaction of two steps, which its coordinator cannot run again. A component's
+    /// session sends several such writes.
+    /// </summary>
+    [Theory]
+    [InlineData("client")]
+    [InlineData("client-through-proxies")]
+    [InlineData("consumers")]
+    [InlineData("saga")]
+    public void A_database_with_a_global_index_answers_the_retry_of_a_write_that_it_has_committed(string name)
+    {
+        AttemptCaller caller = AttemptCaller.All.Single(one => one.Name == name);
+        string scenario = ScenarioOf(
+            caller,
+            new(
+                "global-index",
+                "kind: database, isolation: serializable, index: {kind: global, update: transactional}"
+            ),
+            "{id: slow, inject: latency, link: [caller, callee], add: 700ms, at: 8s, for: 1s}",
+            "write: 100%"
+        );
+
+        Assert.Equal((7, 7), Run(scenario, caller));
+    }
 
     private static void CheckAll(
         Func<(AttemptCaller Caller, AttemptCallee Callee), bool> applies,
