@@ -80,12 +80,15 @@ public sealed class CounterTests
         TestScenario.AssertHeld(TestScenario.Run(TestScenario.Load(Text)[0]));
     }
 
-    /// <summary>The fingerprints are those of release 34a67d38, in which these stores cannot count.</summary>
+    /// <summary>
+    /// These stores cannot count. The first fingerprint is that of release 34a67d38, whose consumers
+    /// stalled at the second store.
+    /// </summary>
     [Theory]
     [InlineData("kind: kv-store, protocol: primary-backup", 0xb304ae32c5527103UL)]
     [InlineData(
         "kind: database, isolation: serializable, index: {kind: global, update: transactional}",
-        0x0fede05f231954b2UL
+        0xf179ad26e505e159UL
     )]
     public void Consumers_write_values_to_the_stores_that_take_them(string store, ulong fingerprint)
     {
