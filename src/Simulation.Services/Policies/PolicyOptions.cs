@@ -125,7 +125,7 @@ public sealed record PolicyRetryOptions : IValidatedOptions
     [Option(
         "The failures that are retried, with the names of a mesh's 'retry-on': connect-failure, reset (any attempt "
             + "without a response), gateway-error, 5xx, or a status such as 503. The retry of a refused connection "
-            + "then goes to another replica, so connect-failure is like HAProxy's 'option redispatch'.",
+            + "then avoids the replica that refused last, so connect-failure is like HAProxy's 'option redispatch'.",
         Default = "every failure"
     )]
     public IReadOnlyList<string>? RetryOn { get; init; }
