@@ -2,17 +2,22 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Storage;
+using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Stores;
 
 /// <summary>The disk options of a store.</summary>
 public sealed record DiskOptions
 {
-    private static readonly Distribution DefaultReadLatency = Distribution.Constant(1_000_000);
+    private static readonly Distribution DefaultLatency = Distribution.Constant(1_000_000);
 
     [Option("The latency of an fsync.")]
     [SwarmValues("4ms", "12ms")]
-    public Distribution Fsync { get; init; } = Distribution.Constant(1_000_000);
+    public Distribution Fsync
+    {
+        get => WrittenFsync ?? DefaultLatency;
+        init => WrittenFsync = value;
+    }
 
     [Option(
         "The write throughput, which adds to the fsync latency for large values. If off, it is unlimited."
@@ -28,12 +33,40 @@ public sealed record DiskOptions
     public int Iops { get; init; } = 3_000;
 
     [Option("The latency of a page read on an idle disk, for a database's 'storage'.")]
-    public Distribution ReadLatency { get; init; } = DefaultReadLatency;
+    public Distribution ReadLatency { get; init; } = DefaultLatency;
 
-    /// <summary>Applies these options to a node's disk.</summary>
+    private Distribution? WrittenFsync { get; init; }
+
+    /// <summary>Applies the written options to a node's disk, which all components on the node share.</summary>
     internal void ApplyTo(DiskDevice device)
     {
-        device.SyncLatency = Fsync;
-        device.WriteRate = Rate;
+        if (WrittenFsync is { } fsync)
+        {
+            string? before = device.HasOwnSyncLatency ? Describe(device.SyncLatency) : null;
+            WarnIfReplaced(device, "fsync", before, Describe(fsync));
+            (device.SyncLatency, device.HasOwnSyncLatency) = (fsync, true);
+        }
+
+        if (Rate is { } rate)
+        {
+            WarnIfReplaced(device, "rate", device.WriteRate?.ToString(), rate.ToString());
+            device.WriteRate = rate;
+        }
+    }
+
+    private static string Describe(Distribution latency) =>
+        latency.Describe(one => new SimDuration(one).ToString());
+
+    private static void WarnIfReplaced(DiskDevice device, string key, string? before, string after)
+    {
+        if (before is not null && before != after)
+        {
+            RunNotes
+                .Of(device.World)
+                .Add(
+                    $"components that share a node set 'disk.{key}' to both {before} and {after}, and its one disk "
+                        + $"uses {after}: write one value, or separate them with 'runs-on'"
+                );
+        }
     }
 }
