@@ -62,6 +62,7 @@ internal sealed class ShardStation<TRequest>(
     private Func<StorageAccess, StorageJob>? _startStorageJob;
     private SimTime _nextStartAt = SimTime.Zero;
     private WorkTotal _startedWork;
+    private double _pacedNanoseconds;
     private long _offeredCount;
     private BacklogTracker? _backlogs;
     private ProcessRef _process = null!;
@@ -115,9 +116,9 @@ internal sealed class ShardStation<TRequest>(
                     OwningShard = shard,
                 }
             );
-        if (plan.Capacity is { } capacity)
+        if (plan.Capacity is not null)
         {
-            Add("capacity", 1, () => (double)_startedWork.Jobs * capacity.Interval.Nanoseconds);
+            Add("capacity", 1, () => _pacedNanoseconds);
         }
 
         if (plan.Workers is { } workers)
@@ -227,7 +228,7 @@ internal sealed class ShardStation<TRequest>(
     {
         while (_queue.Count > 0 && _inService.Count < (plan.Workers ?? int.MaxValue))
         {
-            SimTime now = clock.Now;
+            SimTime now = clock.Monotonic;
             if (plan.Capacity is { } capacity)
             {
                 if (now < _nextStartAt)
@@ -236,7 +237,9 @@ internal sealed class ShardStation<TRequest>(
                     break;
                 }
 
-                _nextStartAt = now + capacity.Interval;
+                SimDuration interval = capacity.Interval * _process.Node.Slowness;
+                _nextStartAt = now + interval;
+                _pacedNanoseconds += interval.Nanoseconds;
             }
 
             ProcessTimer timer = _idleTimers.TryPop(out ProcessTimer? idle) ? idle : createTimer("work");
