@@ -25,8 +25,8 @@ internal sealed record Resource(string Kind, string Setting, Func<ResourceReadin
     /// <summary>The node that the resource is a part of, or null for a link or a resource of a process.</summary>
     public Node? Node { get; init; }
 
-    /// <summary>The ends of a link, or null for any other resource.</summary>
-    public (Place Source, Place Target)? Link { get; init; }
+    /// <summary>The pairs of locations that share a link, or null for any other resource.</summary>
+    public IReadOnlyList<(Place Source, Place Target)>? Link { get; init; }
 
     /// <summary>The throughput of a resource that is limited in bytes, or null.</summary>
     public Bandwidth? Bandwidth { get; init; }

@@ -8,10 +8,11 @@ namespace Simulation.Kernel.Topologies;
 public sealed class Link
 {
     private readonly RandomStream _random;
-    private SimTime _busyUntil;
+    private readonly LinkQueue? _queue;
 
-    internal Link(LinkProfile profile, RandomStream random)
+    internal Link(LinkProfile profile, RandomStream random, LinkQueue? queue)
     {
+        _queue = queue;
         Profile = profile;
         _random = random;
         Latency = profile.Latency;
@@ -22,9 +23,6 @@ public sealed class Link
 
     /// <summary>The total number of bytes sent on the link.</summary>
     public long SentBytes { get; private set; }
-
-    /// <summary>The transmission time of the messages, if the link has a limited bandwidth.</summary>
-    internal WorkTotal Transmitting { get; private set; }
 
     private Distribution Latency { get; }
 
@@ -38,7 +36,7 @@ public sealed class Link
     internal bool ShouldDuplicate() => Profile.Duplicate.Happens(_random);
 
     /// <summary>Returns the time needed to transmit the data that is already queued.</summary>
-    internal SimDuration Backlog(SimTime now) => _busyUntil > now ? _busyUntil - now : SimDuration.Zero;
+    internal SimDuration Backlog(SimTime now) => _queue?.Backlog(now) ?? SimDuration.Zero;
 
     /// <summary>
     /// Queues a message and returns its total delay, including the wait for bandwidth. Returns null if the
@@ -52,19 +50,6 @@ public sealed class Link
             delay += Profile.ReorderGap;
         }
 
-        return Profile.Bandwidth is { } bandwidth ? delay + Enqueue(bandwidth, now, sizeBytes) : delay;
-    }
-
-    private SimDuration? Enqueue(Bandwidth bandwidth, SimTime now, long sizeBytes)
-    {
-        SimTime start = _busyUntil > now ? _busyUntil : now;
-        if (Profile.QueueLimit is { } limit && start - now > bandwidth.TimeFor(limit.Bytes))
-        {
-            return null;
-        }
-
-        _busyUntil = start + bandwidth.TimeFor(sizeBytes);
-        Transmitting = Transmitting.Plus(_busyUntil - start);
-        return _busyUntil - now;
+        return _queue is null ? delay : delay + _queue.Enqueue(now, sizeBytes);
     }
 }

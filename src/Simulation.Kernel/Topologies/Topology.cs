@@ -16,6 +16,7 @@ public sealed class Topology
     private readonly Dictionary<string, Node> _nodesByName = new(StringComparer.Ordinal);
     private readonly List<Place> _places = [];
     private readonly List<LinkRule> _rules = [];
+    private readonly Dictionary<(int Rule, object Ends), LinkQueue> _queues = [];
     private readonly RandomStream _random;
     private Link?[] _linkMatrix = [];
     private int _matrixWidth;
@@ -76,7 +77,9 @@ public sealed class Topology
     /// a rule use <see cref="DefaultLinks"/>.
     /// </summary>
     public void SetLinks(Func<Place, Place, bool> matches, LinkProfile profile) =>
-        _rules.Add(new LinkRule(matches, profile));
+        SetLinks(new LinkRule(matches, profile));
+
+    internal void SetLinks(LinkRule rule) => _rules.Add(rule);
 
     /// <summary>Returns the node with this name, or null if there is none.</summary>
     public Node? Find(string name) => _nodesByName.GetValueOrDefault(name);
@@ -126,28 +129,40 @@ public sealed class Topology
     internal IEnumerable<Resource> Resources()
     {
         IEnumerable<Resource> links =
-            from source in _places.Index()
-            from target in _places.Index()
-            where ProfileOf(source.Item, target.Item).Bandwidth is not null
-            select new Resource("link", "bandwidth", () => ReadLink(source.Index, target.Index))
+            from source in _places
+            from target in _places
+            let queue = QueueOf(source, target)
+            where queue is not null
+            group (Source: source, Target: target) by queue into pairs
+            select new Resource(
+                "link",
+                "bandwidth",
+                () => ResourceReading.Of(pairs.Key.Transmitting, pairs.Key.Backlog(_world.Loop.Now))
+            )
             {
-                Location = $"{NameOf(source.Item)} to {NameOf(target.Item)}",
-                Link = (source.Item, target.Item),
-                Bandwidth = ProfileOf(source.Item, target.Item).Bandwidth,
+                Location =
+                    $"{NameOf([.. pairs.Select(one => one.Source)])} to {NameOf([.. pairs.Select(one => one.Target)])}",
+                Link = [.. pairs],
+                Bandwidth = pairs.Key.Bandwidth,
             };
         return _nodes.Where(node => !node.IsClient).SelectMany(ResourcesOf).Concat(links);
-
-        string NameOf(Place place) =>
-            _places.Exists(other => other.Region == place.Region && other.Zone != place.Zone)
-            && place.Zone.Length > 0
-                ? place.Zone
-                : place.Region;
     }
 
-    private ResourceReading ReadLink(int source, int target) =>
-        Math.Max(source, target) < _matrixWidth && _linkMatrix[source * _matrixWidth + target] is { } link
-            ? ResourceReading.Of(link.Transmitting, link.Backlog(_world.Loop.Now))
-            : default;
+    /// <summary>Returns the name of the smallest zone, region or cloud that contains some places.</summary>
+    private string NameOf(Place[] places)
+    {
+        Place first = places[0];
+        if (places.Any(other => other.Region != first.Region))
+        {
+            return places.All(other => other.Cloud == first.Cloud) ? first.Cloud : first.Zone;
+        }
+
+        bool isOneOfSeveralZones =
+            first.Zone.Length > 0
+            && places.All(other => other == first)
+            && _places.Exists(other => other.Region == first.Region && other.Zone != first.Zone);
+        return isOneOfSeveralZones ? first.Zone : first.Region;
+    }
 
     private static IEnumerable<Resource> ResourcesOf(Node node)
     {
@@ -245,8 +260,27 @@ public sealed class Topology
     private Link MakeLink(Place source, Place target) =>
         new(
             ProfileOf(source, target),
-            _random.Split($"{source.Region}/{source.Zone} to {target.Region}/{target.Zone}")
+            _random.Split($"{source.Region}/{source.Zone} to {target.Region}/{target.Zone}"),
+            QueueOf(source, target)
         );
+
+    /// <summary>Returns the queue of a pair of locations, or null if its bandwidth is unlimited.</summary>
+    private LinkQueue? QueueOf(Place source, Place target)
+    {
+        int index = _rules.FindLastIndex(one => one.Matches(source, target));
+        if (index < 0 || _rules[index] is not { Profile.Bandwidth: { } bandwidth } rule)
+        {
+            return null;
+        }
+
+        object ends = (object?)rule.EndsOf?.Invoke(source, target) ?? (source, target);
+        if (!_queues.TryGetValue((index, ends), out LinkQueue? queue))
+        {
+            _queues.Add((index, ends), queue = new LinkQueue(bandwidth, rule.Profile.QueueLimit));
+        }
+
+        return queue;
+    }
 
     private LinkProfile ProfileOf(Place source, Place target) =>
         _rules.FindLast(rule => rule.Matches(source, target))?.Profile
@@ -283,6 +317,4 @@ public sealed class Topology
         _matrixWidth = _places.Count;
         _linkMatrix = new Link?[_matrixWidth * _matrixWidth];
     }
-
-    private sealed record LinkRule(Func<Place, Place, bool> Matches, LinkProfile Profile);
 }

@@ -59,7 +59,11 @@ public sealed record LinkOptions : IValidatedOptions
     [Option("The extra delay of a reordered message.")]
     public SimDuration ReorderGap { get; init; } = 1.Milliseconds;
 
-    [Option("The link's bandwidth in each direction.", Default = "unlimited")]
+    [Option(
+        "The link's bandwidth in each direction, which all zones at its ends share. With 'within', each pair of zones "
+            + "has this much, and with 'matrix', each pair of regions.",
+        Default = "unlimited"
+    )]
     public Bandwidth? Bandwidth { get; init; }
 
     [Option(

@@ -240,7 +240,7 @@ internal sealed class OverloadFinder(
             from track in history.EverFull
             where
                 track.Resource.Link is { } link
-                    ? IsOnPath(link, tally.Caller, component)
+                    ? link.Any(pair => IsOnPath(pair, tally.Caller, component))
                     : BelongsTo(track.Resource, component)
                         && (
                             component != owner

@@ -19,9 +19,9 @@ internal static class TopologyBuilder
             AddNodes(world, name, region, options.MessageCost);
         }
 
-        foreach ((Func<Place, Place, bool> matches, LinkProfile profile) in options.Links.SelectMany(RulesOf))
+        foreach (LinkRule rule in options.Links.SelectMany(RulesOf))
         {
-            world.Topology.SetLinks(matches, profile);
+            world.Topology.SetLinks(rule);
         }
 
         SetClocks(world, options.Clock);
@@ -32,13 +32,10 @@ internal static class TopologyBuilder
     /// </summary>
     public static Func<Place, Place, Distribution> LatenciesOf(TopologyOptions options)
     {
-        (Func<Place, Place, bool> Matches, LinkProfile Profile)[] rules =
-        [
-            .. options.Links.SelectMany(RulesOf),
-        ];
+        LinkRule[] rules = [.. options.Links.SelectMany(RulesOf)];
         return (source, target) =>
             (
-                Array.FindLast(rules, rule => rule.Matches(source, target)).Profile
+                Array.FindLast(rules, rule => rule.Matches(source, target))?.Profile
                 ?? DefaultLinks.Between(source, target)
             ).Latency;
     }
@@ -80,28 +77,38 @@ internal static class TopologyBuilder
         }
     }
 
-    private static IEnumerable<(Func<Place, Place, bool> Matches, LinkProfile Profile)> RulesOf(
-        LinkOptions link
-    )
+    private static IEnumerable<LinkRule> RulesOf(LinkOptions link)
     {
         if (link.Matrix is not { } matrix)
         {
-            yield return (
+            yield return new(
                 (source, target) => Matches(link, source, target),
                 CreateLinkProfile(link, link.Latency!)
-            );
+            )
+            {
+                EndsOf = link.Within.Count > 0 ? null : (source, target) => EndsOf(link, source, target),
+            };
             yield break;
         }
 
         foreach (RoundTrip pair in LinkMatrix.Find(matrix)!.RoundTrips)
         {
             long oneWay = pair.Length.Nanoseconds / 2;
-            yield return (
+            yield return new(
                 (source, target) => pair.IsOf(source.Region, target.Region),
                 CreateLinkProfile(link, Distribution.Shifted(oneWay, link.Latency))
-            );
+            )
+            {
+                EndsOf = (source, target) => (source.Region, target.Region),
+            };
         }
     }
+
+    /// <summary>Returns the written ends of a link, in the direction of a pair that it matches.</summary>
+    private static (string Source, string Target) EndsOf(LinkOptions link, Place source, Place target) =>
+        link.Between is not [string one, string other] ? (link.From!, link.To!)
+        : IsIn(source, one) && IsIn(target, other) ? (one, other)
+        : (other, one);
 
     private static bool Matches(LinkOptions link, Place source, Place target)
     {

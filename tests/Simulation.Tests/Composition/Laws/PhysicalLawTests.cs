@@ -1,0 +1,104 @@
+using Simulation.Scenarios.Running;
+using Simulation.Testing;
+
+namespace Simulation.Tests.Composition.Laws;
+
+/// <summary>Tests limits that no real system can exceed. Every bound comes from the scenario's own inputs.</summary>
+public sealed class PhysicalLawTests
+{
+    private const string Idle = "idle: {kind: message-broker}";
+    private const string Writes =
+        "workload: [{name: w, target: db, rate: 10/s, mix: {write: 100%}, keys: {count: 100000}}]";
+    private const string OneServer = "kind: database, shards: 1, replication: {factor: 1}";
+
+    /// <summary>A link of 1 MB/s carries 20 values of 50 KB a second, and each write waits for a copy across it.</summary>
+    [Theory]
+    [InlineData("between: [east, west]", "")]
+    [InlineData("between: [east, west]", ", zones: [a, b, c]")]
+    [InlineData("between: [gcp, aws]", ", zones: [a, b, c]")]
+    [InlineData("from: east, to: west", ", zones: [a, b, c]")]
+    public void A_link_has_its_bandwidth_once_whatever_the_number_of_zones(string ends, string zones) =>
+        Check(
+            $$"""
+            topology:
+              regions: {east: {cloud: aws, nodes: 1{{zones}} }, west: {cloud: gcp, nodes: 3{{zones}} } }
+              links: [{ {{ends}}, latency: 10ms, bandwidth: 1MB/s }]
+            components: {db: {kind: service, replicas: 3, workers: 100, runs-on: [west]} }
+            workload:
+              - {name: w, target: db, clients: {east: 24}, think: 10ms, timeout: 5s, value: 50KB, mix: {write: 100%}, roam: 100%}
+            expect: [{that: throughput <= 21/s, during: 6s..14s}, {that: throughput >= 18/s, during: 6s..14s}]
+            """
+        );
+
+    [Fact]
+    public void The_two_directions_of_a_link_do_not_share_its_bandwidth() =>
+        Check(
+            """
+            topology:
+              regions: {east: {nodes: 1}, west: {nodes: 1}}
+              links: [{between: [east, west], latency: 10ms, bandwidth: 1MB/s}]
+            components: {left: {kind: service, runs-on: [east]}, right: {kind: service, runs-on: [west]}}
+            workload:
+              - {name: out, target: right, clients: {east: 1}, rate: 15/s, arrival: constant, value: 50KB, mix: {write: 100%}}
+              - {name: back, target: left, clients: {west: 1}, rate: 15/s, arrival: constant, value: 50KB, mix: {write: 100%}}
+            expect: [{that: availability == 100%}]
+            """
+        );
+
+    [Theory]
+    [InlineData("product: patroni")]
+    [InlineData("kind: kv-store, protocol: raft")]
+    [InlineData("kind: kv-store, protocol: chain")]
+    public void An_idle_component_does_not_replace_the_disk_of_a_store_on_the_same_nodes(string store)
+    {
+        string db = $"db: {{{store}, disk: {{fsync: 20ms}} }}";
+        foreach (string components in (string[])[$"{db}, {Idle}", $"{Idle}, {db}"])
+        {
+            LabScenario.Expect($"components: {{{components}}}\n{Writes}", "min(latency) >= 20ms");
+        }
+    }
+
+    [Theory]
+    [InlineData("fsync: 20ms", false)]
+    [InlineData("rate: 1MB/s", false)]
+    [InlineData("fsync: 5ms", true)]
+    public void A_run_warns_if_components_write_different_values_for_one_disk(string other, bool warns)
+    {
+        RunResult run = LabScenario.Expect(
+            $$"""
+            components:
+              db: {product: patroni, disk: {fsync: 20ms} }
+              idle: {kind: message-broker, disk: { {{other}} } }
+            {{Writes}}
+            """,
+            "availability > 90%"
+        );
+
+        Assert.Equal(warns, run.Notes.Any(note => note.Contains("'disk.fsync'", StringComparison.Ordinal)));
+    }
+
+    /// <summary>Each spelling serves 20 requests a second, and half of that on a CPU that is twice as slow.</summary>
+    [Theory]
+    [InlineData("kind: service, capacity: 20/s")]
+    [InlineData(OneServer + ", capacity: 20/s")]
+    [InlineData(OneServer + ", workers: 1, service-time: 50ms")]
+    public void A_limit_falls_with_the_speed_of_the_CPU_and_ignores_the_time_of_day(string server) =>
+        LabScenario.Expect(
+            $$"""
+            components: {db: { {{server}}, runs-on: [n1] } }
+            workload: [{name: w, target: db, clients: {lab: 12}, think: 100ms, timeout: 20s, mix: {read: 100%} }]
+            faults: [{id: step, at: 3s, inject: clock-skew, offset: -60s}, {id: slow, at: 10s, inject: slow-cpu, factor: 2}]
+            """,
+            "throughput >= 18/s during 4s..9s",
+            "throughput <= 22/s during 4s..9s",
+            "throughput >= 9/s during 11s..18s",
+            "throughput <= 11/s during 11s..18s"
+        );
+
+    private static void Check(string blocks) =>
+        TestScenario.AssertHeld(
+            TestScenario.RunWithNamedModels(
+                TestScenario.Load($"scenario: v1\nname: law\nduration: 16s\n{blocks}").Single()
+            )
+        );
+}
