@@ -1,6 +1,5 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Placement;
-using Simulation.Components.Services.Balancing;
 using Simulation.Components.Services.Policies;
 using Simulation.Components.Services.Rpc;
 using Simulation.Components.Services.Scaling;

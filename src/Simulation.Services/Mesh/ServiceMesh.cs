@@ -1,5 +1,4 @@
 using Simulation.Components.Routing.Gateways;
-using Simulation.Components.Services.Balancing;
 using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Components.Stores;
 using Simulation.Kernel;

@@ -1,4 +1,3 @@
-using Simulation.Components.Services.Balancing;
 
 namespace Simulation.Components.Services;
 
