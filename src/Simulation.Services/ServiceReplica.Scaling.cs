@@ -5,7 +5,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Services;
 
 /// <content>Starts and stops the replica as the autoscaler directs.</content>
-internal sealed partial class ServiceReplica
+internal sealed partial class ServiceReplica : IServiceProcess
 {
     private readonly LoadSampler _load = new();
 

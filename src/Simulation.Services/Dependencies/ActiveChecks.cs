@@ -128,7 +128,7 @@ internal sealed class ActiveChecks
             wasHealthy
             && !_targets[index].Health.IsHealthy
             && replica
-                is { AcceptsConnections: true, CurrentProcess: not ServiceReplica { IsStarting: true } }
+                is { AcceptsConnections: true, CurrentProcess: not IServiceProcess { IsStarting: true } }
             && caller.World.Network.Connects(caller, replica)
         )
         {

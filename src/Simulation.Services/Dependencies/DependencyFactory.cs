@@ -160,7 +160,7 @@ internal sealed class DependencyFactory(
                         address,
                         component.Name,
                         balancer,
-                        hasBalanceKey: address.CurrentProcess is ServiceReplica
+                        hasBalanceKey: address.CurrentProcess is IServiceProcess
                     )
                     : null,
         };

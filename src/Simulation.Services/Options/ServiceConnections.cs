@@ -1,4 +1,3 @@
-
 namespace Simulation.Components.Services;
 
 /// <summary>Checks a service's options against the components that it calls.</summary>

@@ -10,13 +10,8 @@ namespace Simulation.Tests.Architecture;
 /// </summary>
 public sealed class SectionComparisonTests
 {
-    /// <summary>Validation may refuse a section that has no effect at all. These methods do so under other names.</summary>
-    private static readonly string[] Refusals =
-    [
-        "ServiceConnections.FindUnusedBalancing",
-        "ServiceDefinition.FindConflict",
-        "ServiceMeshDefinition.CheckDependency",
-    ];
+    /// <summary>Validation may refuse a section that has no effect at all. Only such refusals use these methods.</summary>
+    private static readonly string[] Refusals = ["BalancerOptions.get_IsDefault"];
 
     [SlowFact]
     [Landing]

@@ -1,0 +1,8 @@
+namespace Simulation.Components.Services;
+
+/// <summary>A replica of a service, as opposed to one of a gateway or a store.</summary>
+internal interface IServiceProcess
+{
+    /// <summary>Whether the replica is not yet ready to serve.</summary>
+    bool IsStarting { get; }
+}
