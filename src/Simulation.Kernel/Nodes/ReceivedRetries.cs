@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Nodes;
 
 /// <summary>
-/// The unanswered retries that one server has received. They stand for its clients' connections, because a reply
+/// The unanswered retries that one server has received. They represent its clients' connections, because a reply
 /// reaches only the try on whose connection it is sent.
 /// </summary>
 /// <remarks>
@@ -22,7 +22,7 @@ internal sealed class ReceivedRetries(ProcessRef server)
 
     /// <summary>
     /// Returns whether the reply to an earlier try is of no use for a request. A proxy holds each of its tries open on
-    /// a connection of its own.
+    /// a separate connection.
     /// </summary>
     public static bool NeedsOwnReply(ProcessRef client, ITryRequest request) =>
         request.ReplacesEarlierTries || (request.TryId != 0 && client.CurrentProcess?.NamesTries == true);
@@ -51,7 +51,7 @@ internal sealed class ReceivedRetries(ProcessRef server)
             _tries.Add(key, (tries.Earlier, Earlier: 0));
         }
 
-        // A second copy of the running try needs no reply of its own.
+        // A second copy of the running try needs no separate reply.
         if (NeedsOwnReply(client, request) && request.TryId != tries.Earlier)
         {
             _postponed[request.Exchange] = (client, request);

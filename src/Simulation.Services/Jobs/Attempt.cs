@@ -246,7 +246,7 @@ internal sealed class Call(
     /// <summary>Gives the next attempt the current token of a session. With null, it keeps the caller's.</summary>
     public void Join(DriverSession? session) => Request = session?.Attach(Request) ?? Request;
 
-    /// <summary>Gives the next attempt an id of its own, so that no reply to an earlier one can end it.</summary>
+    /// <summary>Gives the next attempt a new id, so that no reply to an earlier one can end it.</summary>
     /// <param name="tryId">The id.</param>
     /// <param name="isHedge">Whether an earlier attempt is still open.</param>
     public void BeginRetry(int tryId, bool isHedge) =>

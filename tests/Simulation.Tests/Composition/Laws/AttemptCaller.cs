@@ -77,7 +77,7 @@ internal sealed record AttemptCaller(string Name, string? Options)
         {
             Workload = $"target: it, roam: 100%, fail-fast: true, {Retry}",
         },
-        // The workload's default timeout closes none of its own attempts, but the proxy's timeout closes the proxy's.
+        // With the default timeout, the workload keeps its attempts open. The proxy closes each attempt after 1 s.
         new(
             "proxy-of-retrying-client",
             "kind: service, replicas: 1, workers: 100, calls: [to], call-timeout: 1s"
