@@ -12,6 +12,8 @@ namespace Simulation.Scenarios.Expectations;
 /// </summary>
 public static class ExpectationEvaluator
 {
+    private const string RunIsTooShort = " The run ended before the limit, so a longer run may meet it.";
+
     /// <summary>Evaluates one expectation.</summary>
     /// <param name="expectation">The parsed expectation.</param>
     /// <param name="measurements">The run's measurements.</param>
@@ -64,9 +66,9 @@ public static class ExpectationEvaluator
             window
         );
         string label = Describe(assertion.Metric);
-        if (measurement is Measurement.Endless)
+        if (measurement is Measurement.Endless endless)
         {
-            return EvaluateEndless(assertion.Operator, label, window);
+            return EvaluateEndless(assertion, endless, label, window);
         }
 
         Measurement? denominator = assertion.Divisor is { } by
@@ -160,15 +162,41 @@ public static class ExpectationEvaluator
     private static bool IsDecidedByLowerBound(Comparison comparison, int order) =>
         order > 0 || (order == 0 && comparison is (Comparison.Less or Comparison.GreaterOrEqual));
 
-    /// <summary>Evaluates a duration that never ended, which exceeds every limit.</summary>
-    private static Evaluation EvaluateEndless(Comparison comparison, string label, Window window) =>
-        comparison is Comparison.Greater or Comparison.GreaterOrEqual or Comparison.NotEqual
-            ? new Evaluation(Judgement.Held, "never", "")
-            : new Evaluation(
+    /// <summary>Evaluates a duration that had not ended when the run finished.</summary>
+    private static Evaluation EvaluateEndless(
+        Expectation.Compare assertion,
+        Measurement.Endless endless,
+        string label,
+        Window window
+    )
+    {
+        bool IsLimitBeyond(SimDuration length) =>
+            assertion.Divisor is null
+            && QuantityOf(assertion.Metric, new Measurement.Length(length), assertion.Unit, window)
+                is { } bound
+            && !IsDecidedByLowerBound(assertion.Operator, bound.Against(assertion.Limit));
+
+        if (!Holds(assertion.Operator, order: 1))
+        {
+            return new Evaluation(
                 Judgement.Failed,
                 "never",
                 $"{label} had not ended when the run finished at {window.End}."
+                    + (!window.HasFixedEnd && IsLimitBeyond(window.Length) ? RunIsTooShort : "")
             );
+        }
+
+        return endless.MayEndAfter is { } observed && IsLimitBeyond(observed)
+            ? Evaluation.Of(
+                Judgement.Unknown,
+                ObservedValue.Of(observed) with
+                {
+                    IsLowerBound = true,
+                },
+                $"{label} was observed for only {observed}. Raise 'duration'."
+            )
+            : new Evaluation(Judgement.Held, "never", "");
+    }
 
     private static Quantity? QuantityOf(
         MetricCall call,
@@ -297,6 +325,7 @@ public static class ExpectationEvaluator
                 Judgement.Failed,
                 "never",
                 $"The alert {assertion.Alert} did not fire between {window.Start} and {window.End}."
+                    + (!window.HasFixedEnd && assertion.Limit > window.Length ? RunIsTooShort : "")
             );
         }
         SimDuration after = at - window.Start;

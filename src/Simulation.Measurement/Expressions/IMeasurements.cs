@@ -119,8 +119,18 @@ public abstract record Measurement
     /// <summary>A simulated duration.</summary>
     public sealed record Length(SimDuration Value) : Measurement;
 
-    /// <summary>A duration that had not ended when the run finished. It exceeds every limit.</summary>
-    public sealed record Endless : Measurement;
+    /// <summary>A duration that had not ended when the run finished.</summary>
+    public sealed record Endless : Measurement
+    {
+        /// <summary>How long it was observed, if it may end at any later time. Null if it exceeds every limit.</summary>
+        internal SimDuration? MayEndAfter { get; init; }
+
+        /// <summary>Returns whether the other duration had not ended either.</summary>
+        public bool Equals(Endless? other) => other is not null;
+
+        /// <inheritdoc/>
+        public override int GetHashCode() => 0;
+    }
 
     /// <summary>A metric that could not be measured in this run.</summary>
     /// <param name="Because">A sentence that gives the reason.</param>

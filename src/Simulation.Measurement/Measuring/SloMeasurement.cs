@@ -93,7 +93,7 @@ internal static class SloMeasurement
         SimTime? fired = Alerts(run)
             .Where(alert => question.Matches("alert", alert.Name))
             .Min(alert => FirstFiringTime(run, alert.Name, question.Window with { Start = faultStart }));
-        return fired is { } at ? new Measurement.Length(at - faultStart) : new Measurement.Endless();
+        return TimeUntil(fired, question.Window with { Start = faultStart });
     }
 
     /// <summary>Returns the time from the first failed request until the first page.</summary>
@@ -109,8 +109,13 @@ internal static class SloMeasurement
         }
 
         SimTime? paged = PagesIn(run, question.Window with { Start = failed }).Min(time => (SimTime?)time);
-        return paged is { } at ? new Measurement.Length(at - failed) : new Measurement.Endless();
+        return TimeUntil(paged, question.Window with { Start = failed });
     }
+
+    private static Measurement TimeUntil(SimTime? alerted, Window window) =>
+        alerted is { } at
+            ? new Measurement.Length(at - window.Start)
+            : new Measurement.Endless { MayEndAfter = window.HasFixedEnd ? null : window.Length };
 
     /// <summary>Counts the pages with no failed request or SLO alert in the preceding ten minutes.</summary>
     public static Measurement? FalsePages(RunEvidence run, MetricQuery question)

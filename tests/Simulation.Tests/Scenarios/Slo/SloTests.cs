@@ -53,6 +53,28 @@ public sealed class SloTests
         Assert.All(run.Expectations, outcome => Assert.Equal(Judgement.Failed, outcome.Judgement));
     }
 
+    /// <summary>The alert needs 2 s of outage, which is 10% of its 20 s window, but the run ends after 1 s.</summary>
+    [Theory]
+    [InlineData("time_to_alert > 10s", Judgement.Unknown, "Raise 'duration'.")]
+    [InlineData("time_to_page > 10s", Judgement.Unknown, "Raise 'duration'.")]
+    [InlineData("time_to_alert > 500ms", Judgement.Held, "")]
+    [InlineData("time_to_alert < 5m", Judgement.Failed, "a longer run may meet it.")]
+    [InlineData("alert(page) fired within 5m", Judgement.Failed, "a longer run may meet it.")]
+    [InlineData("time_to_alert < 500ms", Judgement.Failed, "finished at 120s.")]
+    public void A_limit_beyond_the_end_of_the_run_is_not_decided_silently(
+        string expected,
+        Judgement verdict,
+        string ending
+    )
+    {
+        const string LateOutage = "{at: 119s, inject: region-outage, region: eu}";
+
+        var outcome = Assert.Single(Run(FastAlert, LateOutage, expected).Expectations);
+
+        Assert.Equal(verdict, outcome.Judgement);
+        Assert.EndsWith(ending, outcome.Because, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Error_budget_use_is_relative_to_the_SLO_window()
     {
