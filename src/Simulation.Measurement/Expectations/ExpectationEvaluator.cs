@@ -170,32 +170,25 @@ public static class ExpectationEvaluator
         Window window
     )
     {
-        bool IsLimitBeyond(SimDuration length) =>
-            assertion.Divisor is null
-            && QuantityOf(assertion.Metric, new Measurement.Length(length), assertion.Unit, window)
-                is { } bound
-            && !IsDecidedByLowerBound(assertion.Operator, bound.Against(assertion.Limit));
-
+        Quantity? bound =
+            endless.Observed is { } length && assertion.Divisor is null
+                ? QuantityOf(assertion.Metric, new Measurement.Length(length), assertion.Unit, window)
+                : null;
+        bool isRunTooShort =
+            bound is not null && !IsDecidedByLowerBound(assertion.Operator, bound.Against(assertion.Limit));
         if (!Holds(assertion.Operator, order: 1))
         {
-            return new Evaluation(
-                Judgement.Failed,
-                "never",
-                $"{label} had not ended when the run finished at {window.End}."
-                    + (!window.HasFixedEnd && IsLimitBeyond(window.Length) ? RunIsTooShort : "")
-            );
+            string because = $"{label} had not ended when the run finished at {window.End}.";
+            return new Evaluation(Judgement.Failed, "never", because + (isRunTooShort ? RunIsTooShort : ""));
         }
 
-        return endless.MayEndAfter is { } observed && IsLimitBeyond(observed)
-            ? Evaluation.Of(
-                Judgement.Unknown,
-                ObservedValue.Of(observed) with
-                {
-                    IsLowerBound = true,
-                },
-                $"{label} was observed for only {observed}. Raise 'duration'."
-            )
-            : new Evaluation(Judgement.Held, "never", "");
+        if (isRunTooShort && !endless.IsExpectedToLast)
+        {
+            ObservedValue was = bound!.ToObserved() with { IsLowerBound = true };
+            return Evaluation.Of(Judgement.Unknown, was, "The run ended before the limit. Raise 'duration'.");
+        }
+
+        return new Evaluation(Judgement.Held, "never", "");
     }
 
     private static Quantity? QuantityOf(

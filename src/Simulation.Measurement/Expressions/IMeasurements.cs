@@ -122,8 +122,11 @@ public abstract record Measurement
     /// <summary>A duration that had not ended when the run finished.</summary>
     public sealed record Endless : Measurement
     {
-        /// <summary>How long it was observed, if it may end at any later time. Null if it exceeds every limit.</summary>
-        internal SimDuration? MayEndAfter { get; init; }
+        /// <summary>How long it was observed. Null if a longer run would not observe it for longer.</summary>
+        internal SimDuration? Observed { get; init; }
+
+        /// <summary>Whether its cause is permanent, and the run shows no sign of a recovery.</summary>
+        internal bool IsExpectedToLast { get; init; }
 
         /// <summary>Returns whether the other duration had not ended either.</summary>
         public bool Equals(Endless? other) => other is not null;

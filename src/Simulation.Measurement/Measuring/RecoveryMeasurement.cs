@@ -24,9 +24,13 @@ internal static class RecoveryMeasurement
     public static Measurement? Rto(RunEvidence run, MetricQuery question)
     {
         IReadOnlyList<RecoveryOutcome> recoveries = RecoveriesOf(run, question);
-        if (recoveries.Any(recovery => recovery.IsNever))
+        if (recoveries.Where(recovery => recovery.IsNever).MinBy(recovery => recovery.Struck) is { } first)
         {
-            return new Measurement.Endless();
+            return new Measurement.Endless
+            {
+                Observed = question.Window.HasFixedEnd ? null : question.Window.End - first.Struck,
+                IsExpectedToLast = true,
+            };
         }
 
         Measurement? longest = ToMeasurement(

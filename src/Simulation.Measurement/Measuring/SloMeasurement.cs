@@ -115,7 +115,7 @@ internal static class SloMeasurement
     private static Measurement TimeUntil(SimTime? alerted, Window window) =>
         alerted is { } at
             ? new Measurement.Length(at - window.Start)
-            : new Measurement.Endless { MayEndAfter = window.HasFixedEnd ? null : window.Length };
+            : new Measurement.Endless { Observed = window.HasFixedEnd ? null : window.Length };
 
     /// <summary>Counts the pages with no failed request or SLO alert in the preceding ten minutes.</summary>
     public static Measurement? FalsePages(RunEvidence run, MetricQuery question)

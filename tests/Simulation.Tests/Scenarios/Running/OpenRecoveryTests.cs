@@ -105,6 +105,29 @@ public sealed class OpenRecoveryTests
             recovers
         );
 
+    /// <summary>Only the 60 s after the fault are observed, so a recovery after 61 s cannot be ruled out.</summary>
+    [Theory]
+    [InlineData(59, false)]
+    [InlineData(61, true)]
+    public void Never_comes_with_a_warning_if_the_run_ended_before_the_limit(int limit, bool warns)
+    {
+        string scenario = $$"""
+            scenario: v1
+            name: it
+            duration: 100s
+            topology: {regions: {a: {nodes: 1} } }
+            components: {api: {kind: service} }
+            workload: [{name: w, target: api, rate: 10/s}]
+            faults: [{at: 40s, inject: crash, nodes: [a-1]}]
+            expect: [{that: rto < {{limit}}s}]
+            """;
+
+        var outcome = Assert.Single(TestScenario.Run(TestScenario.Load(scenario)[0]).Expectations);
+
+        Assert.Equal((Judgement.Failed, "never"), (outcome.Judgement, outcome.Was));
+        Assert.Equal(warns, outcome.Because.Contains("a longer run may meet it", StringComparison.Ordinal));
+    }
+
     /// <summary>Runs a system until each end, and until after a limit of the RTO. Times are in seconds.</summary>
     private static void Check(string system, int[] ends, int limit, bool recovers)
     {

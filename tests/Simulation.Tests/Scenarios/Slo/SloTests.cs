@@ -58,7 +58,7 @@ public sealed class SloTests
     [InlineData("time_to_alert > 10s", Judgement.Unknown, "Raise 'duration'.")]
     [InlineData("time_to_page > 10s", Judgement.Unknown, "Raise 'duration'.")]
     [InlineData("time_to_alert > 500ms", Judgement.Held, "")]
-    [InlineData("time_to_alert < 5m", Judgement.Failed, "a longer run may meet it.")]
+    [InlineData("time_to_alert < 10s", Judgement.Failed, "a longer run may meet it.")]
     [InlineData("alert(page) fired within 5m", Judgement.Failed, "a longer run may meet it.")]
     [InlineData("time_to_alert < 500ms", Judgement.Failed, "finished at 120s.")]
     public void A_limit_beyond_the_end_of_the_run_is_not_decided_silently(
