@@ -264,7 +264,9 @@ public sealed record ExpectOptions
     )]
     public string? During { get; init; }
 
-    [Option("The id of a fault. Only the time after that fault ends is evaluated.")]
+    [Option(
+        "The id of a fault. Only the time after that fault ends is evaluated. Alerts count from its start."
+    )]
     public string? After { get; init; }
 
     [Option("The effect of a failure: error fails the run, and warn only reports it.")]

@@ -12,7 +12,7 @@ namespace Simulation.Scenarios.Expectations;
 /// </summary>
 public static class ExpectationEvaluator
 {
-    private const string RunIsTooShort = " The run ended before the limit, so a longer run may meet it.";
+    private const string RunIsTooShort = "The run ended before the limit. Raise 'duration'.";
 
     /// <summary>Evaluates one expectation.</summary>
     /// <param name="expectation">The parsed expectation.</param>
@@ -176,19 +176,27 @@ public static class ExpectationEvaluator
                 : null;
         bool isRunTooShort =
             bound is not null && !IsDecidedByLowerBound(assertion.Operator, bound.Against(assertion.Limit));
-        if (!Holds(assertion.Operator, order: 1))
-        {
-            string because = $"{label} had not ended when the run finished at {window.End}.";
-            return new Evaluation(Judgement.Failed, "never", because + (isRunTooShort ? RunIsTooShort : ""));
-        }
-
         if (isRunTooShort && !endless.IsExpectedToLast)
         {
-            ObservedValue was = bound!.ToObserved() with { IsLowerBound = true };
-            return Evaluation.Of(Judgement.Unknown, was, "The run ended before the limit. Raise 'duration'.");
+            return Evaluation.Of(
+                Judgement.Unknown,
+                bound!.ToObserved() with
+                {
+                    IsLowerBound = true,
+                },
+                RunIsTooShort
+            );
         }
 
-        return new Evaluation(Judgement.Held, "never", "");
+        string finish = window.HasFixedEnd ? "" : $" at {window.End}";
+        string caveat = isRunTooShort ? " The run ended before the limit, so a longer run may meet it." : "";
+        return Holds(assertion.Operator, order: 1)
+            ? new Evaluation(Judgement.Held, "never", "")
+            : new Evaluation(
+                Judgement.Failed,
+                "never",
+                $"{label} had not ended when the run finished{finish}.{caveat}"
+            );
     }
 
     private static Quantity? QuantityOf(
@@ -314,12 +322,20 @@ public static class ExpectationEvaluator
     {
         if (fired is not { } at)
         {
-            return new Evaluation(
-                Judgement.Failed,
-                "never",
-                $"The alert {assertion.Alert} did not fire between {window.Start} and {window.End}."
-                    + (!window.HasFixedEnd && assertion.Limit > window.Length ? RunIsTooShort : "")
-            );
+            return !window.HasFixedEnd && assertion.Limit > window.Length
+                ? Evaluation.Of(
+                    Judgement.Unknown,
+                    ObservedValue.Of(window.Length) with
+                    {
+                        IsLowerBound = true,
+                    },
+                    RunIsTooShort
+                )
+                : new Evaluation(
+                    Judgement.Failed,
+                    "never",
+                    $"The alert {assertion.Alert} did not fire between {window.Start} and {window.End}."
+                );
         }
         SimDuration after = at - window.Start;
         return assertion.Limit is null || after <= assertion.Limit

@@ -290,10 +290,10 @@ public static class MetricCatalog
             "time_to_alert",
             [],
             MetricUnit.Duration,
-            "The time from the first fault until an alert fired.",
+            "The time from the first fault until an alert fired. 'during' and 'after' select another fault.",
             AlertFilterKeys,
             AlertDelay,
-            SloMeasurement.TimeToAlert
+            AlertDelays.TimeToAlert
         ),
         MetricDefinition.BuiltIn(
             "time_to_page",
@@ -302,7 +302,7 @@ public static class MetricCatalog
             "The time from the first failed request until monitoring sent a page.",
             WorkloadFilterKeys,
             AlertDelay,
-            SloMeasurement.TimeToPage
+            AlertDelays.TimeToPage
         ),
         TwoPrimaries.Metric,
         MetricDefinition.BuiltIn(

@@ -28,7 +28,7 @@ internal static class RecoveryMeasurement
         {
             return new Measurement.Endless
             {
-                Observed = question.Window.HasFixedEnd ? null : question.Window.End - first.Struck,
+                Observed = run.Facts.Records.Max(record => record.End) - first.Struck,
                 IsExpectedToLast = true,
             };
         }
@@ -40,14 +40,7 @@ internal static class RecoveryMeasurement
             .GroupBy(recovery => recovery.Fault, StringComparer.Ordinal)
             .All(fault => fault.Any(recovery => recovery.IsTimeKnown));
         return recoveries.Any(recovery => recovery.TimeAtLeast is not null)
-                ? new Measurement.AtLeast(
-                    longest!,
-                    recoveries.Any(recovery => recovery.IsInProgress)
-                        ? "The run ended while the system was still recovering. Raise 'duration'."
-                        : $"The run or its load ended before clients had been served again for "
-                            + $"{RecoveryTime.QuietPeriod}. "
-                            + "Extend both."
-                )
+                ? new Measurement.AtLeast(longest!, WhyOpen(recoveries))
             : areAllObserved ? longest
             : longest is null ? new Measurement.Untold(UnknownReasons.NoRequestsAtFault)
             : new Measurement.AtLeast(longest, UnknownReasons.NoRequestsAtFault);
@@ -87,6 +80,13 @@ internal static class RecoveryMeasurement
                     _ => longest,
                 };
         };
+
+    private static string WhyOpen(IReadOnlyList<RecoveryOutcome> recoveries) =>
+        recoveries.Any(recovery => recovery.IsWorsening)
+            ? "Latency was still rising when the load ended, so later requests may fail. Raise 'duration'."
+        : recoveries.Any(recovery => recovery.IsInProgress)
+            ? "The run ended while the system was still recovering. Raise 'duration'."
+        : $"The run or its load ended before clients had been served again for {RecoveryTime.QuietPeriod}. Extend both.";
 
     private static Measurement.Length? ToMeasurement(SimDuration? longest) =>
         longest is { } known ? new Measurement.Length(known) : null;

@@ -81,42 +81,6 @@ internal static class SloMeasurement
             : (long)(bad * Millionths / Math.Max(slo.AllowedBadCount, all * (1 - slo.Objective.Value)));
     }
 
-    /// <summary>Returns the time from the first fault until the first matching alert fired.</summary>
-    public static Measurement? TimeToAlert(RunEvidence run, MetricQuery question)
-    {
-        if (run.Facts.Faults.Count == 0)
-        {
-            return null;
-        }
-
-        SimTime faultStart = run.Facts.Faults.Min(fault => fault.Start);
-        SimTime? fired = Alerts(run)
-            .Where(alert => question.Matches("alert", alert.Name))
-            .Min(alert => FirstFiringTime(run, alert.Name, question.Window with { Start = faultStart }));
-        return TimeUntil(fired, question.Window with { Start = faultStart });
-    }
-
-    /// <summary>Returns the time from the first failed request until the first page.</summary>
-    public static Measurement? TimeToPage(RunEvidence run, MetricQuery question)
-    {
-        if (
-            run.InvokedOperations(question).Where(one => !one.IsAnswered).Min(one => (SimTime?)one.Invoked)
-                is not { } failed
-            || run.Facts.Happenings is null
-        )
-        {
-            return null;
-        }
-
-        SimTime? paged = PagesIn(run, question.Window with { Start = failed }).Min(time => (SimTime?)time);
-        return TimeUntil(paged, question.Window with { Start = failed });
-    }
-
-    private static Measurement TimeUntil(SimTime? alerted, Window window) =>
-        alerted is { } at
-            ? new Measurement.Length(at - window.Start)
-            : new Measurement.Endless { Observed = window.HasFixedEnd ? null : window.Length };
-
     /// <summary>Counts the pages with no failed request or SLO alert in the preceding ten minutes.</summary>
     public static Measurement? FalsePages(RunEvidence run, MetricQuery question)
     {
@@ -147,7 +111,8 @@ internal static class SloMeasurement
             .Where(span => span.Fired >= window.Start && span.Fired < window.End)
             .Min(span => (SimTime?)span.Fired);
 
-    private static IEnumerable<SimTime> PagesIn(RunEvidence run, Window window) =>
+    /// <summary>Returns the times of the pages in a window. The run must have recorded its events.</summary>
+    public static IEnumerable<SimTime> PagesIn(RunEvidence run, Window window) =>
         run
             .Facts.Happenings!.Where(one =>
                 one.Name == AlertEvents.Paged && one.Time >= window.Start && one.Time < window.End
@@ -155,7 +120,7 @@ internal static class SloMeasurement
             .Select(one => one.Time);
 
     /// <summary>Returns the alerts of all SLOs, or the components' alerts if there is no SLO.</summary>
-    private static IEnumerable<AlertOutcome> Alerts(RunEvidence run) =>
+    public static IEnumerable<AlertOutcome> Alerts(RunEvidence run) =>
         run.Slos.Count == 0
             ? ComponentAlerts.Of(run.Facts.Happenings)
             : run.Slos.SelectMany(slo => slo.Alerts);

@@ -141,7 +141,7 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
         requests.CountBefore(time) < requests.Count && !record.WereAllClientsDownAt(time);
 
     /// <summary>Returns the activations of a fault. One without effect is over at once.</summary>
-    private IEnumerable<Strike> StrikesOf(FaultOutcome fault) =>
+    public IEnumerable<Strike> StrikesOf(FaultOutcome fault) =>
         FaultTimeline
             .ActivationsOf(fault)
             .DefaultIfEmpty((Start: fault.Start, End: fault.Start))
@@ -220,16 +220,37 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
             bool isKnown = restored != strike.Start || WasObserved(record, requests, strike.Start);
             busyUntil = restored ?? SimTime.MaxValue;
             longest = restored - strike.Start is { } length && length > longest ? length : longest;
-            bool isRecovering = restored is null && facts.WasRecovering(workloads[index].Target);
-            yield return losses with
+            RecoveryOutcome outcome = losses with { Struck = strike.Start, IsTimeKnown = isKnown };
+            SimTime loadEnd = facts.LoadPeriodOf(record).End;
+            if (restored is not { } time)
             {
-                Struck = strike.Start,
-                IsInProgress = isRecovering,
-                Time = isKnown ? restored - strike.Start : null,
-                TimeAtLeast = restored is null ? times.FindCutOff(strike, isRecovering) - strike.Start : null,
-                IsTimeKnown = isKnown,
-                Phases = isKnown && restored is { } time ? PhasesOf(index, strike.Start, time) : [],
-            };
+                // After the end of the load, nothing shows whether the system recovered.
+                bool isRecovering = facts.WasRecovering(workloads[index].Target);
+                SimTime? cutOff = times.FindCutOff(strike, mayRecover: isRecovering || loadEnd < record.End);
+                yield return outcome with
+                {
+                    IsInProgress = isRecovering,
+                    TimeAtLeast = cutOff - strike.Start,
+                };
+            }
+            else if (!isHarmless && times.IsOutageAhead(strike, time, loadEnd))
+            {
+                yield return outcome with
+                {
+                    IsWorsening = true,
+                    TimeAtLeast = time - strike.Start,
+                };
+            }
+            else
+            {
+                yield return isKnown
+                    ? outcome with
+                    {
+                        Time = time - strike.Start,
+                        Phases = PhasesOf(index, strike.Start, time),
+                    }
+                    : outcome;
+            }
         }
     }
 

@@ -72,9 +72,9 @@ internal sealed class RecoveryTime(
 
     /// <summary>
     /// Returns the time until which a fault's outage is known to have lasted, if it has no restore time. Returns null
-    /// if the fault never ends, requests were still failing and no recovery was in progress.
+    /// if the fault never ends, requests were still failing and nothing suggests a recovery.
     /// </summary>
-    public SimTime? FindCutOff(Strike fault, bool isRecovering)
+    public SimTime? FindCutOff(Strike fault, bool mayRecover)
     {
         // The last failures are not part of the outage if the quiet period would allow them.
         SimTime quietStart = new(Math.Max(0, end.Nanoseconds - QuietPeriod.Nanoseconds));
@@ -102,8 +102,12 @@ internal sealed class RecoveryTime(
         (SimTime Sent, long Requests, long Failures) outage = lastFailures.Peek();
         double expectedFailures = (double)(requests - outage.Requests) * outage.Failures / outage.Requests;
         bool hasResumed = expectedFailures >= allowed + MissingFailuresMin;
-        return hasResumed || isRecovering || fault.End != SimTime.MaxValue ? outage.Sent : null;
+        return hasResumed || mayRecover || fault.End != SimTime.MaxValue ? outage.Sent : null;
     }
+
+    /// <summary>Returns whether a fault could still begin an outage when the load ended, and latency was rising.</summary>
+    public bool IsOutageAhead(Strike fault, SimTime restored, SimTime loadEnd) =>
+        OnsetEnd(fault) > loadEnd && restored < loadEnd && LatencyTrend.IsRising(table, restored, loadEnd);
 
     private static SimTime OnsetEnd(Strike fault) => fault.End.NotBefore(fault.Start + OnsetWindow);
 

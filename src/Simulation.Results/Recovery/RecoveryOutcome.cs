@@ -6,13 +6,16 @@ namespace Simulation.Scenarios.Recovery;
 public sealed record RecoveryOutcome
 {
     /// <summary>
-    /// A lower bound of the recovery time if the end of the run cut off an outage that may have ended soon after.
+    /// A lower bound of the recovery time if the end of the run cut off an outage, or the overload before one.
     /// <see cref="Time"/> is then null.
     /// </summary>
     internal SimDuration? TimeAtLeast { get; init; }
 
     /// <summary>Whether the run ended during the outage, with a failover or a restart in progress.</summary>
     internal bool IsInProgress { get; init; }
+
+    /// <summary>Whether clients were served at the end of the load, but ever more slowly.</summary>
+    internal bool IsWorsening { get; init; }
 
     /// <summary>Whether the outage lasted to the end of the run, under a fault that never ends.</summary>
     internal bool IsNever => this is { Time: null, IsTimeKnown: true, TimeAtLeast: null };

@@ -208,6 +208,7 @@ internal static class MechanismFinder
     private static IEnumerable<MechanismOutcome> BurnRateAlerts(IEnumerable<SloOutcome> slos, SimTime end) =>
         from slo in slos
         from alert in slo.Alerts
+        where alert.Over.Count > 0
         let rule = $"{alert.Burn} the rate that {slo.Objective} allows, over both "
             + string.Join(" and ", alert.Over)
         from fired in alert.Spans.Select(span => (SimTime?)span.Fired).DefaultIfEmpty()

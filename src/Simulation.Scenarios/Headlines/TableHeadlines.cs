@@ -1,8 +1,8 @@
-using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
+using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Running;
@@ -94,7 +94,7 @@ internal sealed class TableHeadlines(ScenarioCell cell, RunResult run, Window me
 
         // The period is the written one, because clients that a fault stopped have lost their throughput.
         SimTime start = SimTime.Zero + load.Starts;
-        SimTime planned = start + WrittenLengthOf(load) ?? measured.End;
+        SimTime planned = load.RunsOnce ? start : start + RunFacts.WrittenLengthOf(load) ?? measured.End;
 
         // The last reply ends a backlog, and a timeout shows that the clients were still waiting.
         SimTime end = new[] { planned, last.Completed ?? last.Invoked + load.Timeout }
@@ -103,17 +103,6 @@ internal sealed class TableHeadlines(ScenarioCell cell, RunResult run, Window me
         SimDuration active = end - (start > measured.Start ? start : measured.Start);
         return active > SimDuration.Zero ? active.TotalSeconds / measured.Length.TotalSeconds : 1;
     }
-
-    /// <summary>Returns how long a workload starts requests, or null if it does so until the end.</summary>
-    private static SimDuration? WrittenLengthOf(WorkloadOptions load) =>
-        load switch
-        {
-            { RunsOnce: true } => SimDuration.Zero,
-            { Lasts: null, Stages: [.., { To.PerSecond: 0 }] } => new(
-                load.Stages.Sum(one => one.For.Nanoseconds)
-            ),
-            _ => load.Lasts,
-        };
 
     /// <summary>Returns a stored measurement under the key that an expectation of it has, or null.</summary>
     private HeadlineOutcome? Find(string metric, string? workload)

@@ -247,7 +247,8 @@ internal sealed class MetricAudit
                         _scenario,
                         Counted(load, ofRequests: true),
                         load.IsScripted,
-                        Run.Recoveries.Any(one => one.Workload == load.Name && one.IsInProgress)
+                        Run.Recoveries.Any(one => one.Workload == load.Name && one.IsInProgress),
+                        load.Load.End
                     )),
                 ]
             );

@@ -8,11 +8,13 @@ namespace Simulation.Tests.Composition.Laws;
 /// <param name="requests">The requests of one workload, in the order in which they were sent.</param>
 /// <param name="isScripted">Whether the requests are runs of a function.</param>
 /// <param name="isRecovering">Whether the run ended during a failover or restart, which no history shows.</param>
+/// <param name="loadEnd">When the workload stops sending requests.</param>
 internal sealed class RecoveryOracle(
     MetricScenario scenario,
     List<ExportedCall> requests,
     bool isScripted,
-    bool isRecovering
+    bool isRecovering,
+    long loadEnd
 )
 {
     private const long Quiet = 5 * Period.Second;
@@ -78,7 +80,10 @@ internal sealed class RecoveryOracle(
         );
         if (failures.Count == 0)
         {
-            return new(requests.Exists(request => request.Sent >= fault.Start) ? 0 : null);
+            return new(
+                requests.Exists(request => request.Sent >= fault.Start) ? 0 : null,
+                IsSlowingSince(fault.Start)
+            );
         }
 
         if (
@@ -110,7 +115,32 @@ internal sealed class RecoveryOracle(
             first = failures.Find(failure => rest.Contains(failure.Sent) && IsRelapse(failure, rest.End));
         }
 
-        return new(end - fault.Start);
+        return new(end - fault.Start, IsSlowingSince(end));
+    }
+
+    /// <summary>Returns whether the latency rose steadily until the end of the load, to twice its level.</summary>
+    private bool IsSlowingSince(long start)
+    {
+        long quarter = (Math.Min(loadEnd, scenario.Duration) - start) / 4;
+        List<ExportedCall>[] answers =
+        [
+            .. Enumerable
+                .Range(0, 4)
+                .Select(index =>
+                    SentIn(new(start + (index * quarter), start + ((index + 1) * quarter)))
+                        .FindAll(one => one.IsSuccess)
+                ),
+        ];
+        if (Array.Exists(answers, part => part.Count == 0))
+        {
+            return false;
+        }
+
+        double[] latency = [.. answers.Select(part => part.Average(one => one.Latency))];
+        double rise = latency[3] - latency[0];
+        return latency[3] >= 2 * latency[0]
+            && rise * answers[3].Count >= 5.0 * quarter
+            && Enumerable.Range(0, 3).All(index => 6 * (latency[index + 1] - latency[index]) > rise);
     }
 
     /// <summary>Returns whether a failure after a recovery begins another outage.</summary>
@@ -167,7 +197,7 @@ internal sealed class RecoveryOracle(
         Period outage = new(failures[0].Sent, failures[^1].Sent + 1);
         double failureRate = (double)failures.Count / SentIn(outage).Count;
         bool hasResumed = failureRate * requests.Count(one => one.Sent >= outage.End) >= tolerated + 7;
-        return fault.End == long.MaxValue && !hasResumed && !isRecovering
+        return fault.End == long.MaxValue && !hasResumed && !isRecovering && loadEnd >= scenario.Duration
             ? Reading.Never
             : new(failures[^1].Sent - fault.Start, IsLowerBound: true);
     }

@@ -105,6 +105,64 @@ public sealed class OpenRecoveryTests
             recovers
         );
 
+    /// <summary>Patroni's lock expires 20 to 30 s after the crash, long after these loads have ended.</summary>
+    [Theory]
+    [InlineData("lasts: 15s", "rto > 40s")]
+    [InlineData("lasts: 15s", "rto < 35s")]
+    [InlineData("stages: [{for: 14s, to: 20/s}, {for: 1s, to: 0/s}]", "rto > 40s")]
+    public void The_RTO_is_a_lower_bound_if_the_load_ends_during_the_outage(string end, string limit)
+    {
+        string scenario = $$"""
+            scenario: v1
+            name: it
+            duration: 70s
+            components: {db: {product: patroni} }
+            workload: [{name: w, target: db, rate: 20/s, {{end}} }]
+            faults: [{at: 10s, inject: crash, roles: [leader]}]
+            expect: [{that: {{limit}} }]
+            """;
+
+        var outcome = Assert.Single(TestScenario.Run(TestScenario.Load(scenario)[0]).Expectations);
+
+        Assert.Equal(Judgement.Unknown, outcome.Judgement);
+    }
+
+    /// <summary>
+    /// From 30 s on, one worker needs over 60 ms for each of 20 requests a second. The wait grows by 0.2 s a second,
+    /// and reaches the timeout of 5 s at 55 s. With 30 ms the load is about 60%, and the queue is stable.
+    /// </summary>
+    [Theory]
+    [InlineData("60ms", "constant", 33, Judgement.Unknown)]
+    [InlineData("60ms", "constant", 50, Judgement.Unknown)]
+    [InlineData("70ms", "poisson", 38, Judgement.Unknown)]
+    [InlineData("60ms", "constant", 100, Judgement.Failed)]
+    [InlineData("30ms", "constant", 33, Judgement.Held)]
+    [InlineData("30ms", "poisson", 36, Judgement.Held)]
+    [InlineData("30ms", "poisson", 100, Judgement.Held)]
+    public void The_RTO_is_a_lower_bound_if_the_run_ends_while_a_queue_grows(
+        string delay,
+        string arrival,
+        int seconds,
+        Judgement verdict
+    )
+    {
+        string scenario = $$"""
+            scenario: v1
+            name: it
+            duration: {{seconds}}s
+            components:
+              db: {product: patroni}
+              api: {kind: service, replicas: 1, workers: 1, while-waiting: held, calls: [db]}
+            workload: [{name: w, target: api, rate: 20/s, arrival: {{arrival}}, timeout: 5s}]
+            faults: [{at: 30s, inject: slow-service, service: db, add: {{delay}} }]
+            expect: [{that: rto < 20s}]
+            """;
+
+        var outcome = Assert.Single(TestScenario.Run(TestScenario.Load(scenario)[0]).Expectations);
+
+        Assert.Equal(verdict, outcome.Judgement);
+    }
+
     /// <summary>Only the 60 s after the fault are observed, so a recovery after 61 s cannot be ruled out.</summary>
     [Theory]
     [InlineData(59, false)]

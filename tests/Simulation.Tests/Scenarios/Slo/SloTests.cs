@@ -58,10 +58,10 @@ public sealed class SloTests
     [InlineData("time_to_alert > 10s", Judgement.Unknown, "Raise 'duration'.")]
     [InlineData("time_to_page > 10s", Judgement.Unknown, "Raise 'duration'.")]
     [InlineData("time_to_alert > 500ms", Judgement.Held, "")]
-    [InlineData("time_to_alert < 10s", Judgement.Failed, "a longer run may meet it.")]
-    [InlineData("alert(page) fired within 5m", Judgement.Failed, "a longer run may meet it.")]
+    [InlineData("time_to_alert < 10s", Judgement.Unknown, "Raise 'duration'.")]
+    [InlineData("alert(page) fired within 5m", Judgement.Unknown, "Raise 'duration'.")]
     [InlineData("time_to_alert < 500ms", Judgement.Failed, "finished at 120s.")]
-    public void A_limit_beyond_the_end_of_the_run_is_not_decided_silently(
+    public void A_limit_beyond_the_end_of_the_run_is_not_decided(
         string expected,
         Judgement verdict,
         string ending
@@ -73,6 +73,52 @@ public sealed class SloTests
 
         Assert.Equal(verdict, outcome.Judgement);
         Assert.EndsWith(ending, outcome.Because, StringComparison.Ordinal);
+    }
+
+    /// <summary>
+    /// The alert needs 2 s of outage. So it fires 2 s after the first outage, and not for the second, which lasts 0.5 s.
+    /// </summary>
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("during: long", true)]
+    [InlineData("after: long", true)]
+    [InlineData("during: 30s..31s", true)]
+    [InlineData("during: 35s..50s", true)]
+    [InlineData("during: blip", false)]
+    [InlineData("after: blip", false)]
+    [InlineData("during: 70s..90s", false)]
+    public void A_window_selects_the_fault_from_which_an_alert_is_timed(string window, bool fires)
+    {
+        const string Faults =
+            "{id: long, at: 30s, for: 10s, inject: region-outage, region: eu}, "
+            + "{id: blip, at: 80s, for: 500ms, inject: region-outage, region: eu}, "
+            + "{id: later, at: 100s, for: 10s, inject: region-outage, region: eu}";
+
+        RunResult run = Run(
+            FastAlert,
+            Faults,
+            $"time_to_alert < 5s\n    {window}",
+            $"time_to_alert > 15s\n    {window}"
+        );
+
+        // With 'after', the later outage is in the window too, but it begins 20 s after the blip.
+        Assert.Equal(
+            fires ? [Judgement.Held, Judgement.Failed] : (Judgement[])[Judgement.Failed, Judgement.Held],
+            run.Expectations.Select(outcome => outcome.Judgement)
+        );
+    }
+
+    [Fact]
+    public void An_alert_that_is_already_firing_has_no_delay()
+    {
+        const string Faults =
+            Outage + ", {id: second, at: 70s, for: 5s, inject: partition, groups: [[eu], [home]]}";
+
+        var outcome = Assert.Single(
+            Run(FastAlert, Faults, "time_to_alert > 1s\n    during: second").Expectations
+        );
+
+        Assert.Equal(Judgement.Unknown, outcome.Judgement);
     }
 
     [Fact]
