@@ -12,8 +12,6 @@ namespace Simulation.Scenarios.Expectations;
 /// </summary>
 public static class ExpectationEvaluator
 {
-    private const string RunIsTooShort = "The run ended before the limit. Raise 'duration'.";
-
     /// <summary>Evaluates one expectation.</summary>
     /// <param name="expectation">The parsed expectation.</param>
     /// <param name="measurements">The run's measurements.</param>
@@ -178,14 +176,7 @@ public static class ExpectationEvaluator
             bound is not null && !IsDecidedByLowerBound(assertion.Operator, bound.Against(assertion.Limit));
         if (isRunTooShort && !endless.IsExpectedToLast)
         {
-            return Evaluation.Of(
-                Judgement.Unknown,
-                bound!.ToObserved() with
-                {
-                    IsLowerBound = true,
-                },
-                RunIsTooShort
-            );
+            return CutOffAt(bound!.ToObserved());
         }
 
         string finish = window.HasFixedEnd ? "" : $" at {window.End}";
@@ -198,6 +189,16 @@ public static class ExpectationEvaluator
                 $"{label} had not ended when the run finished{finish}.{caveat}"
             );
     }
+
+    private static Evaluation CutOffAt(ObservedValue length) =>
+        Evaluation.Of(
+            Judgement.Unknown,
+            length with
+            {
+                IsLowerBound = true,
+            },
+            "The run ended before the limit. Raise 'duration'."
+        );
 
     private static Quantity? QuantityOf(
         MetricCall call,
@@ -323,14 +324,7 @@ public static class ExpectationEvaluator
         if (fired is not { } at)
         {
             return !window.HasFixedEnd && assertion.Limit > window.Length
-                ? Evaluation.Of(
-                    Judgement.Unknown,
-                    ObservedValue.Of(window.Length) with
-                    {
-                        IsLowerBound = true,
-                    },
-                    RunIsTooShort
-                )
+                ? CutOffAt(ObservedValue.Of(window.Length))
                 : new Evaluation(
                     Judgement.Failed,
                     "never",

@@ -1,12 +1,11 @@
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Slo;
 
 namespace Simulation.Scenarios.Measuring;
 
-/// <summary>Measures the time until an alert or a page. A window selects the incident, as it does for the RTO.</summary>
+/// <summary>Measures the time until an alert or a page. A window selects the start, and the alert may follow it.</summary>
 internal static class AlertDelays
 {
     /// <summary>Returns the time from a window's fault until the first matching alert fired.</summary>
@@ -17,21 +16,8 @@ internal static class AlertDelays
             return null;
         }
 
-        Window incident = new(struck, FindIncidentEnd(run, question.Window));
-        AlertSpan[] spans =
-        [
-            .. SloMeasurement
-                .Alerts(run)
-                .Where(alert => question.Matches("alert", alert.Name))
-                .SelectMany(alert => alert.Spans),
-        ];
-        SimTime? fired = spans
-            .Select(span => span.Fired)
-            .Where(incident.Contains)
-            .Min(time => (SimTime?)time);
-        return fired is null && Array.Exists(spans, span => span.Fired < struck && !(span.Resolved <= struck))
-            ? new Measurement.Untold($"The alert was already firing when the fault began at {struck}.")
-            : TimeUntil(fired, incident, run);
+        AlertSpan[] spans = SpansOf(run, question);
+        return TimeUntil(run, question.Window, struck, spans.Select(span => span.Fired), spans);
     }
 
     /// <summary>Returns the time from a window's first failed request until the first page.</summary>
@@ -46,53 +32,63 @@ internal static class AlertDelays
             return null;
         }
 
-        Window incident = new(failed, FindIncidentEnd(run, question.Window));
-        return TimeUntil(SloMeasurement.PagesIn(run, incident).Min(time => (SimTime?)time), incident, run);
+        SimTime[] pages = [.. SloMeasurement.PagesIn(run, new(SimTime.Zero, SimTime.MaxValue))];
+        IEnumerable<AlertSpan> paged = SpansOf(run, question)
+            .Where(span => Array.Exists(pages, page => span.Fired <= page && page < failed));
+        return TimeUntil(run, question.Window, failed, pages, paged);
     }
 
-    private static Measurement TimeUntil(SimTime? alerted, Window incident, RunEvidence run) =>
-        alerted is { } at
-            ? new Measurement.Length(at - incident.Start)
-            : new Measurement.Endless { Observed = incident.End < EndOf(run) ? null : incident.Length };
+    /// <summary>Returns the time from a start until the first notification after it.</summary>
+    /// <param name="spans">The alerts that need no new notification while they are firing.</param>
+    private static Measurement TimeUntil(
+        RunEvidence run,
+        Window window,
+        SimTime start,
+        IEnumerable<SimTime> notifications,
+        IEnumerable<AlertSpan> spans
+    )
+    {
+        Window observed = new(start, window.End > run.Facts.RunEnd ? window.End : run.Facts.RunEnd);
+        SimTime? notified = notifications.Where(observed.Contains).Min(time => (SimTime?)time);
+        SimTime? nextFault = StartsOf(run, faultId: null).Where(time => time >= window.End).Min();
+        if (notified is { } at && !(nextFault <= at))
+        {
+            return new Measurement.Length(at - start);
+        }
+
+        if (spans.Any(span => span.Fired < start && !(span.Resolved <= start)))
+        {
+            return new Measurement.Untold($"The alert was already firing at {start}.");
+        }
+
+        // An alert that follows another fault may belong to either.
+        return notified is not null && nextFault is { } next
+            ? new Measurement.AtLeast(
+                new Measurement.Length(next - start),
+                $"Another fault began at {next}, before the alert. Start it later."
+            )
+            : new Measurement.Endless { Observed = observed.Length };
+    }
 
     /// <summary>Returns the start of the first fault in a window, or else of the last one before it.</summary>
     private static SimTime? FindFaultStart(RunEvidence run, Window window)
     {
-        // A fault of the warm-up belongs to the window that follows the warm-up.
-        SimTime from = run.Facts.Records.Any(record => record.Start == window.Start)
-            ? SimTime.Zero
-            : window.Start;
-        SimTime?[] starts =
-        [
-            .. StrikesOf(run, window.Fault)
-                .Select(one => (SimTime?)one.Start)
-                .Where(start => start < window.End),
-        ];
+        // The faults of the warm-up belong to the whole run.
+        SimTime from = SloMeasurement.IsWholeRun(run, window) ? SimTime.Zero : window.Start;
+        SimTime?[] starts = [.. StartsOf(run, window.Fault).Where(start => start < window.End)];
         return starts.Where(start => start >= from).Min() ?? starts.Max();
     }
 
-    /// <summary>Returns when the next fault begins after a window and after all earlier faults, or the run ends.</summary>
-    private static SimTime FindIncidentEnd(RunEvidence run, Window window)
-    {
-        SimTime busyUntil = window.End;
-        foreach (Strike strike in StrikesOf(run, faultId: null).OrderBy(one => one.Start))
-        {
-            if (strike.Start >= busyUntil)
-            {
-                return strike.Start;
-            }
-
-            busyUntil = busyUntil.NotBefore(strike.End);
-        }
-
-        return EndOf(run).NotBefore(window.End);
-    }
-
-    private static SimTime EndOf(RunEvidence run) =>
-        run.Facts.Records.Max(record => (SimTime?)record.End) ?? run.Facts.WorldEnd;
-
-    private static IEnumerable<Strike> StrikesOf(RunEvidence run, string? faultId) =>
+    private static IEnumerable<SimTime?> StartsOf(RunEvidence run, string? faultId) =>
         run
             .Facts.Faults.Where(fault => !fault.IsUnused && (faultId ?? fault.Id) == fault.Id)
-            .SelectMany(run.Recoveries.StrikesOf);
+            .SelectMany(FaultTimeline.ActivationsOf, (_, activation) => (SimTime?)activation.Start);
+
+    private static AlertSpan[] SpansOf(RunEvidence run, MetricQuery question) =>
+        [
+            .. SloMeasurement
+                .Alerts(run)
+                .Where(alert => question.Matches("alert", alert.Name))
+                .SelectMany(alert => alert.Spans),
+        ];
 }

@@ -294,7 +294,10 @@ public static class MetricCatalog
             AlertFilterKeys,
             AlertDelay,
             AlertDelays.TimeToAlert
-        ),
+        ) with
+        {
+            CountsFromFaultStart = true,
+        },
         MetricDefinition.BuiltIn(
             "time_to_page",
             [],

@@ -40,6 +40,9 @@ public sealed record MetricDefinition(
     /// <summary>Whether an expectation without <c>during</c> or <c>after</c> also covers the warm-up.</summary>
     internal bool IncludesWarmup { get; init; }
 
+    /// <summary>Whether <c>after:</c> begins the window at the start of its fault, instead of at its end.</summary>
+    internal bool CountsFromFaultStart { get; init; }
+
     /// <summary>Whether the metric needs message counts by node and time.</summary>
     internal bool CountsMessages { get; init; }
 

@@ -28,7 +28,7 @@ internal static class RecoveryMeasurement
         {
             return new Measurement.Endless
             {
-                Observed = run.Facts.Records.Max(record => record.End) - first.Struck,
+                Observed = run.Facts.RunEnd - first.Struck,
                 IsExpectedToLast = true,
             };
         }
@@ -83,7 +83,7 @@ internal static class RecoveryMeasurement
 
     private static string WhyOpen(IReadOnlyList<RecoveryOutcome> recoveries) =>
         recoveries.Any(recovery => recovery.IsWorsening)
-            ? "Latency was still rising when the load ended, so later requests may fail. Raise 'duration'."
+            ? "Latency was still rising when the run ended, so later requests may fail. Raise 'duration'."
         : recoveries.Any(recovery => recovery.IsInProgress)
             ? "The run ended while the system was still recovering. Raise 'duration'."
         : $"The run or its load ended before clients had been served again for {RecoveryTime.QuietPeriod}. Extend both.";

@@ -11,33 +11,33 @@ internal static class LatencyTrend
     /// <summary>A queue that grows by fewer requests may be a fluctuation.</summary>
     private const int GrowthMin = 5;
 
-    /// <summary>Returns whether the mean latency at least doubled in a period, at a steady pace.</summary>
+    /// <summary>Returns whether the last quarter of a period is its slowest, by more than a stable queue varies.</summary>
     public static bool IsRising(RequestTable table, SimTime start, SimTime end)
     {
         SimDuration part = (end - start).Scale(1, Parts);
         (double[] seconds, long[] counts) = (new double[Parts], new long[Parts]);
         foreach (TimedRequest request in table.InvokedIn(start, end).Where(one => one.IsAnswered))
         {
-            long index = (request.Invoked - start).Nanoseconds / Math.Max(1, part.Nanoseconds);
-            seconds[Math.Min(index, Parts - 1)] += request.Latency.TotalSeconds;
-            counts[Math.Min(index, Parts - 1)]++;
+            long index = Math.Min(
+                (request.Invoked - start).Nanoseconds / Math.Max(1, part.Nanoseconds),
+                Parts - 1
+            );
+            seconds[index] += request.Latency.TotalSeconds;
+            counts[index]++;
         }
 
-        if (counts.Contains(0))
+        double[] means =
+        [
+            .. seconds.Zip(counts).Where(one => one.Second > 0).Select(one => one.First / one.Second),
+        ];
+        if (counts[^1] == 0 || means[^1] < means.Max())
         {
             return false;
         }
 
-        double[] means = [.. seconds.Zip(counts, (sum, count) => sum / count)];
-        double rise = means[^1] - means[0];
-
-        // An overloaded queue grows linearly. A queue that settles at a higher level grows less and less.
-        bool isSteady = means
-            .Zip(means.Skip(1))
-            .All(pair => pair.Second - pair.First > rise / (Parts - 1) / 2);
-
-        // By Little's law, the requests in flight are the latency times the rate.
-        double growth = rise * counts[^1] / part.TotalSeconds;
-        return isSteady && rise >= means[0] && growth >= GrowthMin;
+        // By Little's law, the requests in flight are the latency times the rate. An overloaded queue grows with the
+        // number of requests, a saturated one with its square root, and a stable one not at all.
+        double growth = (means[^1] - means.Min()) * counts[^1] / part.TotalSeconds;
+        return growth >= Math.Max(GrowthMin, Math.Sqrt(counts.Sum()) / 4);
     }
 }

@@ -141,7 +141,7 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
         requests.CountBefore(time) < requests.Count && !record.WereAllClientsDownAt(time);
 
     /// <summary>Returns the activations of a fault. One without effect is over at once.</summary>
-    public IEnumerable<Strike> StrikesOf(FaultOutcome fault) =>
+    private IEnumerable<Strike> StrikesOf(FaultOutcome fault) =>
         FaultTimeline
             .ActivationsOf(fault)
             .DefaultIfEmpty((Start: fault.Start, End: fault.Start))
@@ -192,6 +192,7 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
         bool isHarmless = fault.TouchedNothing
             ? facts.Faults.Any(other => !other.TouchedNothing)
             : IsBystander(fault, record);
+        bool endsEarly = facts.LoadPeriodOf(record).End < record.End;
         (SimTime busyUntil, SimDuration longest) = (SimTime.Zero, SimDuration.Zero);
         foreach (Strike strike in strikes.Where(one => one.Start >= busyUntil))
         {
@@ -221,19 +222,18 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
             busyUntil = restored ?? SimTime.MaxValue;
             longest = restored - strike.Start is { } length && length > longest ? length : longest;
             RecoveryOutcome outcome = losses with { Struck = strike.Start, IsTimeKnown = isKnown };
-            SimTime loadEnd = facts.LoadPeriodOf(record).End;
             if (restored is not { } time)
             {
                 // After the end of the load, nothing shows whether the system recovered.
                 bool isRecovering = facts.WasRecovering(workloads[index].Target);
-                SimTime? cutOff = times.FindCutOff(strike, mayRecover: isRecovering || loadEnd < record.End);
+                SimTime? cutOff = times.FindCutOff(strike, mayRecover: isRecovering || endsEarly);
                 yield return outcome with
                 {
                     IsInProgress = isRecovering,
                     TimeAtLeast = cutOff - strike.Start,
                 };
             }
-            else if (!isHarmless && times.IsOutageAhead(strike, time, loadEnd))
+            else if (!isHarmless && !endsEarly && times.IsOutageAhead(strike, time))
             {
                 yield return outcome with
                 {

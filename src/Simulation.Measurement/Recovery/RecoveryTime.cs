@@ -105,9 +105,22 @@ internal sealed class RecoveryTime(
         return hasResumed || mayRecover || fault.End != SimTime.MaxValue ? outage.Sent : null;
     }
 
-    /// <summary>Returns whether a fault could still begin an outage when the load ended, and latency was rising.</summary>
-    public bool IsOutageAhead(Strike fault, SimTime restored, SimTime loadEnd) =>
-        OnsetEnd(fault) > loadEnd && restored < loadEnd && LatencyTrend.IsRising(table, restored, loadEnd);
+    /// <summary>Returns whether a fault could still begin an outage when the run ended, and latency was rising.</summary>
+    public bool IsOutageAhead(Strike fault, SimTime restored)
+    {
+        if (OnsetEnd(fault) <= end || restored >= end)
+        {
+            return false;
+        }
+
+        // A later fault can raise the latency in one step, which is no trend.
+        SimTime since = _starts
+            .Concat(_ends)
+            .Where(time => time < end && end - time >= QuietPeriod)
+            .Append(restored)
+            .Max();
+        return LatencyTrend.IsRising(table, since, end);
+    }
 
     private static SimTime OnsetEnd(Strike fault) => fault.End.NotBefore(fault.Start + OnsetWindow);
 

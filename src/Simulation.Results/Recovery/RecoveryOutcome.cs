@@ -14,7 +14,7 @@ public sealed record RecoveryOutcome
     /// <summary>Whether the run ended during the outage, with a failover or a restart in progress.</summary>
     internal bool IsInProgress { get; init; }
 
-    /// <summary>Whether clients were served at the end of the load, but ever more slowly.</summary>
+    /// <summary>Whether clients were served at the end of the run, but ever more slowly.</summary>
     internal bool IsWorsening { get; init; }
 
     /// <summary>Whether the outage lasted to the end of the run, under a fault that never ends.</summary>

@@ -94,7 +94,8 @@ internal sealed class TableHeadlines(ScenarioCell cell, RunResult run, Window me
 
         // The period is the written one, because clients that a fault stopped have lost their throughput.
         SimTime start = SimTime.Zero + load.Starts;
-        SimTime planned = load.RunsOnce ? start : start + RunFacts.WrittenLengthOf(load) ?? measured.End;
+        SimDuration? length = load.RunsOnce ? SimDuration.Zero : RunFacts.WrittenLengthOf(load);
+        SimTime planned = start + length ?? measured.End;
 
         // The last reply ends a backlog, and a timeout shows that the clients were still waiting.
         SimTime end = new[] { planned, last.Completed ?? last.Invoked + load.Timeout }

@@ -1,3 +1,6 @@
+using Simulation.Scenarios.Running;
+using Simulation.Testing;
+
 namespace Simulation.Platform.Tests.Monitoring;
 
 /// <summary>Tests missed scrapes, late pages and false pages under faults.</summary>
@@ -31,6 +34,19 @@ public sealed class MonitoringFaultTests
             "time_to_page > 30s",
             "time_to_page < 42s"
         );
+
+    /// <summary>The crash at 60 s pages before 102 s, so the failures after 110 s need no new page.</summary>
+    [Fact]
+    public void A_page_that_was_already_sent_has_no_delay()
+    {
+        string text =
+            Text("timeout: 1s", "inject: crash, nodes: [eu-1]")
+            + "\nexpect: [{that: time_to_page > 60s, during: 110s..120s}]";
+
+        var outcome = Assert.Single(TestScenario.Run(TestScenario.Load(text)[0]).Expectations);
+
+        Assert.Equal(Judgement.Unknown, outcome.Judgement);
+    }
 
     [Theory]
     [InlineData("1h", 1)]

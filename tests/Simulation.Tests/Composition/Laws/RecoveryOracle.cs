@@ -118,10 +118,15 @@ internal sealed class RecoveryOracle(
         return new(end - fault.Start, IsSlowingSince(end));
     }
 
-    /// <summary>Returns whether the latency rose steadily until the end of the load, to twice its level.</summary>
-    private bool IsSlowingSince(long start)
+    /// <summary>Returns whether the run ended in its slowest quarter since a time, with a grown queue.</summary>
+    private bool IsSlowingSince(long served)
     {
-        long quarter = (Math.Min(loadEnd, scenario.Duration) - start) / 4;
+        long start = _faults
+            .SelectMany(one => (long[])[one.Start, one.End])
+            .Where(time => time <= scenario.Duration - Quiet)
+            .Append(served)
+            .Max();
+        long quarter = (scenario.Duration - start) / 4;
         List<ExportedCall>[] answers =
         [
             .. Enumerable
@@ -131,16 +136,19 @@ internal sealed class RecoveryOracle(
                         .FindAll(one => one.IsSuccess)
                 ),
         ];
-        if (Array.Exists(answers, part => part.Count == 0))
+        if (loadEnd < scenario.Duration || answers[3].Count == 0)
         {
             return false;
         }
 
-        double[] latency = [.. answers.Select(part => part.Average(one => one.Latency))];
-        double rise = latency[3] - latency[0];
-        return latency[3] >= 2 * latency[0]
-            && rise * answers[3].Count >= 5.0 * quarter
-            && Enumerable.Range(0, 3).All(index => 6 * (latency[index + 1] - latency[index]) > rise);
+        double[] latency =
+        [
+            .. answers.Where(part => part.Count > 0).Select(part => part.Average(one => one.Latency)),
+        ];
+        double inFlight = (latency[^1] - latency.Min()) * answers[3].Count / quarter;
+        return latency[^1] >= latency.Max()
+            && inFlight >= 5
+            && 16 * inFlight * inFlight >= answers.Sum(part => part.Count);
     }
 
     /// <summary>Returns whether a failure after a recovery begins another outage.</summary>

@@ -135,6 +135,7 @@ public sealed class OpenRecoveryTests
     [InlineData("60ms", "constant", 33, Judgement.Unknown)]
     [InlineData("60ms", "constant", 50, Judgement.Unknown)]
     [InlineData("70ms", "poisson", 38, Judgement.Unknown)]
+    [InlineData("60ms", "constant, lasts: 45s", 100, Judgement.Held)]
     [InlineData("60ms", "constant", 100, Judgement.Failed)]
     [InlineData("30ms", "constant", 33, Judgement.Held)]
     [InlineData("30ms", "poisson", 36, Judgement.Held)]

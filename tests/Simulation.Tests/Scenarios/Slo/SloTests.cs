@@ -108,6 +108,23 @@ public sealed class SloTests
         );
     }
 
+    /// <summary>A delay of 1 ms is harmless, so the alert at about 62 s belongs to the outage at 60 s.</summary>
+    [Theory]
+    [InlineData("at: 30s", "time_to_alert < 1m\n    during: 20s..50s", Judgement.Unknown)]
+    [InlineData("at: 30s", "time_to_alert < 20s\n    during: 20s..50s", Judgement.Failed)]
+    [InlineData("at: 61s", "time_to_alert > 10s\n    during: 60s..61s", Judgement.Unknown)]
+    [InlineData("at: 5s, for: 1s", "time_to_alert > 10s\n    during: 10s..100s", Judgement.Failed)]
+    public void A_harmless_fault_does_not_make_a_limit_on_an_alert_pass(
+        string time,
+        string expected,
+        Judgement verdict
+    )
+    {
+        string faults = $"{Outage}, {{{time}, inject: slow-service, service: api, add: 1ms}}";
+
+        Assert.Equal(verdict, Assert.Single(Run(FastAlert, faults, expected).Expectations).Judgement);
+    }
+
     [Fact]
     public void An_alert_that_is_already_firing_has_no_delay()
     {
