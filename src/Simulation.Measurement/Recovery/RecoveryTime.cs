@@ -42,6 +42,7 @@ internal sealed class RecoveryTime(
     private readonly SimTime[] _starts = [.. strikes.Select(one => one.Start).Distinct()];
     private readonly SimTime[] _ends = [.. strikes.Select(one => one.End).Distinct().Order()];
     private readonly Dictionary<Strike, SimTime?> _restoreTimes = [];
+    private readonly Dictionary<SimTime, bool> _isRisingSince = [];
 
     /// <summary>Returns the start of a fault, or of an earlier request that it ended. By default, the former.</summary>
     public Func<SimTime, SimTime> OnsetOf { get; init; } = start => start;
@@ -119,7 +120,9 @@ internal sealed class RecoveryTime(
             .Where(time => time < end && end - time >= QuietPeriod)
             .Append(restored)
             .Max();
-        return LatencyTrend.IsRising(table, since, end);
+        return _isRisingSince.TryGetValue(since, out bool isRising)
+            ? isRising
+            : _isRisingSince[since] = LatencyTrend.IsRising(table, since, end);
     }
 
     private static SimTime OnsetEnd(Strike fault) => fault.End.NotBefore(fault.Start + OnsetWindow);
