@@ -1,10 +1,13 @@
+using System.Runtime.InteropServices;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Scenarios.Causes;
+using Simulation.Scenarios.Facts;
 
 namespace Simulation.Scenarios.Running;
 
-/// <summary>Finds the long queues that were shrinking when the load ended, without affecting the run.</summary>
+/// <summary>Finds the queues that were shrinking or could grow when the load ended, without affecting the run.</summary>
 /// <param name="world">A world that records its resources.</param>
 /// <param name="end">The end of the load.</param>
 /// <param name="timeout">The wait from which a queue makes requests fail.</param>
@@ -18,13 +21,19 @@ internal sealed class BacklogMonitor(World world, SimTime end, SimDuration timeo
     private SimTime _polledAt;
     private SimTime _dueAt;
 
-    /// <summary>The processes that use a shrinking queue. Any process may use a link.</summary>
+    /// <summary>The processes that use a long, shrinking queue. Any process may use a link.</summary>
     public IEnumerable<ProcessRef> Draining =>
-        _samples
-            .Where(one => one.Key.IsLive && one.Value.Count > 1 && IsDraining(one.Value))
-            .SelectMany(one =>
-                one.Key.Process is { } owner ? [owner] : one.Key.Node?.Processes ?? world.Processes
-            );
+        from one in _samples
+        let queued = one.Value[(one.Value.FindLastIndex(sample => sample.Totals.Waiting <= 0) + 1)..]
+        where one.Key.IsLive && queued.Count > 1 && IsDraining(queued)
+        from user in UsersOf(one.Key)
+        select user;
+
+    /// <summary>The resources at which work had to wait, with the load that each saw.</summary>
+    public IEnumerable<QueueAtEnd> Queues =>
+        from one in _samples
+        where one.Key.IsLive && one.Value.Exists(sample => sample.Totals.Waiting > 0)
+        select ToQueue(one.Key, one.Value);
 
     /// <summary>Reads the queues at most once a second. Call this at equal intervals.</summary>
     public void Poll()
@@ -45,17 +54,46 @@ internal sealed class BacklogMonitor(World world, SimTime end, SimDuration timeo
         // Locks have no size, and reading them would start costly measurements.
         foreach (Resource resource in world.Resources!.Concat(_ofTopology).Where(one => one.Size > 0))
         {
-            if (resource.IsLive && resource.Read() is { Waiting: > 0 } totals)
-            {
-                _samples.TryAdd(resource, []);
-                _samples[resource].Add(new(now, totals));
-            }
-            else
+            if (!resource.IsLive)
             {
                 _samples.Remove(resource);
             }
+            else if (resource.Read() is { Offered: > 0 } totals)
+            {
+                (CollectionsMarshal.GetValueRefOrAddDefault(_samples, resource, out _) ??= []).Add(
+                    new(now, totals)
+                );
+            }
         }
     }
+
+    /// <summary>Returns whether work had to wait, and chance explains the time for which a resource was idle.</summary>
+    private static bool IsNearlyFull(double size, List<Sample> samples)
+    {
+        if (samples is not [var first, .., var last] || !samples.Exists(one => one.Totals.Waiting > 0))
+        {
+            return false;
+        }
+
+        // The number of random arrivals varies by its square root. This allows two standard deviations.
+        ResourceInterval work = new(first.Time, last.Time, first.Totals, last.Totals);
+        return work.Offered > 0
+            && work.BusySeconds * (1 + (2 / Math.Sqrt(work.Offered))) >= size * work.Seconds;
+    }
+
+    private QueueAtEnd ToQueue(Resource resource, List<Sample> samples)
+    {
+        double size = resource.Size;
+        string? owner = resource.Component ?? resource.Process?.Owner?.Component ?? resource.Node?.Name;
+        return new(
+            resource.Link is null ? $"the {resource.Kind} of {owner}" : $"the link from {resource.Location}",
+            [.. UsersOf(resource).Select(one => one.Owner?.Root).Distinct(StringComparer.Ordinal)],
+            since => IsNearlyFull(size, samples.FindAll(one => one.Time >= since))
+        );
+    }
+
+    private IEnumerable<ProcessRef> UsersOf(Resource resource) =>
+        resource.Process is { } owner ? [owner] : resource.Node?.Processes ?? world.Processes;
 
     /// <summary>Returns whether a wait of over the timeout has since been served faster than work arrives.</summary>
     private bool IsDraining(List<Sample> samples)

@@ -164,6 +164,51 @@ public sealed class OpenRecoveryTests
         Assert.Equal(verdict, outcome.Judgement);
     }
 
+    /// <summary>
+    /// One worker needs over 55 ms for each of 20 requests a second, which is a load of over 110%. In 10 s, chance can
+    /// keep its queue short. With 30 ms the load is about 60%, and clients without a rate cannot overload it.
+    /// </summary>
+    [Theory]
+    [InlineData("55ms", "rate: 20/s, arrival: poisson", true)]
+    [InlineData("30ms", "rate: 20/s, arrival: poisson", false)]
+    [InlineData("40ms", "rate: 20/s, arrival: constant", false)]
+    [InlineData("55ms", "clients: 4, think: 1ms", false)]
+    public void A_pass_comes_with_a_warning_if_chance_may_hide_an_overload(
+        string delay,
+        string load,
+        bool warns
+    )
+    {
+        string scenario = $$"""
+            scenario: v1
+            name: it
+            duration: 15s
+            components:
+              db: {kind: service, service-time: 1ms}
+              api: {kind: service, replicas: 1, workers: 1, service-time: 1ms, while-waiting: held, calls: [db]}
+            workload: [{name: w, target: api, {{load}}, timeout: 5s}]
+            faults: [{at: 5s, inject: slow-service, service: db, add: {{delay}} }]
+            expect: [{that: rto < 20s}]
+            """;
+        var cell = TestScenario.Load(scenario)[0];
+
+        var passes = Enumerable
+            .Range(1, 20)
+            .Select(seed => TestScenario.Run(cell with { Seed = (ulong)seed }))
+            .Where(run => run.Expectations[0].Judgement == Judgement.Held)
+            .ToList();
+
+        Assert.NotEmpty(passes);
+        Assert.All(
+            passes,
+            run =>
+                Assert.Equal(
+                    warns,
+                    run.Notes.Any(note => note.Contains("the workers of api", StringComparison.Ordinal))
+                )
+        );
+    }
+
     /// <summary>Only the 60 s after the fault are observed, so a recovery after 61 s cannot be ruled out.</summary>
     [Theory]
     [InlineData(59, false)]
