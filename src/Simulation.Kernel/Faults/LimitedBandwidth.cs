@@ -67,6 +67,7 @@ public sealed class LimitedBandwidth(LimitedBandwidthOptions options) : MessageF
             if (!_queues.TryGetValue(queueKey, out LinkQueue? queue))
             {
                 _queues[queueKey] = queue = new LinkQueue(options.Rate, options.QueueLimit);
+                context.World.Resources?.Add(ToResource(queue, packet));
             }
 
             if (queue.Enqueue(context.World.Loop.Now, packet.SizeBytes) is not { } wait)
@@ -78,5 +79,31 @@ public sealed class LimitedBandwidth(LimitedBandwidthOptions options) : MessageF
             _queuedTally.Add();
             return PacketFate.Add(wait);
         }
+
+        /// <summary>Describes the queue of a packet by its two ends, so that reports can name it when it is full.</summary>
+        private Resource ToResource(LinkQueue queue, in Packet packet)
+        {
+            IReadOnlyList<Node> nodes = context.World.Topology.Nodes;
+            Side Named(string name) => new(name, nodes.Where(node => node.IsIn(name)));
+            Side Only(Node node) => new(node.Name, [node]);
+            Side others = new("other nodes", nodes);
+            (Side from, Side to) =
+                filter.LineOf(packet) is { } line
+                    ? (Named(filter.Links[line / 2][line % 2]), Named(filter.Links[line / 2][1 - (line % 2)]))
+                : filter.IsTarget(packet.Source.Node) ? (Only(packet.Source.Node), others)
+                : (others, Only(packet.Target.Node));
+            return queue.AsResource(
+                context.World,
+                "faults.rate",
+                $"{from.Name} to {to.Name}",
+                [.. from.Places.SelectMany(_ => to.Places, (source, target) => (source, target))]
+            );
+        }
+    }
+
+    /// <summary>The nodes at one end of a queue.</summary>
+    private sealed record Side(string Name, IEnumerable<Node> Nodes)
+    {
+        public Place[] Places { get; } = [.. Nodes.Select(node => node.Place).Distinct()];
     }
 }

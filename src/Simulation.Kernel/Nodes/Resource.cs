@@ -43,6 +43,15 @@ internal sealed record Resource(string Kind, string Setting, Func<ResourceReadin
     /// <summary>The component's name, or null for the component that deployed <see cref="Process"/>.</summary>
     public string? Component { get; init; }
 
+    /// <summary>The name of the component that owns the resource, or null for a node or link.</summary>
+    public string? Owner => Component ?? Process?.Owner?.Component;
+
+    /// <summary>The words before the owner's name in messages, such as <c>the disk of </c>.</summary>
+    public string KindPrefix =>
+        Link is not null ? "the link from "
+        : Kind == "capacity" ? ""
+        : $"the {Kind} of ";
+
     /// <summary>The node, shard or link, or null for <see cref="Node"/> or the node of the process.</summary>
     public string? Location { get; init; }
 

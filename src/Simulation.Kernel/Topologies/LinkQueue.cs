@@ -1,4 +1,5 @@
 using Simulation.Kernel.Networking;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
@@ -11,13 +12,25 @@ internal sealed class LinkQueue(Bandwidth bandwidth, ByteSize? limit)
 {
     private SimTime _busyUntil;
 
-    public Bandwidth Bandwidth => bandwidth;
-
     /// <summary>The total transmission time of the messages.</summary>
     public WorkTotal Transmitting { get; private set; }
 
     /// <summary>Returns the time needed to transmit the data that is already queued.</summary>
     public SimDuration Backlog(SimTime now) => _busyUntil > now ? _busyUntil - now : SimDuration.Zero;
+
+    /// <summary>Returns the queue as a resource that the given pairs of locations share.</summary>
+    public Resource AsResource(
+        World world,
+        string setting,
+        string location,
+        IReadOnlyList<(Place, Place)> pairs
+    ) =>
+        new("link", setting, () => ResourceReading.Of(Transmitting, Backlog(world.Loop.Now)))
+        {
+            Location = location,
+            Link = pairs,
+            Bandwidth = bandwidth,
+        };
 
     /// <summary>Queues a message and returns its wait until it has left, or null if the queue is full.</summary>
     public Transit? Enqueue(SimTime now, long sizeBytes)

@@ -134,17 +134,12 @@ public sealed class Topology
             let queue = QueueOf(source, target)
             where queue is not null
             group (Source: source, Target: target) by queue into pairs
-            select new Resource(
-                "link",
+            select pairs.Key.AsResource(
+                _world,
                 "bandwidth",
-                () => ResourceReading.Of(pairs.Key.Transmitting, pairs.Key.Backlog(_world.Loop.Now))
-            )
-            {
-                Location =
-                    $"{NameOf([.. pairs.Select(one => one.Source)])} to {NameOf([.. pairs.Select(one => one.Target)])}",
-                Link = [.. pairs],
-                Bandwidth = pairs.Key.Bandwidth,
-            };
+                $"{NameOf([.. pairs.Select(one => one.Source)])} to {NameOf([.. pairs.Select(one => one.Target)])}",
+                [.. pairs]
+            );
         return _nodes.Where(node => !node.IsClient).SelectMany(ResourcesOf).Concat(links);
     }
 

@@ -145,7 +145,7 @@ internal sealed class OverloadFinder(
         return all.Length == 1
             ? null
             : new(
-                $"{full.KindPrefix}{units} of {full.Component}",
+                $"{own.KindPrefix}{units} of {full.Component}",
                 all.Min(one => one.Offered),
                 all.Max(one => one.Offered)
             );
@@ -330,11 +330,8 @@ internal sealed class OverloadFinder(
         /// <inheritdoc cref="OverloadOutcome.Resource"/>
         public string Name =>
             Track.Resource is var resource && resource.Link is not null
-                ? $"the link from {resource.Location}"
-                : $"{KindPrefix}{Component} on {resource.Location ?? NodeOf(resource)!.Name}";
-
-        /// <summary>The words before the resource's owner, such as <c>the disk of </c>.</summary>
-        public string KindPrefix => Track.Resource.Kind == "capacity" ? "" : $"the {Track.Resource.Kind} of ";
+                ? resource.KindPrefix + resource.Location
+                : $"{resource.KindPrefix}{Component} on {resource.Location ?? NodeOf(resource)!.Name}";
 
         public double Seconds => Intervals.Sum(one => one.Seconds);
     }

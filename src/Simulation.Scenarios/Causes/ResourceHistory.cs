@@ -66,7 +66,7 @@ internal sealed class ResourceHistory(World world, FaultFootprints faults, SimTi
         BusiestOf(_running) is { Resource: var resource } track
             ? new(
                 resource.Kind,
-                ComponentOf(resource),
+                resource.Owner,
                 resource.Location ?? (resource.Node ?? resource.Process!.Node).Name,
                 resource.Setting,
                 Math.Min(track.Utilization, 1)
@@ -129,9 +129,6 @@ internal sealed class ResourceHistory(World world, FaultFootprints faults, SimTi
 
     private static bool HasEnded(Track track) => track.Resource is { Process: not null, IsLive: false };
 
-    private static string? ComponentOf(Resource resource) =>
-        resource.Component ?? resource.Process?.Owner?.Component;
-
     /// <summary>A short life says little about a run.</summary>
     private bool IsRepresentative(Track track) =>
         track.SampledSeconds >= (loadEnd - SimTime.Zero).TotalSeconds / 4
@@ -141,7 +138,7 @@ internal sealed class ResourceHistory(World world, FaultFootprints faults, SimTi
     private double? UtilizationOfIdlerPeers(Track busiest)
     {
         // The peers of an ended process ran at other times, and may include its successor.
-        if (HasEnded(busiest) || ComponentOf(busiest.Resource) is not { } component)
+        if (HasEnded(busiest) || busiest.Resource.Owner is not { } component)
         {
             return null;
         }
@@ -150,7 +147,7 @@ internal sealed class ResourceHistory(World world, FaultFootprints faults, SimTi
         [
             .. _running
                 .Where(one => one != busiest && one.Resource.Kind == busiest.Resource.Kind)
-                .Where(one => ComponentOf(one.Resource) == component && IsRepresentative(one)),
+                .Where(one => one.Resource.Owner == component && IsRepresentative(one)),
         ];
 
         // Idle standbys would make evenly loaded shards look uneven, so another shard counts by its busiest replica.
@@ -185,7 +182,7 @@ internal sealed class ResourceHistory(World world, FaultFootprints faults, SimTi
         var groups =
             from one in reachable
             let resource = one.Track.Resource
-            let component = ComponentOf(resource)
+            let component = resource.Owner
             let region = (resource.Node ?? resource.Process?.Node)?.Place.Region
             where component is not null
             group one by (component, resource.Kind, region, resource.OwningShard, resource.Shard?.Invoke());
