@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -29,11 +28,16 @@ internal sealed class BacklogMonitor(World world, SimTime end, SimDuration timeo
         from user in UsersOf(one.Key)
         select user;
 
-    /// <summary>The resources at which work had to wait, with the load that each saw.</summary>
+    /// <summary>The resources at which work had to wait. Those of a component's replicas count as one.</summary>
     public IEnumerable<QueueAtEnd> Queues =>
-        from one in _samples
-        where one.Key.IsLive && one.Value.Exists(sample => sample.Totals.Waiting > 0)
-        select ToQueue(one.Key, one.Value);
+        from resource in _samples.Keys
+        where resource.IsLive
+        group resource by (
+            resource.KindPrefix,
+            Owner: resource.Owner ?? resource.Location ?? resource.Node?.Name
+        ) into peers
+        where peers.Any(one => HasQueued(_samples[one]))
+        select ToQueue(peers.Key.KindPrefix + peers.Key.Owner, [.. peers]);
 
     /// <summary>Reads the queues at most once a second. Call this at equal intervals.</summary>
     public void Poll()
@@ -60,35 +64,48 @@ internal sealed class BacklogMonitor(World world, SimTime end, SimDuration timeo
             }
             else if (resource.Read() is { Offered: > 0 } totals)
             {
-                (CollectionsMarshal.GetValueRefOrAddDefault(_samples, resource, out _) ??= []).Add(
-                    new(now, totals)
-                );
+                _samples.TryAdd(resource, []);
+                _samples[resource].Add(new(now, totals));
             }
         }
     }
 
-    /// <summary>Returns whether work had to wait, and chance explains the time for which a resource was idle.</summary>
-    private static bool IsNearlyFull(double size, List<Sample> samples)
-    {
-        if (samples is not [var first, .., var last] || !samples.Exists(one => one.Totals.Waiting > 0))
-        {
-            return false;
-        }
+    private static bool HasQueued(List<Sample> samples) => samples.Exists(one => one.Totals.Waiting > 0);
 
-        // The number of random arrivals varies by its square root. This allows two standard deviations.
-        ResourceInterval work = new(first.Time, last.Time, first.Totals, last.Totals);
-        return work.Offered > 0
-            && work.BusySeconds * (1 + (2 / Math.Sqrt(work.Offered))) >= size * work.Seconds;
+    /// <summary>Returns whether work waited at a replica since a time, and chance explains its idle time.</summary>
+    private static bool IsNearlyFull((double Size, List<Sample> Samples)[] replicas, SimTime since)
+    {
+        (double Size, bool HasQueued, ResourceInterval Work)[] loads =
+        [
+            .. from replica in replicas
+            let recent = replica.Samples.FindAll(one => one.Time >= since)
+            where recent.Count > 1
+            select (
+                replica.Size,
+                HasQueued(recent),
+                new ResourceInterval(recent[0].Time, recent[^1].Time, recent[0].Totals, recent[^1].Totals)
+            ),
+        ];
+
+        // The number of random arrivals varies by its square root, and the margin is twice that. It shrinks with
+        // the jobs of all replicas, because the busiest of many is above their mean.
+        double jobs = loads.Sum(one => one.Work.Offered);
+        return jobs > 0
+            && Array.Exists(
+                loads,
+                one =>
+                    one.HasQueued
+                    && one.Work.BusySeconds * (1 + (2 / Math.Sqrt(jobs))) >= one.Size * one.Work.Seconds
+            );
     }
 
-    private QueueAtEnd ToQueue(Resource resource, List<Sample> samples)
+    private QueueAtEnd ToQueue(string name, Resource[] peers)
     {
-        double size = resource.Size;
-        string? owner = resource.Component ?? resource.Process?.Owner?.Component ?? resource.Node?.Name;
+        (double, List<Sample>)[] replicas = [.. peers.Select(one => (one.Size, _samples[one]))];
         return new(
-            resource.Link is null ? $"the {resource.Kind} of {owner}" : $"the link from {resource.Location}",
-            [.. UsersOf(resource).Select(one => one.Owner?.Root).Distinct(StringComparer.Ordinal)],
-            since => IsNearlyFull(size, samples.FindAll(one => one.Time >= since))
+            name,
+            [.. peers.SelectMany(UsersOf).Select(one => one.Owner?.Root).Distinct(StringComparer.Ordinal)],
+            since => IsNearlyFull(replicas, since)
         );
     }
 

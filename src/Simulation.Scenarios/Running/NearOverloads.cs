@@ -1,4 +1,3 @@
-using Simulation.Kernel.Time;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Recovery;
@@ -16,27 +15,25 @@ internal static class NearOverloads
         select $"'{check.That}' passed, but the run is too short to rule out an overload of {queue.Name}. "
             + "Raise 'duration'.";
 
-    /// <summary>Clients without a rate wait for their replies, so they can fill a resource but not overload it.</summary>
     private static IEnumerable<QueueAtEnd> FindQueues(
         ScenarioCell cell,
         RunFacts facts,
         RunResult run,
         ExpectationOutcome check
     ) =>
-        from workload in cell.Workloads
-        where (check.Claim.Workload ?? workload.Name) == workload.Name
-        where workload.Rate is not null || workload.Stages.Count > 0
-        let since = FindLateRecovery(run, check, workload.Name)
-        where since is not null
+        from recovery in run.Recoveries
+        where (check.Claim.Workload ?? recovery.Workload) == recovery.Workload
+        where recovery.Struck >= check.WindowStart && recovery.Struck < check.WindowEnd
+        // After a longer time, the trend of the latency shows an overload.
+        where recovery.Time is not null && recovery.Struck + RecoveryTime.OnsetWindow > cell.End
+        where CanOverloadAtEnd(facts, recovery.Workload)
         from queue in facts.QueuesAtEnd
-        where facts.UsedBy(workload.Name).Any(queue.Users.Contains) && queue.IsNearlyFullSince(since.Value)
+        where facts.UsedBy(recovery.Workload).Any(queue.Users.Contains)
+        where queue.IsNearlyFullSince(recovery.Struck + recovery.Time!.Value)
         select queue;
 
-    /// <summary>Returns when a workload last recovered from a fault that could still begin an outage, or null.</summary>
-    private static SimTime? FindLateRecovery(RunResult run, ExpectationOutcome check, string workload) =>
-        run
-            .Recoveries.Where(one => one.Workload == workload)
-            .Where(one => one.Struck >= check.WindowStart && one.Struck < check.WindowEnd)
-            .Where(one => one.Struck + RecoveryTime.OnsetWindow > SimTime.Zero + run.Duration)
-            .Max(one => one.Struck + one.Time);
+    /// <summary>Clients without a rate wait for their replies, so they can fill a resource but not overload it.</summary>
+    private static bool CanOverloadAtEnd(RunFacts facts, string workload) =>
+        facts.Loads[workload] is not { Rate: null, Stages.Count: 0 }
+        && facts.Records.Any(one => one.History.Name == workload && facts.LoadPeriodOf(one).End >= one.End);
 }
