@@ -80,7 +80,7 @@ public sealed class LimitedBandwidth(LimitedBandwidthOptions options) : MessageF
             return PacketFate.Add(wait);
         }
 
-        /// <summary>Describes the queue of a packet by its two ends, so that reports can name it when it is full.</summary>
+        /// <summary>Describes the queue of a packet by its two ends, so that reports can name it.</summary>
         private Resource ToResource(LinkQueue queue, in Packet packet)
         {
             IReadOnlyList<Node> nodes = context.World.Topology.Nodes;

@@ -5,7 +5,7 @@ using Simulation.Scenarios.Slo;
 
 namespace Simulation.Scenarios.Measuring;
 
-/// <summary>Measures the time until an alert or a page. A window selects the start, and the alert may follow it.</summary>
+/// <summary>Measures the time until an alert or a page, which may follow the window that selects the start.</summary>
 internal static class AlertDelays
 {
     /// <summary>Returns the time from a window's fault until the first matching alert fired.</summary>

@@ -86,7 +86,8 @@ internal static class RecoveryMeasurement
             ? "Latency was still rising when the run ended, so later requests may fail. Raise 'duration'."
         : recoveries.Any(recovery => recovery.IsInProgress)
             ? "The run ended while the system was still recovering. Raise 'duration'."
-        : $"The run or its load ended before clients had been served again for {RecoveryTime.QuietPeriod}. Extend both.";
+        : $"The run or its load ended before clients had been served again for {RecoveryTime.QuietPeriod}. "
+            + "Extend both.";
 
     private static Measurement.Length? ToMeasurement(SimDuration? longest) =>
         longest is { } known ? new Measurement.Length(known) : null;

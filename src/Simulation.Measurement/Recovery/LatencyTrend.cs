@@ -11,7 +11,7 @@ internal static class LatencyTrend
     /// <summary>A queue that grows by fewer requests may be a fluctuation.</summary>
     private const int GrowthMin = 5;
 
-    /// <summary>Returns whether the last quarter of a period is its slowest, by more than a stable queue varies.</summary>
+    /// <summary>Returns whether a period's last quarter is its slowest, by more than a stable queue varies.</summary>
     public static bool IsRising(RequestTable table, SimTime start, SimTime end)
     {
         SimDuration part = (end - start).Scale(1, Parts);

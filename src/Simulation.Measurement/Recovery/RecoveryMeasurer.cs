@@ -159,6 +159,10 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
             && facts.CanAffect(other, record)
         );
 
+    /// <summary>Returns whether only other faults can have caused a workload's outages.</summary>
+    private bool IsHarmless(FaultOutcome fault, WorkloadRecord record) =>
+        fault.TouchedNothing ? facts.Faults.Any(other => !other.TouchedNothing) : IsBystander(fault, record);
+
     private (RequestTable Requests, RecoveryTime Times) TimesOf(int index)
     {
         if (!_timesByWorkload.TryGetValue(index, out (RequestTable Requests, RecoveryTime Times) known))
@@ -189,9 +193,7 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
     {
         (WorkloadRecord record, RecoveryOutcome losses) = (facts.Records[index], LossesOf(fault, index));
         (RequestTable requests, RecoveryTime times) = TimesOf(index);
-        bool isHarmless = fault.TouchedNothing
-            ? facts.Faults.Any(other => !other.TouchedNothing)
-            : IsBystander(fault, record);
+        bool isHarmless = IsHarmless(fault, record);
         bool endsEarly = facts.LoadPeriodOf(record).End < record.End;
         (SimTime busyUntil, SimDuration longest) = (SimTime.Zero, SimDuration.Zero);
         foreach (Strike strike in strikes.Where(one => one.Start >= busyUntil))
@@ -243,16 +245,17 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
             }
             else
             {
-                yield return isKnown
-                    ? outcome with
-                    {
-                        Time = time - strike.Start,
-                        Phases = PhasesOf(index, strike.Start, time),
-                    }
-                    : outcome;
+                yield return isKnown ? RestoredAt(outcome, index, time) : outcome;
             }
         }
     }
+
+    private RecoveryOutcome RestoredAt(RecoveryOutcome outcome, int index, SimTime restored) =>
+        outcome with
+        {
+            Time = restored - outcome.Struck,
+            Phases = PhasesOf(index, outcome.Struck, restored),
+        };
 
     private IReadOnlyList<RecoveryPhase> PhasesOf(int index, SimTime struck, SimTime restored) =>
         facts.Happenings?.SkipWhile(one => one.Time < struck).TakeWhile(one => one.Time <= restored)

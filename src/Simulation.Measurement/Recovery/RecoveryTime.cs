@@ -106,7 +106,7 @@ internal sealed class RecoveryTime(
         return hasResumed || mayRecover || fault.End != SimTime.MaxValue ? outage.Sent : null;
     }
 
-    /// <summary>Returns whether a fault could still begin an outage when the run ended, and latency was rising.</summary>
+    /// <summary>Returns whether latency was rising at the end, while a fault could still begin an outage.</summary>
     public bool IsOutageAhead(Strike fault, SimTime restored)
     {
         if (OnsetEnd(fault) <= end || restored >= end)

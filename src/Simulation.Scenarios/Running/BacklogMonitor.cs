@@ -6,7 +6,7 @@ using Simulation.Scenarios.Facts;
 
 namespace Simulation.Scenarios.Running;
 
-/// <summary>Finds the queues that were shrinking or could grow when the load ended, without affecting the run.</summary>
+/// <summary>Finds the queues that were shrinking or could grow at the end, without affecting the run.</summary>
 /// <param name="world">A world that records its resources.</param>
 /// <param name="end">The end of the load.</param>
 /// <param name="timeout">The wait from which a queue makes requests fail.</param>

@@ -32,7 +32,7 @@ internal static class NearOverloads
         where queue.IsNearlyFullSince(recovery.Struck + recovery.Time!.Value)
         select queue;
 
-    /// <summary>Clients without a rate wait for their replies, so they can fill a resource but not overload it.</summary>
+    /// <summary>Clients without a rate wait for replies, so they can fill a resource but not overload it.</summary>
     private static bool CanOverloadAtEnd(RunFacts facts, string workload) =>
         facts.Loads[workload] is not { Rate: null, Stages.Count: 0 }
         && facts.Records.Any(one => one.History.Name == workload && facts.LoadPeriodOf(one).End >= one.End);
