@@ -81,6 +81,15 @@ internal static class RecoveryMeasurement
                 };
         };
 
+    /// <summary>Returns the recoveries whose worst is the RTO.</summary>
+    public static IReadOnlyList<RecoveryOutcome> RecoveriesOf(RunEvidence run, MetricQuery question) =>
+        [
+            .. run
+                .Recoveries.OutagesFromWarmup(question.Window)
+                .Concat(run.Recoveries.RepetitionsIn(question.Window))
+                .Where(recovery => question.Matches("workload", recovery.Workload)),
+        ];
+
     private static string WhyOpen(IReadOnlyList<RecoveryOutcome> recoveries) =>
         recoveries.Any(recovery => recovery.IsWorsening)
             ? "Latency was still rising when the run ended, so later requests may fail. Raise 'duration'."
@@ -91,12 +100,4 @@ internal static class RecoveryMeasurement
 
     private static Measurement.Length? ToMeasurement(SimDuration? longest) =>
         longest is { } known ? new Measurement.Length(known) : null;
-
-    private static IReadOnlyList<RecoveryOutcome> RecoveriesOf(RunEvidence run, MetricQuery question) =>
-        [
-            .. run
-                .Recoveries.OutagesFromWarmup(question.Window)
-                .Concat(run.Recoveries.RepetitionsIn(question.Window))
-                .Where(recovery => question.Matches("workload", recovery.Workload)),
-        ];
 }

@@ -1,5 +1,7 @@
+using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Recovery;
 
 namespace Simulation.Scenarios.Running;
@@ -8,27 +10,26 @@ namespace Simulation.Scenarios.Running;
 internal static class NearOverloads
 {
     /// <summary>Returns a note for each such pass.</summary>
-    public static IEnumerable<string> NotesOn(ScenarioCell cell, RunFacts facts, RunResult run) =>
+    public static IEnumerable<string> NotesOn(ScenarioCell cell, RunEvidence evidence, RunResult run) =>
         from check in run.Expectations
         where check is { Judgement: Judgement.Held, Claim: { Metric: "rto", Bounds: Bounds.Upper } }
-        from queue in FindQueues(cell, facts, run, check).Take(1)
+        from queue in FindQueues(cell, evidence, check).Take(1)
         select $"'{check.That}' passed, but the run is too short to rule out an overload of {queue.Name}. "
             + "Raise 'duration'.";
 
     private static IEnumerable<QueueAtEnd> FindQueues(
         ScenarioCell cell,
-        RunFacts facts,
-        RunResult run,
+        RunEvidence evidence,
         ExpectationOutcome check
     ) =>
-        from recovery in run.Recoveries
+        from queue in evidence.Facts.QueuesAtEnd
+        let window = new Window(check.WindowStart!.Value, check.WindowEnd!.Value)
+        from recovery in RecoveryMeasurement.RecoveriesOf(evidence, new([], window))
         where (check.Claim.Workload ?? recovery.Workload) == recovery.Workload
-        where recovery.Struck >= check.WindowStart && recovery.Struck < check.WindowEnd
         // After a longer time, the trend of the latency shows an overload.
         where recovery.Time is not null && recovery.Struck + RecoveryTime.OnsetWindow > cell.End
-        where CanOverloadAtEnd(facts, recovery.Workload)
-        from queue in facts.QueuesAtEnd
-        where facts.UsedBy(recovery.Workload).Any(queue.Users.Contains)
+        where CanOverloadAtEnd(evidence.Facts, recovery.Workload)
+        where evidence.Facts.UsedBy(recovery.Workload).Any(queue.Users.Contains)
         where queue.IsNearlyFullSince(recovery.Struck + recovery.Time!.Value)
         select queue;
 

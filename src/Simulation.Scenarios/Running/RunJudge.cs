@@ -69,7 +69,7 @@ public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
                     .Distinct(StringComparer.Ordinal),
                 .. ClosedLoopWaits.NotesOn(cell, result),
                 .. EarlyThroughput.NotesOn(result),
-                .. NearOverloads.NotesOn(cell, facts, result),
+                .. NearOverloads.NotesOn(cell, evidence, result),
             ],
         };
         result = UnlimitedHardware.AddTo(result, cell);

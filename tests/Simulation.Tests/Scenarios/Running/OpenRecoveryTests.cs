@@ -245,6 +245,29 @@ public sealed class OpenRecoveryTests
         Assert.InRange(WarnedShareOfPasses(scenario, "the workers of api"), least, most);
     }
 
+    /// <summary>The worker serves 20 of 22 requests a second in the last 10 s.</summary>
+    [Theory]
+    [InlineData(100, ", for: 15s, every: 80s", "")]
+    [InlineData(20, "", ", during: 2s..8s")]
+    public void The_warning_covers_every_activation_that_the_RTO_covers(
+        int seconds,
+        string timing,
+        string window
+    )
+    {
+        string scenario = $$"""
+            scenario: v1
+            name: it
+            duration: {{seconds}}s
+            components: {api: {kind: service, replicas: 1, workers: 1, service-time: exponential(10ms)} }
+            workload: [{name: w, target: api, clients: 30, rate: 22/s, timeout: 10s}]
+            faults: [{at: 10s, inject: slow-service, service: api, add: 40ms{{timing}} }]
+            expect: [{that: rto < 20s{{window}} }]
+            """;
+
+        Assert.InRange(WarnedShareOfPasses(scenario, "the workers of api"), 0.75, 1);
+    }
+
     /// <summary>Only the 60 s after the fault are observed, so a recovery after 61 s cannot be ruled out.</summary>
     [Theory]
     [InlineData(59, false)]
