@@ -1,19 +1,27 @@
 // What the scripts of a run share: their input, their output and their clock.
 
 import { networkInterfaces } from "node:os";
+import { setTimeout as sleep } from "node:timers/promises";
 
-export { setTimeout as sleep } from "node:timers/promises";
+export { sleep };
 
 /** The address that lab.py gives to the client's network namespace. */
 const CLIENT_ADDRESS = "10.77.0.2";
 
+/** Node.js lists only running links, and Linux can take a second to mark a new link as running. */
+const LINK_TIMEOUT_MS = 3000;
+
 /**
  * Returns the input that the recorder passed. Throws outside a lab, so that no script uses the host's ports.
- * @returns {unknown}
+ * @returns {Promise<unknown>}
  */
-export function readInput() {
-  if (!networkInterfaces().eth0?.some(one => one.address === CLIENT_ADDRESS)) {
-    throw new Error("this script needs private namespaces: start it with record.py");
+export async function readInput() {
+  const deadlineMs = performance.now() + LINK_TIMEOUT_MS;
+  while (!networkInterfaces().eth0?.some(one => one.address === CLIENT_ADDRESS)) {
+    if (performance.now() > deadlineMs) {
+      throw new Error("this script needs private namespaces: start it with record.py");
+    }
+    await sleep(50);
   }
   return JSON.parse(process.argv[2]);
 }

@@ -13,7 +13,7 @@ const SETTLE_MS = 8000;
 const DRAIN_MS = 2000;
 const DRAIN_TIMEOUT_MS = 4000;
 
-const { schedule, hosts } = /** @type {{schedule: Schedule, hosts: string[]}} */ (readInput());
+const { schedule, hosts } = /** @type {{schedule: Schedule, hosts: string[]}} */ (await readInput());
 const { design } = schedule;
 const clock = new Clock();
 const brokers = new Brokers(hosts, design.confirm_timeout_ms, clock);

@@ -20,7 +20,7 @@ const REPORT_INTERVAL_MS = 250;
 const KEEP_ALIVE_MS = 120_000;
 const HEALTHY = { status: 200, body: "" };
 
-const { design, port } = /** @type {{design: Design, port: number}} */ (readInput());
+const { design, port } = /** @type {{design: Design, port: number}} */ (await readInput());
 process.on("disconnect", () => process.exit(0));
 process.send?.("loaded");
 await once(process, "message");

@@ -14,7 +14,7 @@ import { portOfReplica, startProxy } from "./proxy.js";
 
 const SAMPLE_INTERVAL_MS = 500;
 
-const { schedule, logs } = /** @type {{schedule: Schedule, logs: string}} */ (readInput());
+const { schedule, logs } = /** @type {{schedule: Schedule, logs: string}} */ (await readInput());
 const { design, faults } = schedule;
 const clock = new Clock();
 
