@@ -4,9 +4,22 @@ import { spawn } from "node:child_process";
 import { openSync } from "node:fs";
 import { Redis } from "ioredis";
 
+/** @import { RedisOptions } from "ioredis" */
 /** @import { Design } from "./schedule.js" */
 
-export const CACHE_ADDRESS = { host: "127.0.0.1", port: 6379 };
+const CACHE_ADDRESS = { host: "127.0.0.1", port: 6379 };
+
+/**
+ * The client settings of all recordings. By default, ioredis backs off exponentially and with jitter, which changes
+ * how soon a replica uses a restarted cache.
+ * @satisfies {RedisOptions}
+ */
+export const CACHE_OPTIONS = {
+  ...CACHE_ADDRESS,
+  protocol: 2,
+  keepAlive: 0,
+  retryStrategy: attempt => Math.min(attempt * 50, 2000),
+};
 
 /** Redis limits bytes, not entries. With values of this size, its other memory is worth only a few entries. */
 const LARGE_VALUE_BYTES = 30_000;
@@ -27,7 +40,7 @@ export class Cache {
   #design;
   #log;
   #maxmemoryBytes = 0;
-  #client = new Redis(CACHE_ADDRESS).on("error", () => {});
+  #client = new Redis(CACHE_OPTIONS).on("error", () => {});
 
   /**
    * @param {Design} design

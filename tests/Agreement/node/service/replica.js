@@ -6,7 +6,7 @@ import { createServer } from "node:http";
 import { Redis } from "ioredis";
 import pg from "pg";
 import { readInput, sleep } from "../lab.js";
-import { CACHE_ADDRESS, entryOf } from "./cache.js";
+import { CACHE_OPTIONS, entryOf } from "./cache.js";
 import { DATABASE_ADDRESS } from "./database.js";
 import { Workers } from "./workers.js";
 
@@ -26,7 +26,7 @@ process.send?.("loaded");
 await once(process, "message");
 
 const workers = new Workers(design.workers, design.queue_limit ?? Infinity);
-const cache = new Redis({ ...CACHE_ADDRESS, commandTimeout: design.cache_timeout_ms }).on("error", () => {});
+const cache = new Redis({ ...CACHE_OPTIONS, commandTimeout: design.cache_timeout_ms }).on("error", () => {});
 const pool = new pg.Pool({
   ...DATABASE_ADDRESS,
   max: design.pool,
