@@ -37,7 +37,7 @@ simlab() {
     if [ -d "$scratch/tool" ]; then
         "$scratch/tool/simlab" "$@"
     else
-        src/Simulation.Cli/bin/Release/net10.0/simlab "$@"
+        src/Simulation.Cli/bin/Release/net11.0/simlab "$@"
     fi
 }
 

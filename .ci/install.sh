@@ -50,9 +50,19 @@ create_conda_environment() {
         fail "$(tail -n 30 "$scratch/conda.log")"$'\n'"could not install $3"
 }
 
+# Debian's Node.js is too old, so one from conda-forge takes precedence if the machine has no recent one.
+node_version=26
+PATH="$conda_folder/node-$node_version/bin:$PATH"
+
+install_node() {
+    node -e "process.exit(parseInt(process.versions.node) < $node_version ? 1 : 0)" 2>/dev/null ||
+        create_conda_environment node "$conda_folder/node-$node_version" nodejs "$node_version"
+}
+
 # Installs what the landing check needs besides the .NET SDK.
 stage_prerequisites() {
     local missing=()
+    install_node
     command -v cc >/dev/null || missing+=(gcc libc6-dev)
     command -v python3 >/dev/null || missing+=(python3)
     command -v shellcheck >/dev/null || missing+=(shellcheck)
@@ -60,7 +70,6 @@ stage_prerequisites() {
     command -v black >/dev/null || missing+=(black)
     command -v mypy >/dev/null || missing+=(mypy)
     command -v shfmt >/dev/null || missing+=(shfmt)
-    command -v npm >/dev/null || is_allowed_missing node || missing+=(nodejs npm)
     compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || is_allowed_missing postgres || missing+=(postgresql)
     command -v redis-server >/dev/null || is_allowed_missing redis || missing+=(redis-server)
     install_packages "${missing[@]}"

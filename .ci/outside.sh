@@ -13,7 +13,7 @@ stage_audit() {
     mkdir "$scratch/audit"
     cat >"$scratch/audit/Vulnerable.csproj" <<'XML'
 <Project Sdk="Microsoft.NET.Sdk">
-  <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+  <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
   <ItemGroup><PackageReference Include="Newtonsoft.Json" Version="12.0.3" /></ItemGroup>
 </Project>
 XML
@@ -75,7 +75,7 @@ compare_real_bursts() {
 }
 
 benchmark() {
-    tests/Simulation.Benchmarks/bin/Release/net10.0/Simulation.Benchmarks "$@"
+    tests/Simulation.Benchmarks/bin/Release/net11.0/Simulation.Benchmarks "$@"
 }
 
 stage_benchmarks() {

@@ -157,7 +157,7 @@ test_planted_bugs() {
 }
 
 test_simulation_tests() {
-    local project tests=XunitTests/bin/Debug/net10.0/XunitTests
+    local project tests=XunitTests/bin/Debug/net11.0/XunitTests
     build_in_checkout pack src/Simlab.Testing -c Release --nologo -v quiet -o "$scratch/testing"
     mkdir "$scratch/samples"
     git ls-files src/samples/{payments,akka-cluster,simulation-tests} | xargs cp --parents -t "$scratch/samples"
@@ -170,7 +170,7 @@ test_simulation_tests() {
         done
         test_planted_bugs "$tests"
         "$tests" --filter-trait sample=fix --minimum-expected-tests 5
-        MSTestTests/bin/Debug/net10.0/MSTestTests --minimum-expected-tests 2
+        MSTestTests/bin/Debug/net11.0/MSTestTests --minimum-expected-tests 2
     )
     # The brackets keep grep from finding its own command line.
     if { grep -las "$scratch/samples/.*/Simlab[.]Testing[.]Host" /proc/[0-9]*/cmdline || true; } | grep .; then

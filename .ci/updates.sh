@@ -35,7 +35,7 @@ release-api() {
 
 update-fingerprints() {
     dotnet build tests/Simulation.Tests --nologo -v quiet
-    GOLDEN=update SIMLAB_TESTS=full SIMLAB_SCENARIOS="$*" tests/Simulation.Tests/bin/Debug/net10.0/Simulation.Tests \
+    GOLDEN=update SIMLAB_TESTS=full SIMLAB_SCENARIOS="$*" tests/Simulation.Tests/bin/Debug/net11.0/Simulation.Tests \
         --filter-method '*.FingerprintTests.Every_run_*' | grep -v '^\[slow\] still running'
 }
 
@@ -44,7 +44,7 @@ update-gallery() {
     local method
     for method in '*.GalleryTests.Each_recorded_playback_*' '*.StaticGalleryTests.*'; do
         dotnet build tests/Simulation.Tests --nologo -v quiet
-        GOLDEN=update SIMLAB_TESTS=full SIMLAB_SCENARIOS="$*" tests/Simulation.Tests/bin/Debug/net10.0/Simulation.Tests \
+        GOLDEN=update SIMLAB_TESTS=full SIMLAB_SCENARIOS="$*" tests/Simulation.Tests/bin/Debug/net11.0/Simulation.Tests \
             --filter-method "$method"
     done
 }
@@ -56,7 +56,7 @@ update-profiles() {
     UsesProfiles=false stage_tool
     (
         # With the second variable, a sweep does not restart itself.
-        export DOTNET_STARTUP_HOOKS=$PWD/tests/Simulation.Probes/bin/Release/net10.0/Simulation.Probes.dll
+        export DOTNET_STARTUP_HOOKS=$PWD/tests/Simulation.Probes/bin/Release/net11.0/Simulation.Probes.dll
         export DOTNET_GCgen0size=4000000
         mkdir -p "$folder"
         cd "$scratch"
@@ -70,8 +70,8 @@ update-import-validation() {
     build_simlab
     npm ci --ignore-scripts --prefix src/samples/tickets
     dotnet build src/samples/shop/Experiment -c Release --nologo -v quiet
-    src/samples/shop/Experiment/bin/Release/net10.0/ShopExperiment \
-        --simlab src/Simulation.Cli/bin/Release/net10.0/simlab --sample shop,tickets --jobs 2 "$@" >"$scratch/import.md" || code=$?
+    src/samples/shop/Experiment/bin/Release/net11.0/ShopExperiment \
+        --simlab src/Simulation.Cli/bin/Release/net11.0/simlab --sample shop,tickets --jobs 2 "$@" >"$scratch/import.md" || code=$?
     [ ! -s "$scratch/import.md" ] || tee results/validation/import.md <"$scratch/import.md"
     return "$code"
 }
@@ -98,5 +98,5 @@ update-throughput-validation() {
     [ "$only" = --simulate-only ] || PATH="$PATH:$conda_path" python3 -B tests/Throughput/measure.py "$@"
     [ "$only" != --measure-only ] || return 0
     [ -n "${SIMLAB:-}" ] || build_simlab
-    python3 -B tests/Throughput/report.py "${SIMLAB:-src/Simulation.Cli/bin/Release/net10.0/simlab}"
+    python3 -B tests/Throughput/report.py "${SIMLAB:-src/Simulation.Cli/bin/Release/net11.0/simlab}"
 }

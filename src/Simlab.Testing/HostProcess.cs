@@ -103,7 +103,7 @@ internal static class HostProcess
         catch (Win32Exception failure)
         {
             throw new SimulationException(
-                $"Cannot start '{start.FileName}': {failure.Message} Install .NET 10 and add it to the PATH."
+                $"Cannot start '{start.FileName}': {failure.Message} Install .NET 11 and add it to the PATH."
             );
         }
     }

@@ -3,8 +3,6 @@ namespace Simlab.Testing;
 /// <summary>The output folder of a test project, with the files that the package's build target adds.</summary>
 internal sealed class TestProject(string folder)
 {
-    private const int SupportedMajorVersion = 10;
-
     public string Folder => folder;
 
     public string HostPath => Path.Combine(folder, "simlab", "Simlab.Testing.Host.dll");
@@ -18,23 +16,13 @@ internal sealed class TestProject(string folder)
     private string[] Projects => field ??= File.ReadAllLines(Path.Combine(folder, "simlab", "projects.txt"));
 
     /// <summary>Returns the project of the running tests.</summary>
-    /// <exception cref="SimulationException">The runtime or the build is not supported.</exception>
-    public static TestProject OfThisProcess() =>
-        Of(typeof(TestProject).Assembly.Location, Environment.Version);
+    /// <exception cref="SimulationException">The build is not supported.</exception>
+    public static TestProject OfThisProcess() => Of(typeof(TestProject).Assembly.Location);
 
     /// <summary>Returns the project that contains this library.</summary>
     /// <param name="location">The path of this library, or an empty string if it is in a bundle.</param>
-    /// <param name="runtime">The version of .NET that runs the tests.</param>
-    public static TestProject Of(string location, Version runtime)
+    public static TestProject Of(string location)
     {
-        if (runtime.Major != SupportedMajorVersion)
-        {
-            throw new SimulationException(
-                $"Simulation tests need .NET {SupportedMajorVersion}, but this test runs on .NET {runtime}. "
-                    + $"Target net{SupportedMajorVersion}.0 and install that runtime."
-            );
-        }
-
         if (location.Length == 0)
         {
             throw new SimulationException(

@@ -39,7 +39,7 @@ internal sealed class PostgresFailover(IReadOnlyList<RealNode> members, SimDurat
     public async Task Watch(Task until)
     {
         long reachedAt = Stopwatch.GetTimestamp();
-        while (await Task.WhenAny(until, Task.Delay(PollInterval)) != until)
+        while (!await until.EndsWithin(PollInterval))
         {
             if (Standbys.Any(ReachesPrimary) || (_primary.IsRunning && !Standbys.Any()))
             {

@@ -174,9 +174,8 @@ public sealed class RealRun
         var faults = _cell.Faults.Zip(script.Outcomes).ToList();
         List<RealWorkload> workloads =
         [
-            .. _cell.Workloads.Zip(
-                plans,
-                (options, plan) => RealWorkload.Of(options, plan, environment, _cell.Seed, clock, [.. faults])
+            .. _cell.Workloads.Zip(plans, (options, plan) =>
+                RealWorkload.Of(options, plan, environment, _cell.Seed, clock, [.. faults])
             ),
         ];
         Task faultsDone = Task.WhenAll(
@@ -185,7 +184,7 @@ public sealed class RealRun
         Task<IReadOnlyList<RealOperation>[]> running = Task.WhenAll(
             workloads.Select(one => one.Load.Run(_options.CalledOff))
         );
-        while (await Task.WhenAny(running, Task.Delay(ProgressInterval)) != running)
+        while (!await running.EndsWithin(ProgressInterval))
         {
             _options.Progress?.Invoke(Math.Min(1, clock.Now.Nanoseconds / (double)_cell.End.Nanoseconds));
         }

@@ -111,24 +111,21 @@ internal static class ApplicationFiles
             return null;
         }
 
-        int newest = DotnetInstallation.SupportedMajorVersions[^1];
+        const int Newest = DotnetInstallation.SupportedMajorVersion;
         foreach ((string name, int major) in RuntimeConfig.Of(path)?.Frameworks ?? [])
         {
-            if (major > newest)
+            if (major > Newest)
             {
-                return $"{path} needs .NET {major}, but simlab supports versions up to .NET {newest}. "
-                    + $"Build it for net{newest}.0.";
-            }
-
-            if (DotnetInstallation.For(major) is not { } runtime)
-            {
-                return $"{path} needs .NET {major}. Install the ASP.NET Core {major} runtime in "
-                    + $"{DotnetInstallation.Current.Root}, or set DOTNET_ROOT to the folder that has it.";
+                return $"{path} needs .NET {major}, but simlab supports versions up to .NET {Newest}. "
+                    + $"Build it for net{Newest}.0.";
             }
 
             if (
                 name != "Microsoft.NETCore.App"
-                && (name != DotnetInstallation.AspNetCore || runtime.AspNetCoreDirectory is null)
+                && (
+                    name != DotnetInstallation.AspNetCore
+                    || DotnetInstallation.Current.AspNetCoreDirectory is null
+                )
             )
             {
                 return $"{path} needs the framework {name}, which is not available in the simulation.";

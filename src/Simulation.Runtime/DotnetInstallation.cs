@@ -12,8 +12,8 @@ internal sealed class DotnetInstallation(string frameworkDirectory)
     /// <summary>The name of the shared framework of ASP.NET Core.</summary>
     public const string AspNetCore = "Microsoft.AspNetCore.App";
 
-    /// <summary>The major versions of .NET whose private members the hooks name.</summary>
-    public static IReadOnlyList<int> SupportedMajorVersions { get; } = [10, 11];
+    /// <summary>The major version of .NET whose private members the hooks name.</summary>
+    public const int SupportedMajorVersion = 11;
 
     /// <summary>The runtime of this process.</summary>
     public static DotnetInstallation Current { get; } =
@@ -24,7 +24,7 @@ internal sealed class DotnetInstallation(string frameworkDirectory)
 
     public string FrameworkDirectory => frameworkDirectory;
 
-    /// <summary>The full version, such as <c>10.0.12</c>.</summary>
+    /// <summary>The full version, such as <c>11.0.0</c>.</summary>
     public string Version => Path.GetFileName(frameworkDirectory);
 
     public int MajorVersion { get; } =
@@ -50,22 +50,6 @@ internal sealed class DotnetInstallation(string frameworkDirectory)
             return metadata.GetGuid(metadata.GetModuleDefinition().Mvid);
         }
     }
-
-    /// <summary>
-    /// Returns the runtime for applications that target a major version, or null if none is installed. It is the
-    /// current one unless that is too old. A newer one is beside it, or in <c>DOTNET_ROOT</c>.
-    /// </summary>
-    public static DotnetInstallation? For(int major) =>
-        major <= Current.MajorVersion
-            ? Current
-            : new[] { Current.Root, Environment.GetEnvironmentVariable("DOTNET_ROOT") }
-                .Where(root => !string.IsNullOrEmpty(root))
-                .Select(root =>
-                    LatestVersionIn(Path.Combine(root!, "shared", "Microsoft.NETCore.App"), major)
-                )
-                .Where(folder => FindAssembly(folder, HookAttribute.CoreLibrary) is not null)
-                .Select(folder => new DotnetInstallation(Path.GetFullPath(folder!)))
-                .FirstOrDefault(found => found.AspNetCoreDirectory is not null);
 
     /// <summary>Returns the path of an assembly in a folder, or null if the folder or the file is missing.</summary>
     public static string? FindAssembly(string? directory, string name) =>

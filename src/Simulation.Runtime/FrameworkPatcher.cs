@@ -21,11 +21,7 @@ internal sealed class FrameworkPatcher : IDisposable
     {
         (_runtime, _hooks) = (runtime, hooks);
         _reader = new ModuleReader(runtime.FindAssembly);
-        foreach (
-            Hook hook in hooks.Hooks.Where(hook =>
-                hook.Target.Version == 0 || hook.Target.Version == runtime.MajorVersion
-            )
-        )
+        foreach (Hook hook in hooks.Hooks)
         {
             FindTargets(hook);
         }

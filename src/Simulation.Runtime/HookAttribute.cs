@@ -31,9 +31,6 @@ internal sealed class HookAttribute(string type, string method) : Attribute
     /// </summary>
     public string? When { get; set; }
 
-    /// <summary>The only major version of .NET that has the method, or 0 if all have it.</summary>
-    public int Version { get; set; }
-
     /// <summary>Whether only some operating systems have the method with this signature.</summary>
     public bool IsPlatformSpecific { get; set; }
 }

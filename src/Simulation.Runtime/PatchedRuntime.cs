@@ -58,28 +58,22 @@ internal sealed class PatchedRuntime(string directory, RuntimeCache cache)
             runtime.FrameworkDirectory,
             runtime.AspNetCoreDirectory ?? ""
         );
-        string entry = cache.GetOrBuild(
-            $"dotnet-{runtime.Version}-{key}",
-            temporary =>
-            {
-                progress?.Invoke(
-                    $"Preparing an instrumented copy of .NET {runtime.Version} in {cache.Root} (first use only)"
-                );
-                Build(runtime, hooks, temporary);
-            }
-        );
+        string entry = cache.GetOrBuild($"dotnet-{runtime.Version}-{key}", temporary =>
+        {
+            progress?.Invoke(
+                $"Preparing an instrumented copy of .NET {runtime.Version} in {cache.Root} (first use only)"
+            );
+            Build(runtime, hooks, temporary);
+        });
         return new PatchedRuntime(entry, cache);
     }
 
     /// <summary>Returns the reasons why a runtime cannot be patched, or an empty list.</summary>
     public static IReadOnlyList<string> FindProblems(DotnetInstallation runtime, FrameworkPatcher patcher)
     {
-        if (!DotnetInstallation.SupportedMajorVersions.Contains(runtime.MajorVersion))
+        if (runtime.MajorVersion != DotnetInstallation.SupportedMajorVersion)
         {
-            return
-            [
-                $"only .NET {string.Join(" and ", DotnetInstallation.SupportedMajorVersions)} are supported",
-            ];
+            return [$"only .NET {DotnetInstallation.SupportedMajorVersion} is supported"];
         }
 
         // The hooks are checked against the runtime packs of these platforms only.

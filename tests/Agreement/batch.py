@@ -126,7 +126,7 @@ def read_scores(batch: str) -> dict[str, bool]:
 
 def score(batch: str) -> dict[str, bool]:
     """Lets the replay of the landing check append the batch to blind.tsv and rewrite the page."""
-    command = [str(TESTS / "bin/Debug/net10.0/Simulation.Tests"), "--filter-method", "*.The_pages_have_the_latest_*"]
+    command = [str(TESTS / "bin/Debug/net11.0/Simulation.Tests"), "--filter-method", "*.The_pages_have_the_latest_*"]
     done = subprocess.run(command, env=os.environ | {"GOLDEN": "update"}, capture_output=True, text=True, timeout=900)
     if done.returncode != 0:
         raise BatchError(f"the replay failed:\n{done.stdout}{done.stderr}")

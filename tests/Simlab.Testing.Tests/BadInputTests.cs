@@ -29,35 +29,23 @@ public sealed class BadInputTests
 
     [SlowFact]
     public async Task Fault_after_the_end_of_a_swarm_is_refused() =>
-        Assert.Contains(
-            "a swarm ends all faults at 10s",
-            await Failure.Of(
-                Simulate.Run(
-                    1,
-                    lab =>
-                    {
-                        lab.Node("server", () => Task.Delay(Timeout.Infinite));
-                        lab.Faults.Crash("server", TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(1));
-                        lab.Faults.Swarm(TimeSpan.FromSeconds(10));
-                        return Task.Delay(30_000);
-                    }
-                )
-            )
-        );
+        Assert.Contains("a swarm ends all faults at 10s", await Failure.Of(Simulate.Run(1, lab =>
+                {
+                    lab.Node("server", () => Task.Delay(Timeout.Infinite));
+                    lab.Faults.Crash("server", TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(1));
+                    lab.Faults.Swarm(TimeSpan.FromSeconds(10));
+                    return Task.Delay(30_000);
+                })));
 
     [Fact]
     public Task Zero_seeds_are_refused() =>
         Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => Simulate.Run(0, _ => Task.CompletedTask));
 
     [Theory]
-    [InlineData("tests/Simlab.Testing.dll", 11, "Target net10.0")]
-    [InlineData("", 10, "single-file")]
-    [InlineData("nowhere/Simlab.Testing.dll", 10, "Reference the package")]
-    public void Unsupported_runtime_or_build_is_refused(string location, int major, string advice) =>
-        Assert.Contains(
-            advice,
-            Assert.Throws<SimulationException>(() => TestProject.Of(location, new Version(major, 0))).Message
-        );
+    [InlineData("", "single-file")]
+    [InlineData("nowhere/Simlab.Testing.dll", "Reference the package")]
+    public void Unsupported_build_is_refused(string location, string advice) =>
+        Assert.Contains(advice, Assert.Throws<SimulationException>(() => TestProject.Of(location)).Message);
 
     [Fact]
     public async Task Missing_scenario_file_is_named() =>
@@ -74,19 +62,11 @@ public sealed class BadInputTests
 
     [SlowFact]
     public async Task Declaration_after_an_await_is_refused() =>
-        Assert.Contains(
-            "before the first await",
-            await Failure.Of(
-                Simulate.Run(
-                    1,
-                    async lab =>
-                    {
-                        await Task.Delay(1000);
-                        lab.Sqlite("late");
-                    }
-                )
-            )
-        );
+        Assert.Contains("before the first await", await Failure.Of(Simulate.Run(1, async lab =>
+                {
+                    await Task.Delay(1000);
+                    lab.Sqlite("late");
+                })));
 
     [SlowFact]
     public async Task Missing_application_is_reported_with_the_build_command() =>

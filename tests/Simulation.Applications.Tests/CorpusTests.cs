@@ -26,17 +26,9 @@ public sealed class CorpusTests
         Compare(DotnetInstallation.Current, Build(project, "Release"), countMin, Rounds);
 
     [SlowFact]
-    [Outside]
-    public void Programs_behave_as_real_processes_do_on_the_newest_runtime()
-    {
-        Requirement.Linux("its runtime pack");
-        Compare(
-            RuntimePacks.Install("11.0.0"),
-            Build("Framework", "RuntimeAsync"),
-            countMin: 80,
-            Rounds[1..2]
-        );
-    }
+    [RealTime]
+    public void Programs_without_async_state_machines_behave_as_real_processes_do() =>
+        Compare(DotnetInstallation.Current, Build("Framework", "RuntimeAsync"), countMin: 80, Rounds[1..2]);
 
     private static void Compare(
         DotnetInstallation runtime,
@@ -129,7 +121,7 @@ public sealed class CorpusTests
         );
         Assert.True(build.ExitCode == 0, build.Output);
 
-        string app = Path.Combine(folder, "bin", configuration, "net10.0", project + ".dll");
+        string app = Path.Combine(folder, "bin", configuration, "net11.0", project + ".dll");
         JsonNode dependencies = JsonNode.Parse(File.ReadAllText(ApplicationFiles.DependenciesPath(app)))!;
         dependencies["libraries"]!["Corpus.Library/1.0.0"]?["type"] = "package";
         File.WriteAllText(ApplicationFiles.DependenciesPath(app), dependencies.ToJsonString());

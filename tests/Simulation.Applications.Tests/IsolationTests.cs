@@ -34,7 +34,8 @@ public sealed class IsolationTests
     ];
 
     [SlowTheory]
-    [InlineData("10.0.12")]
+    [InlineData("11.0.0")]
+    [InlineData("11.0.1")]
     public void The_state_of_the_core_library_is_separate_or_known_to_be_harmless(string version)
     {
         HookSet hooks = ApplicationRuntime.Hooks;
@@ -53,11 +54,6 @@ public sealed class IsolationTests
         );
         Assert.All(state.Except(separate), field => Assert.Contains(field, SharedCoreState));
     }
-
-    [SlowFact]
-    [Outside]
-    public void The_state_of_the_newest_core_library_is_separate_or_known_to_be_harmless() =>
-        The_state_of_the_core_library_is_separate_or_known_to_be_harmless("11.0.0");
 
     [Fact]
     public void An_assembly_that_cannot_be_rewritten_is_named()

@@ -16,10 +16,10 @@ public sealed class PatcherTests
     }
 
     [SlowTheory]
-    [InlineData("linux-arm64", "10.0.12")]
-    [InlineData("osx-arm64", "10.0.12")]
-    [InlineData("win-x64", "10.0.12")]
-    [InlineData("linux-x64", "10.0.0")]
+    [InlineData("linux-arm64", "11.0.0")]
+    [InlineData("osx-arm64", "11.0.0")]
+    [InlineData("win-x64", "11.0.0")]
+    [InlineData("linux-x64", "11.0.1")]
     public void Every_hook_matches_the_runtime_of_another_platform(string platform, string version)
     {
         using var patcher = new FrameworkPatcher(
@@ -29,15 +29,6 @@ public sealed class PatcherTests
 
         Assert.True(patcher.Problems.Count == 0, string.Join('\n', patcher.Problems));
     }
-
-    [SlowTheory]
-    [Outside]
-    [InlineData("linux-x64")]
-    [InlineData("linux-arm64")]
-    [InlineData("osx-arm64")]
-    [InlineData("win-x64")]
-    public void Every_hook_matches_the_newest_runtime(string platform) =>
-        Every_hook_matches_the_runtime_of_another_platform(platform, "11.0.0");
 
     [Theory]
     [InlineData("Missing", "System.Environment.Missing was not found")]

@@ -278,7 +278,7 @@ public sealed class AspireTests : ImportTestBase
     }
 
     [Theory]
-    [InlineData("A/bin/Release/net10.0/Shop")]
+    [InlineData("A/bin/Release/net11.0/Shop")]
     [InlineData("artifacts/bin/A/debug/Shop")]
     public void A_project_must_be_built(string output)
     {

@@ -103,7 +103,7 @@ internal sealed record RealReport(int Exit, string Stdout, string Stderr)
     public JsonElement[] Runs =>
         Stdout.Length == 0
             ? throw new InvalidDataException($"exit {Exit}: {Stderr}")
-            : [.. JsonDocument.Parse(Stdout).RootElement.GetProperty("runs").EnumerateArray()];
+            : [.. JsonElement.Parse(Stdout).GetProperty("runs").EnumerateArray()];
 
     /// <summary>The expectations that did not hold in the real run, each with the reason.</summary>
     public string[] FailedExpectations =>

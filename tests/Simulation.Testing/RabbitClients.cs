@@ -57,7 +57,7 @@ public static class RabbitClients
         try
         {
             RunDotnet("build", FolderOf(project), "-c", "Debug", "-v", "quiet", "-nodeReuse:false");
-            return Path.Combine(FolderOf(project), "bin", "Debug", "net10.0", project + ".dll");
+            return Path.Combine(FolderOf(project), "bin", "Debug", "net11.0", project + ".dll");
         }
         finally
         {

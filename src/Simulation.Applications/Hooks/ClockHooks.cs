@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Runtime.CompilerServices;
 using Simulation.Applications.Processes;
 using Simulation.Applications.Threading;
@@ -12,8 +11,6 @@ internal static class ClockHooks
 {
     private const string TimerQueue = "System.Threading.TimerQueue";
     private const string TimerType = "System.Threading.TimerQueueTimer, " + HookAttribute.CoreLibrary;
-    private const string OpenSsl = "Interop+Crypto";
-    private const string SetVerifyTime = "X509StoreSetVerifyTime";
     private const long NanosecondsPerSecond = 1_000_000_000;
 
     private static readonly long TicksPerSecond = TimeProvider.System.TimestampFrequency;
@@ -31,30 +28,10 @@ internal static class ClockHooks
             : (long)((Int128)Uptime() * TicksPerSecond / NanosecondsPerSecond);
 
     [Hook("System.Environment", "get_TickCount64")]
-    [Hook(TimerQueue, "get_TickCount64", Version = 10)]
     private static long TickCount64() => Uptime() / 1_000_000;
 
     [Hook("System.Environment", "get_TickCount")]
     private static int TickCount() => unchecked((int)TickCount64());
-
-    /// <summary>Converts the time at which a certificate must be valid, because OpenSSL's local zone is UTC.</summary>
-    [Hook(
-        OpenSsl,
-        SetVerifyTime,
-        Assembly = "System.Security.Cryptography",
-        Version = 10,
-        IsPlatformSpecific = true
-    )]
-    private static void VerifyAt(object store, DateTime local)
-    {
-        DateTime time = DateTime.SpecifyKind(local.ToUniversalTime(), DateTimeKind.Local);
-        using var _ = HookTable.Suspend();
-        store
-            .GetType()
-            .Assembly.GetType(OpenSsl)!
-            .GetMethod(SetVerifyTime, BindingFlags.Static | BindingFlags.NonPublic)!
-            .Invoke(null, BindingFlags.DoNotWrapExceptions, null, [store, time], null);
-    }
 
     [Hook(TimerQueue, "UpdateTimer")]
     private static bool UpdateTimer(object queue, object timer, uint dueMilliseconds, uint periodMilliseconds)
@@ -74,23 +51,20 @@ internal static class ClockHooks
     }
 
     private static void Schedule(ApplicationProcess process, object timer, uint due, uint period) =>
-        process.Host.Timers[timer] = process.Threads.SetTimer(
-            process.Threads.DeadlineAfter(due)!.Value,
-            () =>
+        process.Host.Timers[timer] = process.Threads.SetTimer(process.Threads.DeadlineAfter(due)!.Value, () =>
+        {
+            if (period is 0 or uint.MaxValue)
             {
-                if (period is 0 or uint.MaxValue)
-                {
-                    process.Host.Timers.Remove(timer);
-                }
-                else
-                {
-                    Schedule(process, timer, period, period);
-                }
-
-                WasQueued(timer) = true;
-                process.Threads.Post(timer);
+                process.Host.Timers.Remove(timer);
             }
-        );
+            else
+            {
+                Schedule(process, timer, period, period);
+            }
+
+            WasQueued(timer) = true;
+            process.Threads.Post(timer);
+        });
 
     private static long Uptime() =>
         (ReadClock().Monotonic + ApplicationProcess.Current.FirstUptime).Nanoseconds;

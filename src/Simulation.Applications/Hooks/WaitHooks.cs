@@ -19,30 +19,9 @@ internal static class WaitHooks
 
     private static LockWaits Locks => SimThread.Current.Process.Scheduler.Locks;
 
-    [Hook(MonitorType, "Enter_Slowpath(Object)", Version = 10)]
-    private static void Enter(object gate) => TryEnter(gate, Timeout.Infinite);
-
-    [Hook(MonitorType, "TryEnter_Slowpath(Object,Int32)", Version = 10)]
-    private static bool TryEnter(object gate, int timeout)
-    {
-        SimTime? deadline = DeadlineAfter(timeout);
-        while (!Monitor.TryEnter(gate))
-        {
-            if (
-                timeout == 0
-                || !Locks.Wait(new Holdable(() => IsFree(gate), () => Monitor.IsEntered(gate)), deadline)
-            )
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
-
     /// <summary>
-    /// Waits until the framework can take the lock at once. From .NET 11 on, monitors are such locks too. A wait with a
-    /// timeout cannot deadlock, and uses a wait handle.
+    /// Waits until the framework can take the lock at once. Monitors are such locks too. A wait with a timeout
+    /// cannot deadlock, and uses a wait handle.
     /// </summary>
     [Hook("System.Threading.Lock", "TryEnterSlow", RunsBefore = true)]
     private static void AwaitLock(Lock gate, int timeout)
@@ -149,17 +128,6 @@ internal static class WaitHooks
         }
 
         return waiter;
-    }
-
-    private static bool IsFree(object gate)
-    {
-        bool isFree = !Monitor.IsEntered(gate) && Monitor.TryEnter(gate);
-        if (isFree)
-        {
-            Monitor.Exit(gate);
-        }
-
-        return isFree;
     }
 
     private static bool IsFree(Lock gate)

@@ -12,7 +12,7 @@ internal sealed record DotnetOptions : IValidatedOptions, IConditionalOptions
 {
     private const int DefaultPort = 8080;
 
-    [Option("The built application, such as bin/Debug/net10.0/Shop.dll, relative to the scenario file.")]
+    [Option("The built application, such as bin/Debug/net11.0/Shop.dll, relative to the scenario file.")]
     public required string App { get; init; }
 
     [Option(

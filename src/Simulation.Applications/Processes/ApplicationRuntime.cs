@@ -11,11 +11,10 @@ internal static class ApplicationRuntime
     public static HookSet Hooks => field ??= HookSet.In(typeof(ApplicationRuntime).Assembly);
 
     /// <summary>Returns the patched runtime in the user's cache, and builds it on first use.</summary>
-    /// <param name="major">The major version of .NET, which must be installed.</param>
     /// <param name="progress">Receives a message for the user if the runtime must be built.</param>
     /// <exception cref="RuntimeSetupException">The runtime is not supported, or the cache is not writable.</exception>
-    public static PatchedRuntime Prepare(int major, Action<string>? progress) =>
-        PatchedRuntime.Prepare(DotnetInstallation.For(major)!, Hooks, RuntimeCache.Default, progress);
+    public static PatchedRuntime Prepare(Action<string>? progress) =>
+        PatchedRuntime.Prepare(DotnetInstallation.Current, Hooks, RuntimeCache.Default, progress);
 
     /// <summary>Connects the patched runtime to the hooks. Later calls do nothing.</summary>
     public static void Install()

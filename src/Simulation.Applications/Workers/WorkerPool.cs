@@ -13,9 +13,9 @@ internal sealed class WorkerPool(Func<RuntimeNeeds, ProcessStartInfo> createStar
     private readonly List<WorkerProcess> _workers = [];
     private readonly List<(RuntimeNeeds Needs, WorkerProcess Worker)> _idleWorkers = [];
 
-    /// <summary>Returns a pool that starts a program on the patched runtimes, which are built on first use.</summary>
+    /// <summary>Returns a pool that starts a program on the patched runtime, which is built on first use.</summary>
     /// <param name="isDebugged">Whether a debugger must be able to attach to the workers.</param>
-    /// <param name="progress">Receives a message for the user before a runtime is built.</param>
+    /// <param name="progress">Receives a message for the user before the runtime is built.</param>
     public static WorkerPool ForProgram(
         string assembly,
         string[] arguments,
@@ -23,17 +23,10 @@ internal sealed class WorkerPool(Func<RuntimeNeeds, ProcessStartInfo> createStar
         Action<string>? progress
     )
     {
-        Dictionary<int, PatchedRuntime> runtimes = [];
+        PatchedRuntime? runtime = null;
         return new WorkerPool(needs =>
         {
-            if (!runtimes.TryGetValue(needs.MajorVersion, out PatchedRuntime? runtime))
-            {
-                runtimes[needs.MajorVersion] = runtime = ApplicationRuntime.Prepare(
-                    needs.MajorVersion,
-                    progress
-                );
-            }
-
+            runtime ??= ApplicationRuntime.Prepare(progress);
             ProcessStartInfo start = runtime.CreateStartInfo(assembly, arguments, needs.UsesCultures);
             if (isDebugged)
             {

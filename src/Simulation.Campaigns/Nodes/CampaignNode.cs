@@ -208,7 +208,10 @@ public sealed class CampaignNode : IClusterNode
             }
         }
 
-        await Task.WhenAny(_system.Terminate(), Task.Delay(LeaveTimeout)).ConfigureAwait(false);
+        await _system
+            .Terminate()
+            .WaitAsync(LeaveTimeout)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _system.Dispose();
     }
 

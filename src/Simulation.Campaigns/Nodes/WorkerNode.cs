@@ -76,7 +76,10 @@ public sealed class WorkerNode : IClusterNode
         _isLeaving = true;
         _session.Frames.Write(WorkerMessage.ForWorker(new Leave()).Write());
         _session.Frames.Close();
-        await Task.WhenAny(_system.Terminate(), Task.Delay(LeaveTimeout)).ConfigureAwait(false);
+        await _system
+            .Terminate()
+            .WaitAsync(LeaveTimeout)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _system.Dispose();
     }
 

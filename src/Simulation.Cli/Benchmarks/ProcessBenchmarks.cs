@@ -182,7 +182,7 @@ internal sealed class ProcessBenchmarks(
     {
         string fresh = Path.Combine(folder, "fresh");
         CopySources(fresh);
-        string simlab = Path.Combine(fresh, CliProjectPath, "bin/Release/net10.0/simlab");
+        string simlab = Path.Combine(fresh, CliProjectPath, "bin/Release/net11.0/simlab");
         string[] build = ["build", CliProjectPath, "-c", "Release"];
         yield return MeasureStep(
             "first build, packages at hand",

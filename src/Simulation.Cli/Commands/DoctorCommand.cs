@@ -92,7 +92,7 @@ internal sealed class DoctorCommand : Command
         string? problem;
         try
         {
-            problem = new ApplicationWorkers(shell).RunSelfTest(DotnetInstallation.Current.MajorVersion);
+            problem = new ApplicationWorkers(shell).RunSelfTest();
         }
         catch (Exception failure) when (failure is CommandFailure or Win32Exception)
         {

@@ -35,12 +35,9 @@ internal sealed class ApplicationWorkers
     /// <summary>Builds the patched runtime if a scenario needs it, before child processes would do so unseen.</summary>
     public static void PrepareRuntimeFor(LoadedScenario scenario, Shell shell)
     {
-        IEnumerable<int> versions = scenario
-            .Runs.Where(run => run.Scenario?.HasPrograms == true)
-            .Select(run => RemoteRun.NeedsOf(run.Scenario!).MajorVersion);
-        foreach (int major in versions.Distinct())
+        if (scenario.Runs.Any(run => run.Scenario?.HasPrograms == true))
         {
-            WithRuntime(() => ApplicationRuntime.Prepare(major, shell.Say));
+            WithRuntime(() => ApplicationRuntime.Prepare(shell.Say));
         }
 
         foreach (ScenarioCell cell in scenario.Runs.Select(run => run.Scenario).OfType<ScenarioCell>())
@@ -51,8 +48,8 @@ internal sealed class ApplicationWorkers
 
     /// <summary>Runs a small test application in a worker. Returns the problem, or null if there is none.</summary>
     /// <exception cref="CommandFailure">The runtime is not supported, or the cache cannot be written.</exception>
-    public string? RunSelfTest(int major) =>
-        WithRuntime(() => _pool.Value.Use(new RuntimeNeeds(major, UsesCultures: true), SelfTest.RunIn));
+    public string? RunSelfTest() =>
+        WithRuntime(() => _pool.Value.Use(new RuntimeNeeds(UsesCultures: true), SelfTest.RunIn));
 
     /// <summary>Executes a run. Returns null if it is cancelled.</summary>
     /// <param name="scenario">The scenario that the cell was loaded from.</param>

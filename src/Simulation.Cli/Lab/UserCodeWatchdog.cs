@@ -13,7 +13,7 @@ namespace Simulation.Cli.Lab;
 /// <remarks>
 /// The watchdog cancels the event loop and then interrupts the thread, whose exception shows where it was waiting.
 /// Neither stops code that spins or is in a system call, so the watchdog then abandons the thread and ends the
-/// command in its place. It never aborts a thread: on Linux, .NET 10 often crashes if that thread is computing.
+/// command in its place. It never aborts a thread: on Linux, .NET often crashes if that thread is computing.
 /// </remarks>
 internal sealed class UserCodeWatchdog
 {

@@ -25,16 +25,13 @@ internal sealed partial record StoredOrigin(string Folder, string? Version, stri
         return Read(own) ?? Read(result) ?? new StoredOrigin(folder, null, "");
 
         StoredOrigin? Read(DirectoryInfo place) =>
-            StoredJson.Read(
-                Path.Combine(place.FullName, "meta.json"),
-                meta => new StoredOrigin(
-                    folder,
-                    meta.TryGetProperty("version", out JsonElement version)
-                        ? version.GetString()
-                        : "an earlier version that did not record its number",
-                    meta.TryGetProperty("written_at", out JsonElement time) ? time.GetString() ?? "" : ""
-                )
-            );
+            StoredJson.Read(Path.Combine(place.FullName, "meta.json"), meta => new StoredOrigin(
+                folder,
+                meta.TryGetProperty("version", out JsonElement version)
+                    ? version.GetString()
+                    : "an earlier version that did not record its number",
+                meta.TryGetProperty("written_at", out JsonElement time) ? time.GetString() ?? "" : ""
+            ));
     }
 
     /// <summary>Returns sentences that name the stored and the running version.</summary>
@@ -78,11 +75,12 @@ internal sealed partial record StoredOrigin(string Folder, string? Version, stri
             return "";
         }
 
-        string project = $"../simlab-{name}/src/Simulation.Cli";
-        string program = $"{project}/bin/Release/net10.0/simlab";
+        // That version may target an earlier .NET, which need not be installed.
+        string folder = $"../simlab-{name}";
+        string program = $"{folder}/bin/simlab";
         return $"\nTo build {which}, run this in a clone of simlab:\n"
-            + $"  git worktree add --detach ../simlab-{name} {revision}\n"
-            + $"  dotnet build {project} -c Release\n"
+            + $"  git worktree add --detach {folder} {revision}\n"
+            + $"  dotnet build {folder}/src/Simulation.Cli -c Release -p:RollForward=Major -o {folder}/bin\n"
             + (
                 commands is null
                     ? $"Then repeat this command with {program}."

@@ -39,7 +39,8 @@ internal sealed class TrialRecovery(RunResult run, (SimDuration Start, SimDurati
         let levels = timeline.Levels
         let tenth = levels.Length / 10
         where tenth > 0 && levels[^1] > levels[^tenth]
-        where levels[^tenth..].Min() > levels[^(3 * tenth)..^(2 * tenth)].Max() + BacklogTimeline.InFlightMax
+        let earlier = levels.Take(^(3 * tenth)..^(2 * tenth))
+        where levels.TakeLast(tenth).Min() > earlier.Max() + BacklogTimeline.InFlightMax
         select timeline.Backlog;
 
     /// <summary>Returns whether requests still fail or wait in a queue when the run ends.</summary>

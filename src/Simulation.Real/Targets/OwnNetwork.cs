@@ -104,16 +104,8 @@ public static class OwnNetwork
     /// </summary>
     private static string? RunAndGetError(string[] arguments)
     {
-        using Process process = Process.Start(
-            new ProcessStartInfo("/usr/bin/env", arguments)
-            {
-                UseShellExecute = false,
-                RedirectStandardError = true,
-            }
-        )!;
-        string error = process.StandardError.ReadToEnd();
-        process.WaitForExit();
-        return process.ExitCode == 0 ? null : error.Trim();
+        ProcessTextOutput output = Process.RunAndCaptureText("/usr/bin/env", arguments);
+        return output.ExitStatus.ExitCode == 0 ? null : output.StandardError.Trim();
     }
 
     [DllImport("libc", EntryPoint = "memfd_create")]

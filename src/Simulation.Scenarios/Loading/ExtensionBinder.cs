@@ -130,7 +130,7 @@ public sealed class ExtensionBinder(LoadOptions options, ProblemList problems)
                 ProblemCode.WrongShape,
                 node.Span,
                 $"'{Key}' needs a list of files, not {node.Shape}",
-                "write [../my/bin/Release/net10.0/My.dll]"
+                "write [../my/bin/Release/net11.0/My.dll]"
             );
             return;
         }

@@ -15,7 +15,7 @@ components:
   journal: {kind: sqlite}
   registers:
     kind: dotnet
-    app: bin/Debug/net10.0/Registers.dll
+    app: bin/Debug/net11.0/Registers.dll
     env:
       Host: "{node}"
       Seeds: n1:4053,n2:4053

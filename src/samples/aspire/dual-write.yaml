@@ -22,7 +22,7 @@ components:
   bus: {kind: rabbitmq}
   api:
     kind: dotnet
-    app: Api/bin/Debug/net10.0/Api.dll
+    app: Api/bin/Debug/net11.0/Api.dll
     env:
       ConnectionStrings__orders: "{db}"
       ConnectionStrings__cache: "{cache}"
@@ -31,7 +31,7 @@ components:
     write: {post: "/orders/{value}"}
   worker:
     kind: dotnet
-    app: Worker/bin/Debug/net10.0/Worker.dll
+    app: Worker/bin/Debug/net11.0/Worker.dll
     env: {ConnectionStrings__orders: "{db}", ConnectionStrings__bus: "{bus}"}
 
 workload:

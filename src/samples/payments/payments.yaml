@@ -14,7 +14,7 @@ components:
   ledger: {kind: sqlite}
   bank:
     kind: dotnet
-    app: Bank/bin/Debug/net10.0/Bank.dll
+    app: Bank/bin/Debug/net11.0/Bank.dll
     env:
       ConnectionStrings__Ledger: "{ledger}"
       Deduplicate: ${deduplicate}
@@ -23,7 +23,7 @@ components:
     events: {order-paid: ": paid"}
   shop:
     kind: dotnet
-    app: Shop/bin/Debug/net10.0/Shop.dll
+    app: Shop/bin/Debug/net11.0/Shop.dll
     env:
       Bank: "{bank}"
     write: {post: "/orders/{value}"}

@@ -18,7 +18,7 @@ components:
     stored: {sql: select "Number" from "Orders"}
   shop:
     kind: dotnet
-    app: bin/Debug/net10.0/Orders.dll
+    app: bin/Debug/net11.0/Orders.dll
     env: {ConnectionStrings__Shop: "{db};Timeout=2;Command Timeout=5"}
     write: {post: "/orders/{value}"}
 

@@ -20,7 +20,7 @@ components:
         every: 1s
   shop:
     kind: dotnet
-    app: bin/Debug/net10.0/Orders.dll
+    app: bin/Debug/net11.0/Orders.dll
     env:
       ConnectionStrings__Shop: "{db}"
       Atomic: ${atomic}

@@ -25,7 +25,7 @@ components:
         every: 1s
   shop:
     kind: dotnet
-    app: bin/Debug/net10.0/Tickets.dll
+    app: bin/Debug/net11.0/Tickets.dll
     runs-on: [web-1, web-2]
     env:
       Redis: "{locks}"

@@ -18,7 +18,7 @@ components:
   cache: {kind: redis, runs-on: [data]}
   shop:
     kind: dotnet
-    app: bin/Debug/net10.0/Tickets.dll
+    app: bin/Debug/net11.0/Tickets.dll
     runs-on: [web-1, web-2]
     env:
       ConnectionStrings__Prices: "{db}"

@@ -15,7 +15,7 @@ internal sealed class SweepProcess : IDisposable
         "Simulation.Cli",
         "bin",
         "Release",
-        "net10.0",
+        "net11.0",
         "simlab"
     );
 

@@ -30,7 +30,7 @@ public sealed class ScriptDoubtTests
         LoadResult loaded = Load($"{WithFile}params: {{p: {value}}}", Code($"await db.get('a'); {body}"));
 
         Assert.Equal(isDoubted ? [3] : [], loaded.Problems.Select(one => one.Where.Line));
-        Assert.Equal(isDoubted, loaded.Cells[0].Script!.Doubts.Any());
+        Assert.Equal(isDoubted, loaded.Cells[0].Script!.Doubts.Count > 0);
     }
 
     [Theory]
@@ -50,7 +50,7 @@ public sealed class ScriptDoubtTests
                     isDoubted,
                     Load(WithFile + "params: {p: 1}", Code("check('a', params.p > 0);") + function, sets)
                         .Cells[0]
-                        .Script!.Doubts.Any()
+                        .Script!.Doubts.Count > 0
                 )
         );
 

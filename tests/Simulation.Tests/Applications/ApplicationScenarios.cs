@@ -20,7 +20,7 @@ internal static class ApplicationScenarios
             "Simulation.TestApplication",
             "bin",
             new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name,
-            "net10.0",
+            "net11.0",
             "Simulation.TestApplication.dll"
         );
 

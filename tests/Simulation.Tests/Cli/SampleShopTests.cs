@@ -39,7 +39,7 @@ public sealed class SampleShopTests : IDisposable
         await Dotnet("build", project, "-c", "Release", "--disable-build-servers", "-v", "quiet");
 
         string table = await Dotnet(
-            Path.Combine(project, "bin", "Release", "net10.0", "ShopExperiment.dll"),
+            Path.Combine(project, "bin", "Release", "net11.0", "ShopExperiment.dll"),
             $"--simlab={SimlabProgram.Executable}",
             "--only=store-killed",
             "--seconds=15"

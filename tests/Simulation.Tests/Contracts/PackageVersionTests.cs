@@ -20,15 +20,14 @@ public sealed class PackageVersionTests : IDisposable
     public void Later_commits_have_higher_versions_and_an_archive_has_that_of_its_commit()
     {
         string clone = Directory.CreateDirectory(Path.Combine(_folder, "clone")).FullName;
-        Array.ForEach(
-            [".gitattributes", "Directory.Build.targets"],
-            file => File.Copy(Repository.PathOf(file), Path.Combine(clone, file))
+        Array.ForEach([".gitattributes", "Directory.Build.targets"], file =>
+            File.Copy(Repository.PathOf(file), Path.Combine(clone, file))
         );
         File.WriteAllText(
             Path.Combine(clone, "Empty.csproj"),
             """
             <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
             </Project>
             """
         );

@@ -6,7 +6,7 @@ params: {sold: count(latency)}
 components:
   shop:
     kind: dotnet
-    app: bin/Debug/net10.0/Sale.dll
+    app: bin/Debug/net11.0/Sale.dll
     runs-on: [w1, w2]
     env: {Stock: "${stock}", Logging__LogLevel__Default: Warning}
     endpoints: {buy: {post: "/buy/${buy}", refused: [409]}}

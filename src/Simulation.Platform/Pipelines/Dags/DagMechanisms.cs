@@ -38,7 +38,7 @@ internal sealed class DagMechanisms(World world, string name)
     /// <summary>Records a deadlock between steps that each hold some workers. Must be called periodically.</summary>
     public void RecordWaits(StepBoard steps, int allocatedCount)
     {
-        _idleSince = allocatedCount == 0 || steps.BusySteps.Any() ? null : _idleSince ?? world.Loop.Now;
+        _idleSince = allocatedCount == 0 || steps.BusySteps.Count > 0 ? null : _idleSince ?? world.Loop.Now;
         if (
             _idleSince is { } since
             && world.Loop.Now - since > DeadlockAfter
