@@ -1,7 +1,10 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.NetworkInformation;
+using System.Net.Security;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Applications.Tests;
@@ -28,9 +31,8 @@ public sealed class NetworkTests
             {
                 using var cluster = new TestCluster();
                 cluster.Start(cluster.A, () => Listen(IPAddress.Any).AcceptAsync());
-                cluster.Start(
-                    cluster.B,
-                    () => ReadIdleConnection(fault.EndsWith("keep-alive", StringComparison.Ordinal))
+                cluster.Start(cluster.B, () =>
+                    ReadIdleConnection(fault.EndsWith("keep-alive", StringComparison.Ordinal))
                 );
                 cluster.RunUntil(5);
                 Action inject = fault.Split(',', ' ')[0] switch
@@ -61,19 +63,16 @@ public sealed class NetworkTests
         {
             using var cluster = new TestCluster();
             cluster.Start(cluster.A, () => Listen(IPAddress.Loopback).AcceptAsync());
-            cluster.Start(
-                cluster.B,
-                async () =>
+            cluster.Start(cluster.B, async () =>
+            {
+                foreach (string host in (string[])["a", "c", "c", "192.0.2.1"])
                 {
-                    foreach (string host in (string[])["a", "c", "c", "192.0.2.1"])
-                    {
-                        await PrintOutcome(() => Connect(host));
-                    }
-
-                    await Task.Delay(TimeSpan.FromSeconds(2));
-                    await PrintOutcome(() => Connect("a"));
+                    await PrintOutcome(() => Connect(host));
                 }
-            );
+
+                await Task.Delay(TimeSpan.FromSeconds(2));
+                await PrintOutcome(() => Connect("a"));
+            });
             cluster.RunUntil(1);
             cluster.A.Crash();
 
@@ -98,17 +97,12 @@ public sealed class NetworkTests
             using var cluster = new TestCluster();
             cluster.Partition(5.Seconds);
             cluster.Start(cluster.A, () => Task.CompletedTask);
-            cluster.Start(
-                cluster.A,
-                async () =>
-                {
-                    await Task.Delay(TimeSpan.FromSeconds(2));
-                    Socket accepted = await Listen(IPAddress.Any).AcceptAsync();
-                    Console.WriteLine(
-                        Dns.GetHostEntry(((IPEndPoint)accepted.RemoteEndPoint!).Address).HostName
-                    );
-                }
-            );
+            cluster.Start(cluster.A, async () =>
+            {
+                await Task.Delay(TimeSpan.FromSeconds(2));
+                Socket accepted = await Listen(IPAddress.Any).AcceptAsync();
+                Console.WriteLine(Dns.GetHostEntry(((IPEndPoint)accepted.RemoteEndPoint!).Address).HostName);
+            });
             cluster.Start(cluster.B, () => Connect("a"));
 
             cluster.RunUntil(10);
@@ -123,9 +117,8 @@ public sealed class NetworkTests
         {
             using var cluster = new TestCluster();
             cluster.Start(cluster.A, () => Listen(IPAddress.Any).AcceptAsync());
-            cluster.Start(
-                cluster.B,
-                () => PrintOutcome(async () => await (await Connect("a")).SendAsync(new byte[8 << 20]))
+            cluster.Start(cluster.B, () =>
+                PrintOutcome(async () => await (await Connect("a")).SendAsync(new byte[8 << 20]))
             );
             cluster.RunUntil(12);
 
@@ -143,9 +136,8 @@ public sealed class NetworkTests
         {
             using var cluster = new TestCluster();
             cluster.Start(cluster.A, () => Listen(IPAddress.Any).AcceptAsync());
-            cluster.Start(
-                cluster.B,
-                async () => (await Connect("a")).Send(System.Text.Encoding.ASCII.GetBytes(text))
+            cluster.Start(cluster.B, async () =>
+                (await Connect("a")).Send(System.Text.Encoding.ASCII.GetBytes(text))
             );
             cluster.RunUntil(1);
             return cluster.World.Trace.Fingerprint.ToString();
@@ -160,16 +152,13 @@ public sealed class NetworkTests
         Worker.Shared.Run(static () =>
         {
             using var cluster = new TestCluster();
-            cluster.Start(
-                cluster.B,
-                async () =>
-                {
-                    IPAddress named = (await Dns.GetHostAddressesAsync(Dns.GetHostName())).Single();
-                    NetworkInterface only = NetworkInterface.GetAllNetworkInterfaces().Single();
-                    IPAddress assigned = only.GetIPProperties().UnicastAddresses.Single().Address;
-                    Console.WriteLine($"{named} {assigned} {IPAddress.IsLoopback(named)}");
-                }
-            );
+            cluster.Start(cluster.B, async () =>
+            {
+                IPAddress named = (await Dns.GetHostAddressesAsync(Dns.GetHostName())).Single();
+                NetworkInterface only = NetworkInterface.GetAllNetworkInterfaces().Single();
+                IPAddress assigned = only.GetIPProperties().UnicastAddresses.Single().Address;
+                Console.WriteLine($"{named} {assigned} {IPAddress.IsLoopback(named)}");
+            });
 
             cluster.RunUntil(1);
 
@@ -188,12 +177,8 @@ public sealed class NetworkTests
                 () => Process.Start("true"),
             ];
             using var cluster = new TestCluster();
-            cluster.Start(
-                cluster.A,
-                () =>
-                    Task.Run(() =>
-                        Assert.All(calls, call => Assert.Throws<PlatformNotSupportedException>(call))
-                    )
+            cluster.Start(cluster.A, () =>
+                Task.Run(() => Assert.All(calls, call => Assert.Throws<PlatformNotSupportedException>(call)))
             );
 
             cluster.RunUntil(1);
@@ -203,6 +188,36 @@ public sealed class NetworkTests
                 ["UDP sockets", "Unix domain sockets and named pipes", "child processes (Process.Start)"],
                 cluster.Host.UnsupportedApis
             );
+        });
+
+    [SlowFact]
+    public void Every_way_to_reach_the_real_machine_is_refused() =>
+        Worker.Shared.Run(static () =>
+        {
+#pragma warning disable CA1416, SYSLIB5007 // The worker runs on Linux, and TlsSocketSession is experimental.
+            Action[] calls =
+            [
+                () => Process.Run("true"),
+                () => Process.RunAsync("true").GetAwaiter().GetResult(),
+                () => Process.RunAndCaptureText("true"),
+                () => Process.StartAndForget("true"),
+                () => SafeProcessHandle.Start(new ProcessStartInfo("true")),
+                () => Process.GetCurrentProcess().Signal(PosixSignal.SIGCHLD),
+                () => Process.GetCurrentProcess().SafeHandle.Signal(PosixSignal.SIGCHLD),
+                () => _ = new TlsSocketSession(Listen(IPAddress.Loopback).SafeHandle),
+                () => Console.OpenStandardOutputHandle(),
+                () => new DnsResolver(new() { Servers = [new(IPAddress.Loopback, 53)] }).ResolveSrv("b"),
+            ];
+#pragma warning restore CA1416, SYSLIB5007
+            using var cluster = new TestCluster();
+            cluster.Start(cluster.A, () =>
+                Task.Run(() => Assert.All(calls, call => Assert.Throws<PlatformNotSupportedException>(call)))
+            );
+
+            cluster.RunUntil(1);
+
+            Assert.Empty(cluster.Host.Exits);
+            Assert.Equal(5, cluster.Host.UnsupportedApis.Count);
         });
 
     private static Socket Listen(IPAddress address)

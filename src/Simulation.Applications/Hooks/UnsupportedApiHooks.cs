@@ -11,6 +11,9 @@ internal static class UnsupportedApiHooks
     private const string EventArgs = Sockets + ".SocketAsyncEventArgs";
     private const string Quic = "System.Net.Quic";
     private const string ProcessType = "System.Diagnostics.Process";
+    private const string ProcessHandle = "Microsoft.Win32.SafeHandles.SafeProcessHandle";
+    private const string Interop = "System.Runtime.InteropServices";
+    private const string Security = "System.Net.Security";
 
     [Hook(Pal, "SendTo", Assembly = Sockets, RunsBefore = true)]
     [Hook(Pal, "ReceiveFrom", Assembly = Sockets, RunsBefore = true)]
@@ -31,7 +34,23 @@ internal static class UnsupportedApiHooks
     private static void DuplicatedSocket() => Refuse("sockets that are passed between processes");
 
     [Hook(ProcessType, "Start()", Assembly = ProcessType, RunsBefore = true)]
+    [Hook(ProcessHandle, "Start(ProcessStartInfo", Assembly = ProcessType, RunsBefore = true)]
+    [Hook(Interop + ".UnixProcessStartArguments", "Start", Assembly = ProcessType, RunsBefore = true)]
+    [Hook(Interop + ".WindowsProcessStartArguments", "Start", Assembly = ProcessType, RunsBefore = true)]
     private static void ChildProcess() => Refuse("child processes (Process.Start)");
+
+    [Hook(ProcessType, "Signal", Assembly = ProcessType, RunsBefore = true)]
+    [Hook(ProcessHandle, "SignalCore", Assembly = ProcessType, RunsBefore = true)]
+    private static void Signal() => Refuse("sending signals (Process.Signal)");
+
+    /// <summary>The TLS library would read the socket's descriptor, which carries no simulated data.</summary>
+    [Hook(Security + ".TlsSocketSession", ".ctor", Assembly = Security, RunsBefore = true)]
+    private static void NativeTls() => Refuse("TlsSocketSession");
+
+    [Hook("System.Console", "OpenStandardInputHandle", Assembly = "System.Console", RunsBefore = true)]
+    [Hook("System.Console", "OpenStandardOutputHandle", Assembly = "System.Console", RunsBefore = true)]
+    [Hook("System.Console", "OpenStandardErrorHandle", Assembly = "System.Console", RunsBefore = true)]
+    private static void StandardHandle() => Refuse("the handles of the standard streams");
 
     [Hook(
         "System.Net.NetworkInformation.Ping",
