@@ -29,8 +29,7 @@ internal sealed record Trial(ScenarioCell Cell, RunRequest Request)
         var files = new ScenarioFileReader(root: null);
         var texts = new SortedDictionary<string, string>(StringComparer.Ordinal)
         {
-            [file] =
-                text
+            [file] = text
                 ?? files.Read(file)
                 ?? throw new InvalidTestException(files.RefusalOf(file) ?? $"Cannot read {file}."),
         };

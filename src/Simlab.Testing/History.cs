@@ -31,10 +31,8 @@ public sealed class History
             ? last.Process
             : _processCount++;
         int session = _sessionByClient.TryAdd(client, process) ? process : _sessionByClient[client];
-        var operation = new Operation(
-            process,
-            value,
-            (type, result) => Write(type, process, session, function, key, result)
+        var operation = new Operation(process, value, (type, result) =>
+            Write(type, process, session, function, key, result)
         );
         Write("invoke", process, session, function, key, value);
         return _latest[client] = operation;

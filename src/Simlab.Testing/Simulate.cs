@@ -58,8 +58,7 @@ public static class Simulate
             Path.GetFullPath(Path.Combine(Path.GetDirectoryName(callerFile) ?? "", path)),
             Path.GetFullPath(path, project.Folder),
         ];
-        string file =
-            Array.Find(candidates, File.Exists)
+        string file = Array.Find(candidates, File.Exists)
             ?? throw new SimulationException(
                 $"The scenario file was not found at {string.Join(" or ", candidates.Distinct())}."
             );

@@ -100,15 +100,12 @@ internal sealed class CampaignActor : ReceivePersistentActor, IWithTimers
             return;
         }
 
-        Persist(
-            new Planned(plan.Name, plan.Trials, plan.Brief),
-            planned =>
-            {
-                Apply(planned);
-                Announce();
-                Sender.Tell(BuildProgress());
-            }
-        );
+        Persist(new Planned(plan.Name, plan.Trials, plan.Brief), planned =>
+        {
+            Apply(planned);
+            Announce();
+            Sender.Tell(BuildProgress());
+        });
     }
 
     private void Apply(Planned planned)
@@ -147,14 +144,11 @@ internal sealed class CampaignActor : ReceivePersistentActor, IWithTimers
 
         holding.HoldsOnlySuspect = lease.IsSuspect && holding.Trials.Count == 0;
         holding.Trials.UnionWith(lease.Trials);
-        Persist(
-            new Leased(lease.Trials),
-            _ =>
-            {
-                Sender.Tell(lease);
-                SaveSnapshotIfDue();
-            }
-        );
+        Persist(new Leased(lease.Trials), _ =>
+        {
+            Sender.Tell(lease);
+            SaveSnapshotIfDue();
+        });
     }
 
     /// <summary>
@@ -170,14 +164,11 @@ internal sealed class CampaignActor : ReceivePersistentActor, IWithTimers
             return;
         }
 
-        Persist(
-            recorded,
-            stored =>
-            {
-                Apply(stored);
-                Sender.Tell(new Acknowledge(report.Number));
-            }
-        );
+        Persist(recorded, stored =>
+        {
+            Apply(stored);
+            Sender.Tell(new Acknowledge(report.Number));
+        });
     }
 
     private void Apply(Recorded stored)

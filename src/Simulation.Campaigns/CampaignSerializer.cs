@@ -71,9 +71,8 @@ public sealed class CampaignSerializer(ExtendedActorSystem system) : SerializerW
 
     private static (string Manifest, JsonTypeInfo Form) FormatOf(object message)
     {
-        (string Manifest, JsonTypeInfo Form) found = Array.Find(
-            Formats,
-            one => one.Form.Type == message.GetType()
+        (string Manifest, JsonTypeInfo Form) found = Array.Find(Formats, one =>
+            one.Form.Type == message.GetType()
         );
         return found.Form is null
             ? throw new SerializationException($"{message.GetType().Name} has no serialized form")

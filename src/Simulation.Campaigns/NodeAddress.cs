@@ -66,10 +66,8 @@ public sealed record NodeAddress(string Host, int Port)
     {
         try
         {
-            return Array.Find(
-                Dns.GetHostAddresses(host),
-                address =>
-                    address.AddressFamily == AddressFamily.InterNetwork && !address.Equals(IPAddress.Any)
+            return Array.Find(Dns.GetHostAddresses(host), address =>
+                address.AddressFamily == AddressFamily.InterNetwork && !address.Equals(IPAddress.Any)
             );
         }
         catch (SocketException)

@@ -87,8 +87,8 @@ internal sealed class SlotActor : ReceiveActor, IWithTimers
             return;
         }
 
-        string next =
-            Array.Find(open, campaign => string.CompareOrdinal(campaign, _campaignId) > 0) ?? open[0];
+        string next = Array.Find(open, campaign => string.CompareOrdinal(campaign, _campaignId) > 0)
+            ?? open[0];
         if (next != _campaignId)
         {
             LeaveCampaign();

@@ -67,12 +67,10 @@ internal static class DeleteReductions
             ?? FindViolation(model, one => CandidatesOf(one) == 0)
             ?? (
                 identified is Verdict.Violated { Operations: [_, ..] suspects }
-                    ? FindViolation(
-                        model,
-                        one =>
-                            suspects.Any(suspect =>
-                                CandidatesOf(one) == 0 ? suspect.Key == one.Key : suspect.Index == one.Index
-                            )
+                    ? FindViolation(model, one =>
+                        suspects.Any(suspect =>
+                            CandidatesOf(one) == 0 ? suspect.Key == one.Key : suspect.Index == one.Index
+                        )
                     )
                     : null
             )

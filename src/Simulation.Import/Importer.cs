@@ -156,17 +156,11 @@ internal static class Importer
     }
 
     private static Capture Analyze(SpanStore spans, ImportOptions options, FactsFile facts, ImportLog log) =>
-        new(
-            spans,
-            options.EntryServices,
-            options.Sampling,
-            facts.Rename,
-            log,
-            fraction =>
-                options.Progress?.Invoke(
-                    InputReader.ProgressFraction + (fraction * LinkingFraction),
-                    "linking spans"
-                )
+        new(spans, options.EntryServices, options.Sampling, facts.Rename, log, fraction =>
+            options.Progress?.Invoke(
+                InputReader.ProgressFraction + (fraction * LinkingFraction),
+                "linking spans"
+            )
         );
 
     private static void RequireServices(SystemModel model, ImportOptions options)

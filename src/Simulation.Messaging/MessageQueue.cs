@@ -36,13 +36,8 @@ internal static class MessageQueue
             int place = index;
             var truth = new QueueTruth(world, deployment.Truth, nodes[place]);
             layout.Brokers.Add(
-                world.Deploy(
-                    nodes[place],
-                    $"{deployment.Name}@{nodes[place].Name}",
-                    () =>
-                        isReplicated
-                            ? new QueueReplica(place, layout, truth)
-                            : new ClassicQueue(layout, truth)
+                world.Deploy(nodes[place], $"{deployment.Name}@{nodes[place].Name}", () =>
+                    isReplicated ? new QueueReplica(place, layout, truth) : new ClassicQueue(layout, truth)
                 )
             );
         }

@@ -130,10 +130,8 @@ internal static class PartitionedLog
                         : null
             ),
         ];
-        return deployment.World.Deploy(
-            node,
-            $"{deployment.Name}@{node.Name}",
-            () => new LogBroker(number, layout, truths)
+        return deployment.World.Deploy(node, $"{deployment.Name}@{node.Name}", () =>
+            new LogBroker(number, layout, truths)
         );
     }
 

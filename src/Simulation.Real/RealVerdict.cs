@@ -45,9 +45,8 @@ internal sealed class RealVerdict(
         RunFacts facts = new()
         {
             World = RealRun.World,
-            LoadFingerprint = workloads.Aggregate(
-                0UL,
-                (hash, one) => unchecked(hash * 31 + one.Load.Fingerprint)
+            LoadFingerprint = workloads.Aggregate(0UL, (hash, one) =>
+                unchecked(hash * 31 + one.Load.Fingerprint)
             ),
             WorldEnd = clock.Now,
             Records = records,

@@ -81,18 +81,11 @@ public static class JsonText
                 text.Append(((IFormattable)value).ToString(null, CultureInfo.InvariantCulture));
                 break;
             case JsonMap map:
-                Append(
-                    text,
-                    '{',
-                    '}',
-                    depth,
-                    [.. map.Members],
-                    (member, inner) =>
-                    {
-                        text.Append(Quote(member.Key)).Append(inner == SingleLineDepth ? ":" : ": ");
-                        Append(text, member.Value, inner);
-                    }
-                );
+                Append(text, '{', '}', depth, [.. map.Members], (member, inner) =>
+                {
+                    text.Append(Quote(member.Key)).Append(inner == SingleLineDepth ? ":" : ": ");
+                    Append(text, member.Value, inner);
+                });
                 break;
             case IEnumerable<object?> list:
                 Append(text, '[', ']', depth, [.. list], (item, inner) => Append(text, item, inner));

@@ -66,19 +66,15 @@ public static partial class Prose
         }
 
         return LongNumberRegex()
-            .Replace(
-                was,
-                match =>
-                {
-                    int point = match.Value.IndexOf('.', StringComparison.Ordinal);
-                    int zeros =
-                        match.Value[0] == '0' ? match.Value[(point + 1)..].TakeWhile(IsZero).Count() : 0;
-                    int whole = match.Value[0] == '0' ? 0 : point;
-                    int decimals = Math.Max(0, MeasureDigits - whole) + zeros;
-                    string cut = match.Value[..Math.Min(match.Value.Length, point + 1 + decimals)];
-                    return cut.TrimEnd('0').TrimEnd('.');
-                }
-            );
+            .Replace(was, match =>
+            {
+                int point = match.Value.IndexOf('.', StringComparison.Ordinal);
+                int zeros = match.Value[0] == '0' ? match.Value[(point + 1)..].TakeWhile(IsZero).Count() : 0;
+                int whole = match.Value[0] == '0' ? 0 : point;
+                int decimals = Math.Max(0, MeasureDigits - whole) + zeros;
+                string cut = match.Value[..Math.Min(match.Value.Length, point + 1 + decimals)];
+                return cut.TrimEnd('0').TrimEnd('.');
+            });
     }
 
     /// <summary>Joins items as in <c>a, b and c</c>, and only counts those beyond a maximum.</summary>

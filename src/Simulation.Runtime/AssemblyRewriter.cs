@@ -56,9 +56,8 @@ internal sealed class AssemblyRewriter(
             .. _frameworkAssemblies,
         ]);
         string fileName = Path.GetFileName(originalPath);
-        string entry = cache.GetOrBuild(
-            $"{name}-{key}",
-            folder => Rewrite(name, originalPath, Path.Combine(folder, fileName))
+        string entry = cache.GetOrBuild($"{name}-{key}", folder =>
+            Rewrite(name, originalPath, Path.Combine(folder, fileName))
         );
         return Path.Combine(entry, fileName);
     }

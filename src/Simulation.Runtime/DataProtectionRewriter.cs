@@ -16,10 +16,9 @@ internal static class DataProtectionRewriter
 
     public static void Rewrite(ModuleDefinition module)
     {
-        MethodDefinition getter =
-            module
-                .GetType(AssemblyName + ".Internal", "HostingApplicationDiscriminator")
-                ?.Methods.FirstOrDefault(method => method.Name == "get_Discriminator")
+        MethodDefinition getter = module
+            .GetType(AssemblyName + ".Internal", "HostingApplicationDiscriminator")
+            ?.Methods.FirstOrDefault(method => method.Name == "get_Discriminator")
             ?? throw new NotSupportedException($"version {module.Assembly.Name.Version} is not supported");
         getter.Body = new MethodBody(getter);
         ILProcessor code = getter.Body.GetILProcessor();

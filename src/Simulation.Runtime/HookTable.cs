@@ -42,8 +42,7 @@ internal static class HookTable
     {
         foreach (MethodInfo entryPoint in hooks.EntryPoints)
         {
-            FieldInfo slot =
-                Table?.GetField(SlotOf(entryPoint))
+            FieldInfo slot = Table?.GetField(SlotOf(entryPoint))
                 ?? throw new RuntimeSetupException(
                     "this process cannot run applications, because it was not started on the instrumented "
                         + "runtime of this version of simlab"

@@ -39,12 +39,10 @@ internal sealed class StaticsRewriter(ModuleDefinition module)
         HashSet<FieldDefinition> fields = [.. types.SelectMany(type => type.Fields).Where(IsState)];
         foreach (MethodDefinition method in ModuleReader.MethodsWithCode(module))
         {
-            _accessors.Redirect(
-                method.Body,
-                field =>
-                    field.DeclaringType.Scope == module
-                        ? fields.Contains(field.Resolve())
-                        : isRewrittenElsewhere(field)
+            _accessors.Redirect(method.Body, field =>
+                field.DeclaringType.Scope == module
+                    ? fields.Contains(field.Resolve())
+                    : isRewrittenElsewhere(field)
             );
         }
 

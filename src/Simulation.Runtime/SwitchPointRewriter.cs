@@ -74,9 +74,8 @@ internal sealed class SwitchPointRewriter(ModuleDefinition module, bool isProjec
                 InsertBefore(
                     method.Body,
                     first,
-                    method.FullName.Aggregate(
-                        (uint)index,
-                        (hash, letter) => BitOperations.Crc32C(hash, letter)
+                    method.FullName.Aggregate((uint)index, (hash, letter) =>
+                        BitOperations.Crc32C(hash, letter)
                     ),
                     [
                         Instruction.Create(isProject ? OpCodes.Ldc_I4_1 : OpCodes.Ldc_I4_0),

@@ -239,10 +239,8 @@ internal sealed class ServiceDefinition : ComponentDefinition<ServiceOptions>
             int round = index / nodes.Length;
             string suffix = round == 0 ? "" : $".{round + 1}";
             replicas.Add(
-                world.Deploy(
-                    node,
-                    $"{deployment.Name}@{node.Name}{suffix}",
-                    () => new ServiceReplica(number, deployment.Name, options, called, set)
+                world.Deploy(node, $"{deployment.Name}@{node.Name}{suffix}", () =>
+                    new ServiceReplica(number, deployment.Name, options, called, set)
                 )
             );
         }

@@ -74,8 +74,7 @@ internal sealed record StorePlan(
                         Rules = options.Product?.ProtocolRules as ServerRules ?? options.PrimaryBackup.Rules,
                     }
             ),
-            Raft =
-                preset?.ApplyTo(options.Raft)
+            Raft = preset?.ApplyTo(options.Raft)
                 ?? options.Raft with
                 {
                     DiskDependence =
@@ -83,8 +82,8 @@ internal sealed record StorePlan(
                     Preset = product ?? options.Raft.Preset,
                     AnnouncesCommits =
                         options.Product?.Model?.Order is not null || options.Raft.AnnouncesCommits,
-                    HasReplayDelay =
-                        options.Product?.Model?.Order?.HasReplayDelay ?? options.Raft.HasReplayDelay,
+                    HasReplayDelay = options.Product?.Model?.Order?.HasReplayDelay
+                        ?? options.Raft.HasReplayDelay,
                 },
             BoundedStaleness = options.Staleness is { } limit
                 ? options.BoundedStaleness with

@@ -25,12 +25,10 @@ internal static class StaleReads
         {
             Operation? source = Array.Find(writes, write => write.Argument == read.Result);
             int sourceEnd = source?.CompletedOrder ?? -1;
-            bool isStale = Array.Exists(
-                writes,
-                write =>
-                    write.Outcome == Outcome.Succeeded
-                    && write.InvokedOrder > sourceEnd
-                    && write.CompletedOrder < read.InvokedOrder
+            bool isStale = Array.Exists(writes, write =>
+                write.Outcome == Outcome.Succeeded
+                && write.InvokedOrder > sourceEnd
+                && write.CompletedOrder < read.InvokedOrder
             );
             count += isStale ? 1 : 0;
         }

@@ -69,10 +69,8 @@ internal sealed class StoreWorld : IDisposable
     {
         TestClient client = null!;
         Node node = World.Topology.AddNode($"client-{number}", Here);
-        ProcessRef address = World.Deploy(
-            node,
-            $"client@{number}",
-            () => client = new TestClient(_recorder, number)
+        ProcessRef address = World.Deploy(node, $"client@{number}", () =>
+            client = new TestClient(_recorder, number)
         );
         World.Boot();
         World.RunUntil(World.Loop.Now);

@@ -12,39 +12,30 @@ public sealed class SimulateTests
 
     [SlowFact]
     public Task Node_has_fresh_static_fields_after_a_crash() =>
-        Simulate.Run(
-            3,
-            (Before: 2, After: 1),
-            async (lab, expected) =>
-            {
-                lab.Node("server", CountConnections);
-                lab.Faults.Crash("server", TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
+        Simulate.Run(3, (Before: 2, After: 1), async (lab, expected) =>
+        {
+            lab.Node("server", CountConnections);
+            lab.Faults.Crash("server", TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
 
-                await ReadCount();
-                Assert.Equal(expected.Before, await ReadCount());
-                await Task.Delay(TimeSpan.FromSeconds(10));
-                Assert.Equal(expected.After, await ReadCount());
-            }
-        );
+            await ReadCount();
+            Assert.Equal(expected.Before, await ReadCount());
+            await Task.Delay(TimeSpan.FromSeconds(10));
+            Assert.Equal(expected.After, await ReadCount());
+        });
 
     [SlowFact]
     public async Task Failure_has_the_seeds_assertion_smallest_schedule_logs_and_report()
     {
-        string message = await Failure.Of(
-            Simulate.Run(
-                3,
-                async lab =>
-                {
-                    lab.Node("server", CountConnections);
-                    lab.Faults.Pause("server", TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(1));
-                    lab.Faults.Crash("server", TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
+        string message = await Failure.Of(Simulate.Run(3, async lab =>
+            {
+                lab.Node("server", CountConnections);
+                lab.Faults.Pause("server", TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(1));
+                lab.Faults.Crash("server", TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1));
 
-                    await ReadCount();
-                    await Task.Delay(TimeSpan.FromSeconds(10));
-                    Assert.Equal(2, await ReadCount());
-                }
-            )
-        );
+                await ReadCount();
+                await Task.Delay(TimeSpan.FromSeconds(10));
+                Assert.Equal(2, await ReadCount());
+            }));
 
         Assert.StartsWith("3 of 3 seeds failed", message);
         Assert.Matches(@"failed: the test body at SimulateTests\.cs:\d+ \(EqualException\)", message);
@@ -58,31 +49,26 @@ public sealed class SimulateTests
     [SlowFact]
     public async Task Histories_are_checked_and_an_unknown_verdict_does_not_pass()
     {
-        string message = await Failure.Of(
-            Simulate.Run(
-                1,
-                lab =>
-                {
-                    History stale = lab.History("stale");
-                    stale.Invoke(0, "write", "x", 1).Ok();
-                    stale.Invoke(1, "read", "x").Ok(null);
+        string message = await Failure.Of(Simulate.Run(1, lab =>
+            {
+                History stale = lab.History("stale");
+                stale.Invoke(0, "write", "x", 1).Ok();
+                stale.Invoke(1, "read", "x").Ok(null);
 
-                    // The first increment is indeterminate, so a read may include it.
-                    History correct = lab.History("correct", "counter");
-                    correct.Invoke(0, "add", value: 1);
-                    correct.Invoke(0, "add", value: 1).Ok();
-                    correct.Invoke(0, "read").Ok(2);
+                // The first increment is indeterminate, so a read may include it.
+                History correct = lab.History("correct", "counter");
+                correct.Invoke(0, "add", value: 1);
+                correct.Invoke(0, "add", value: 1).Ok();
+                correct.Invoke(0, "read").Ok(2);
 
-                    History forgetful = lab.History("forgetful", "read-your-writes");
-                    forgetful.Invoke(0, "write", "x", 1).Ok();
-                    forgetful.Invoke(0, "read", "x");
-                    forgetful.Invoke(0, "read", "x").Ok(null);
+                History forgetful = lab.History("forgetful", "read-your-writes");
+                forgetful.Invoke(0, "write", "x", 1).Ok();
+                forgetful.Invoke(0, "read", "x");
+                forgetful.Invoke(0, "read", "x").Ok(null);
 
-                    lab.History("empty").Invoke(0, "read").Fail();
-                    return Task.CompletedTask;
-                }
-            )
-        );
+                lab.History("empty").Invoke(0, "read").Fail();
+                return Task.CompletedTask;
+            }));
 
         Assert.Contains("failed: history(stale) is linearizable (actual: stale-read)", message);
         Assert.Contains("failed: history(forgetful) is read-your-writes", message);
@@ -96,15 +82,11 @@ public sealed class SimulateTests
         string file = Path.GetTempFileName();
         try
         {
-            Task simulation = Simulate.Run(
-                1,
-                file,
-                (_, path) =>
-                {
-                    File.AppendAllText(path, "x");
-                    return Task.Delay(TimeSpan.FromSeconds(4 * new FileInfo(path).Length));
-                }
-            );
+            Task simulation = Simulate.Run(1, file, (_, path) =>
+            {
+                File.AppendAllText(path, "x");
+                return Task.Delay(TimeSpan.FromSeconds(4 * new FileInfo(path).Length));
+            });
 
             Assert.Contains("not deterministic", await Failure.Of(simulation));
         }
@@ -126,22 +108,12 @@ public sealed class SimulateTests
     [SlowFact]
     public async Task Partition_reaches_a_database_on_its_own_node()
     {
-        string message = await Failure.Of(
-            Simulate.Run(
-                1,
-                lab =>
-                {
-                    lab.Node("client", QueryForever).Env("Database", lab.Sqlite("data", node: "db"));
-                    lab.Faults.Partition(
-                        ["client"],
-                        ["db"],
-                        TimeSpan.FromSeconds(5),
-                        TimeSpan.FromMinutes(1)
-                    );
-                    return Task.Delay(TimeSpan.FromMinutes(2));
-                }
-            )
-        );
+        string message = await Failure.Of(Simulate.Run(1, lab =>
+            {
+                lab.Node("client", QueryForever).Env("Database", lab.Sqlite("data", node: "db"));
+                lab.Faults.Partition(["client"], ["db"], TimeSpan.FromSeconds(5), TimeSpan.FromMinutes(1));
+                return Task.Delay(TimeSpan.FromMinutes(2));
+            }));
 
         Assert.Contains("failed: client does not crash", message);
         Assert.Contains(nameof(SqliteException), message);

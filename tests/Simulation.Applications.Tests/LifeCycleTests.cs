@@ -102,9 +102,8 @@ public sealed class LifeCycleTests
             List<Thread> threads = [];
             using (var cluster = new TestCluster())
             {
-                cluster.Start(
-                    cluster.A,
-                    () => Task.WhenAll(Enumerable.Range(0, 5).Select(_ => Task.Run(Block)))
+                cluster.Start(cluster.A, () =>
+                    Task.WhenAll(Enumerable.Range(0, 5).Select(_ => Task.Run(Block)))
                 );
                 cluster.RunUntil(1);
                 Assert.Equal(6, cluster.Host.DescribeThreads().Count);
@@ -222,18 +221,13 @@ public sealed class LifeCycleTests
             using var cluster = new TestCluster();
             var watchdog = new Watchdog();
             List<string?> diagnoses = [];
-            cluster.Start(
-                cluster.A,
-                () =>
-                {
-                    // The thread inspects itself, so it is running during each check, and makes no step.
-                    using var _ = Runtime.HookTable.Suspend();
-                    diagnoses.AddRange(
-                        Enumerable.Range(0, 30).Select(_ => watchdog.Check(SimThread.Current, 1))
-                    );
-                    return Task.CompletedTask;
-                }
-            );
+            cluster.Start(cluster.A, () =>
+            {
+                // The thread inspects itself, so it is running during each check, and makes no step.
+                using var _ = Runtime.HookTable.Suspend();
+                diagnoses.AddRange(Enumerable.Range(0, 30).Select(_ => watchdog.Check(SimThread.Current, 1)));
+                return Task.CompletedTask;
+            });
 
             cluster.RunUntil(1);
 

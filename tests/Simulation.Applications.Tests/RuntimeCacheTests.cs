@@ -24,14 +24,11 @@ public sealed class RuntimeCacheTests : IDisposable
     [Fact]
     public void The_first_of_two_concurrent_builds_wins()
     {
-        string entry = Cache.GetOrBuild(
-            "entry",
-            temporary =>
-            {
-                Write("slower")(temporary);
-                Cache.GetOrBuild("entry", Write("faster"));
-            }
-        );
+        string entry = Cache.GetOrBuild("entry", temporary =>
+        {
+            Write("slower")(temporary);
+            Cache.GetOrBuild("entry", Write("faster"));
+        });
 
         Assert.Equal("faster", Read(entry));
         Assert.Equal([entry], Directory.GetDirectories(Cache.EntriesDirectory));

@@ -74,8 +74,7 @@ internal sealed class Worker : IDisposable
         lock (_gate)
         {
             _process.StandardInput.WriteLine(JsonSerializer.Serialize(request));
-            string line =
-                _process.StandardOutput.ReadLine()
+            string line = _process.StandardOutput.ReadLine()
                 ?? throw new InvalidOperationException("The worker has died.");
             Reply reply = JsonSerializer.Deserialize<Reply>(line)!;
             Assert.True(reply.Failure is null, reply.Failure);

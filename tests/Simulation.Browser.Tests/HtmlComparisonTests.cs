@@ -25,9 +25,8 @@ public sealed class HtmlComparisonTests(Browser browser) : IClassFixture<Browser
         Assert.True(await page.Page.Locator(".intervals .mean").CountAsync() >= 5);
         Assert.Equal(0, narrow);
         Assert.Empty(page.ConsoleErrors);
-        Assert.All(
-            page.Requests,
-            url => Assert.True(url.StartsWith("file:") || url.StartsWith("data:"), url)
+        Assert.All(page.Requests, url =>
+            Assert.True(url.StartsWith("file:") || url.StartsWith("data:"), url)
         );
     }
 

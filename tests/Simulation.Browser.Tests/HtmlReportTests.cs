@@ -24,9 +24,8 @@ public sealed class HtmlReportTests(Browser browser) : IClassFixture<Browser>
         await report.Page.WaitForSelectorAsync(".uplot canvas");
 
         Assert.Empty(report.ConsoleErrors);
-        Assert.All(
-            report.Requests,
-            url => Assert.True(url.StartsWith("file:") || url.StartsWith("data:"), url)
+        Assert.All(report.Requests, url =>
+            Assert.True(url.StartsWith("file:") || url.StartsWith("data:"), url)
         );
     }
 

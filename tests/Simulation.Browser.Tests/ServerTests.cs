@@ -22,9 +22,8 @@ public sealed class ServerTests(Browser browser) : IClassFixture<Browser>
         await Expect(open.Page.Locator("td:visible", new() { HasText = "baseline" }).First)
             .ToBeVisibleAsync();
         Assert.Empty(open.ConsoleErrors);
-        Assert.All(
-            open.Requests,
-            request => Assert.StartsWith(runs.Address, request, StringComparison.Ordinal)
+        Assert.All(open.Requests, request =>
+            Assert.StartsWith(runs.Address, request, StringComparison.Ordinal)
         );
     }
 

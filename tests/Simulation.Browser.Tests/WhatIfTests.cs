@@ -163,9 +163,8 @@ public sealed class WhatIfTests(Browser browser) : IClassFixture<Browser>
             SearchOption.AllDirectories
         );
         void Edit(string from, string to) =>
-            Array.ForEach(
-                files,
-                file => File.WriteAllText(file, File.ReadAllText(file).MustReplace(from, to))
+            Array.ForEach(files, file =>
+                File.WriteAllText(file, File.ReadAllText(file).MustReplace(from, to))
             );
 
         Edit("duration: 12s", "duration: 2s");

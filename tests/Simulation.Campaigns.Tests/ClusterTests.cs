@@ -28,16 +28,12 @@ public sealed class ClusterTests : IDisposable
     {
         using var server = PostgresServer.Create(Cluster.FreePort());
 
-        RunWithFailures(
-            server.Url,
-            JournalOf(server).Recorded,
-            () =>
-            {
-                server.Stop();
-                Thread.Sleep(TimeSpan.FromSeconds(10));
-                server.Start();
-            }
-        );
+        RunWithFailures(server.Url, JournalOf(server).Recorded, () =>
+        {
+            server.Stop();
+            Thread.Sleep(TimeSpan.FromSeconds(10));
+            server.Start();
+        });
     }
 
     [SlowFact]

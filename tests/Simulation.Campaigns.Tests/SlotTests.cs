@@ -163,9 +163,8 @@ public sealed class SlotTests : IDisposable
 
         string[] lines = stdout.TrimEnd('\n').Split('\n');
         Assert.True(lines.Length > 1, stdout);
-        Assert.All(
-            lines[..^1],
-            line => Assert.Contains("\"kind\":\"progress\"", line, StringComparison.Ordinal)
+        Assert.All(lines[..^1], line =>
+            Assert.Contains("\"kind\":\"progress\"", line, StringComparison.Ordinal)
         );
         Assert.Contains("\"workers\":1", lines[0]);
         Assert.Contains("\"kind\":\"summary\"", lines[^1]);

@@ -70,14 +70,11 @@ public sealed class JudgeTests
     [Fact]
     public void Every_implied_model_and_every_named_checker_exists()
     {
-        Assert.All(
-            ConsistencyModels.All,
-            model =>
-            {
-                Assert.All(model.Implies, implied => Assert.NotNull(ConsistencyModels.Find(implied)));
-                Assert.True(model.Checker is null || CheckerCatalog.Find(model.Checker) is not null);
-            }
-        );
+        Assert.All(ConsistencyModels.All, model =>
+        {
+            Assert.All(model.Implies, implied => Assert.NotNull(ConsistencyModels.Find(implied)));
+            Assert.True(model.Checker is null || CheckerCatalog.Find(model.Checker) is not null);
+        });
         string[] names =
         [
             .. ConsistencyModels.All.SelectMany(model => (string[])[model.Name, .. model.Aliases]),

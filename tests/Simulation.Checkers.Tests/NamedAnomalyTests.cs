@@ -6,9 +6,8 @@ public sealed class NamedAnomalyTests
 {
     [Fact]
     public void Every_session_guarantee_violation_has_an_explanation() =>
-        Assert.All(
-            Enum.GetValues<Guarantee>(),
-            guarantee => Assert.NotNull(NamedAnomaly.Find(SessionViolationKind.Of(guarantee).Anomaly))
+        Assert.All(Enum.GetValues<Guarantee>(), guarantee =>
+            Assert.NotNull(NamedAnomaly.Find(SessionViolationKind.Of(guarantee).Anomaly))
         );
 
     [Fact]

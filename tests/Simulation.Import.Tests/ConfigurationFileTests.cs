@@ -108,9 +108,8 @@ public sealed class ConfigurationFileTests : ImportTestBase
     [InlineData("{% if safe %}\nappendonly yes\n{% endif %}", "the conditions of a template (settings:1)")]
     [InlineData("election-timeout: 1000\nunsafe-no-fsync: true", "does not model its unsafe-no-fsync")]
     public void An_unclear_or_risky_setting_keeps_gates_from_passing(string text, string reason) =>
-        Assert.Contains(
-            Import("settings", text).Model.Services[0].Doubts,
-            doubt => doubt.Reason.Contains(reason, StringComparison.Ordinal)
+        Assert.Contains(Import("settings", text).Model.Services[0].Doubts, doubt =>
+            doubt.Reason.Contains(reason, StringComparison.Ordinal)
         );
 
     [Theory]
@@ -273,9 +272,8 @@ public sealed class ConfigurationFileTests : ImportTestBase
 
     [Fact]
     public void A_file_with_only_comments_is_skipped_with_a_warning() =>
-        Assert.Contains(
-            ImportAll("# save 60 1\r\n\r\n", Sentinel).Log.Warnings,
-            warning => warning.Contains("file-0:1: skipped", StringComparison.Ordinal)
+        Assert.Contains(ImportAll("# save 60 1\r\n\r\n", Sentinel).Log.Warnings, warning =>
+            warning.Contains("file-0:1: skipped", StringComparison.Ordinal)
         );
 
     [Fact]

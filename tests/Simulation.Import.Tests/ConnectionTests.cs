@@ -68,9 +68,8 @@ public sealed class ConnectionTests : ImportTestBase
     public void Facts_can_add_a_fallback_that_no_trace_shows()
     {
         ImportedSystem system = Import(
-            Repeat(
-                40,
-                index => index < 30 ? Request("GET", 0) : Server("job", "run", 0, 9, Sql("SELECT", 1, 5))
+            Repeat(40, index =>
+                index < 30 ? Request("GET", 0) : Server("job", "run", 0, 9, Sql("SELECT", 1, 5))
             ),
             "calls: {web -> redis: {on-miss: mysql}, web -> mysql: {probability: 0%}}"
         );
@@ -149,9 +148,8 @@ public sealed class ConnectionTests : ImportTestBase
 
     [Fact]
     public void An_optional_cache_leaves_a_range_for_the_unknown_pool_behind_it() =>
-        Assert.Contains(
-            DraftOf(ImportCalls("GET SELECT?", OptionalCache)).Assumed,
-            one => one is { Path: "components.web.pools.mysql.size", Alternative: "1" }
+        Assert.Contains(DraftOf(ImportCalls("GET SELECT?", OptionalCache)).Assumed, one =>
+            one is { Path: "components.web.pools.mysql.size", Alternative: "1" }
         );
 
     [Theory]
@@ -169,9 +167,8 @@ public sealed class ConnectionTests : ImportTestBase
     public void A_stated_fallback_stays_unknown_for_an_endpoint_that_never_missed()
     {
         ImportedSystem system = Import(
-            Repeat(
-                80,
-                index => index < 40 ? Request("GET SELECT?", index) : Request("GET", 0) with { Name = "view" }
+            Repeat(80, index =>
+                index < 40 ? Request("GET SELECT?", index) : Request("GET", 0) with { Name = "view" }
             ),
             "calls: {web -> redis: {optional: true, on-miss: mysql}}"
         );

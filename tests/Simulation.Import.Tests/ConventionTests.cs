@@ -111,9 +111,8 @@ public sealed class ConventionTests : ImportTestBase
         Assert.Empty(
             EdgesOf(
                 Import(
-                    Repeat(
-                        30,
-                        _ => Server("web", "GET /", 0, 10, Client("SELECT", 1, 5).With("db.system", "h2"))
+                    Repeat(30, _ =>
+                        Server("web", "GET /", 0, 10, Client("SELECT", 1, 5).With("db.system", "h2"))
                     )
                 )
             )

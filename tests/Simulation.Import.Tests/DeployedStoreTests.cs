@@ -381,33 +381,29 @@ public sealed class DeployedStoreTests : ImportTestBase
     }
 
     private static IEnumerable<TestSpan> Sends() =>
-        Repeat(
-            30,
-            _ =>
-                Server(
-                    "web",
-                    "GET /",
-                    0,
-                    9,
-                    Client("send", 1, 5).With("messaging.system", "kafka").With("server.address", "db")
-                )
+        Repeat(30, _ =>
+            Server(
+                "web",
+                "GET /",
+                0,
+                9,
+                Client("send", 1, 5).With("messaging.system", "kafka").With("server.address", "db")
+            )
         );
 
     private static string Watched(string file) =>
         Pods("db", 3, Redis) + Pods("watch", 3, Sentinel, Monitor + file);
 
     private static IEnumerable<TestSpan> Writes(string system, params string[] hosts) =>
-        Repeat(
-            30,
-            index =>
-                Server(
-                    "web",
-                    "GET /",
-                    0,
-                    9,
-                    Client("SET", 1, 5)
-                        .With("db.system", system)
-                        .With("server.address", hosts[index % hosts.Length])
-                )
+        Repeat(30, index =>
+            Server(
+                "web",
+                "GET /",
+                0,
+                9,
+                Client("SET", 1, 5)
+                    .With("db.system", system)
+                    .With("server.address", hosts[index % hosts.Length])
+            )
         );
 }

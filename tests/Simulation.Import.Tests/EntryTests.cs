@@ -24,23 +24,21 @@ public sealed class EntryTests : ImportTestBase
     public void A_traced_load_generator_is_a_client_and_a_proxy_takes_the_routes_of_its_upstream()
     {
         ImportedSystem system = Import(
-            Repeat(
-                40,
-                index =>
-                    new(
-                        "driver",
-                        "GET",
-                        "client",
-                        0,
-                        30,
-                        Server(
-                            "envoy",
-                            "ingress",
-                            1,
-                            29,
-                            Call("web", $"GET /{(index % 4 == 0 ? "cart" : "home")}", 2, 28)
-                        )
+            Repeat(40, index =>
+                new(
+                    "driver",
+                    "GET",
+                    "client",
+                    0,
+                    30,
+                    Server(
+                        "envoy",
+                        "ingress",
+                        1,
+                        29,
+                        Call("web", $"GET /{(index % 4 == 0 ? "cart" : "home")}", 2, 28)
                     )
+                )
             )
         );
 
@@ -205,17 +203,15 @@ public sealed class EntryTests : ImportTestBase
                 misses ? [Call("db", "GET /", start + 1, start + 5)] : []
             );
         Entry entry = Import(
-            Repeat(
-                100,
-                index =>
-                    Server(
-                        "web",
-                        "GET /",
-                        0,
-                        30,
-                        Through("a", 1, index % 2 == 0),
-                        Through("b", 11, index % 2 == 0)
-                    )
+            Repeat(100, index =>
+                Server(
+                    "web",
+                    "GET /",
+                    0,
+                    30,
+                    Through("a", 1, index % 2 == 0),
+                    Through("b", 11, index % 2 == 0)
+                )
             )
         ).Model.Entries[0];
 

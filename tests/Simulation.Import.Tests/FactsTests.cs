@@ -9,17 +9,15 @@ public sealed class FactsTests : ImportTestBase
 {
     private static readonly TestSpan[] Traces =
     [
-        .. Repeat(
-            60,
-            index =>
-                Server(
-                    "web",
-                    index % 2 == 0 ? "GET /a" : "GET /b",
-                    0,
-                    40 + index,
-                    Call("catalog", "GET /", 1, 11),
-                    Call("Catalog.V2", "GET /", 12, 22)
-                )
+        .. Repeat(60, index =>
+            Server(
+                "web",
+                index % 2 == 0 ? "GET /a" : "GET /b",
+                0,
+                40 + index,
+                Call("catalog", "GET /", 1, 11),
+                Call("Catalog.V2", "GET /", 12, 22)
+            )
         ),
     ];
 
@@ -43,9 +41,8 @@ public sealed class FactsTests : ImportTestBase
         Assert.Equal((12, 30, 2), (web.Workers.Value, web.QueueLimit.Value, web.Replicas.Value));
         Assert.Equal(["catalog*2", "catalog*2"], web.Endpoints.Select(StepsOf));
         Assert.Equal([false, true], web.Dependencies.Select(call => call.IsOptional.Value));
-        Assert.All(
-            web.Dependencies,
-            call => Assert.Equal((800 * Millisecond, 1), (call.Timeout.Value, call.Retry.Value?.Max))
+        Assert.All(web.Dependencies, call =>
+            Assert.Equal((800 * Millisecond, 1), (call.Timeout.Value, call.Retry.Value?.Max))
         );
         Assert.Equal(4000 * Millisecond, system.Model.ClientTimeout.Value);
         Assert.Equal(

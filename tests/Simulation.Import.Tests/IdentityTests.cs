@@ -18,9 +18,11 @@ public sealed class IdentityTests : ImportTestBase
             Client("SELECT", 1, 5).With("db.system", "mysql").With("server.address", host);
 
         ImportedSystem system = Import(
-            Repeat(
-                30,
-                _ => Web(Query(first), Query(second)) with { Resource = [("k8s.namespace.name", "a")] }
+            Repeat(30, _ =>
+                Web(Query(first), Query(second)) with
+                {
+                    Resource = [("k8s.namespace.name", "a")],
+                }
             )
         );
 
@@ -146,17 +148,11 @@ public sealed class IdentityTests : ImportTestBase
                 Resource = [("cloud.availability_zone", zone)],
             };
 
-        ImportedSystem system = Import(
-            Repeat(
-                100,
-                index =>
-                    In(
-                        index % 2 == 0 || index is > 40 and < 60 ? "a"
-                        : index < 50 ? "b"
-                        : "c"
-                    )
-            )
-        );
+        ImportedSystem system = Import(Repeat(100, index => In(
+                    index % 2 == 0 || index is > 40 and < 60 ? "a"
+                    : index < 50 ? "b"
+                    : "c"
+                )));
 
         Assert.Equal(["a", "c"], Service(system, "web").Locations.Value.Select(location => location.Zone));
     }

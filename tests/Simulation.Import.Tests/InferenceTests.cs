@@ -14,9 +14,8 @@ public sealed class InferenceTests : ImportTestBase
         ImportedSystem system = Import(Repeat(40, _ => Web(Call("a", "GET /", 5, 25), skewed)));
 
         Assert.Equal("(a | b)", Steps(system));
-        Assert.All(
-            Service(system, "web").Endpoints[0].ServiceTime.Value,
-            time => Assert.Equal(65 * Millisecond, time)
+        Assert.All(Service(system, "web").Endpoints[0].ServiceTime.Value, time =>
+            Assert.Equal(65 * Millisecond, time)
         );
         Assert.Equal(4 * Millisecond, CallTo(system, "b").Delay[0]);
         Assert.Equal(40, system.Log.Counts[Irregularity.SkewedCalls]);
@@ -84,12 +83,10 @@ public sealed class InferenceTests : ImportTestBase
     public void An_endpoint_that_behaves_differently_for_each_caller_is_split()
     {
         ImportedSystem system = Import(
-            Repeat(
-                80,
-                index =>
-                    index % 2 == 0
-                        ? Server("web", "GET /a", 0, 50, Call("api", "GET /x", 1, 40, To("db", 5, 10)))
-                        : Server("web", "GET /b", 0, 50, Call("api", "GET /x", 1, 40))
+            Repeat(80, index =>
+                index % 2 == 0
+                    ? Server("web", "GET /a", 0, 50, Call("api", "GET /x", 1, 40, To("db", 5, 10)))
+                    : Server("web", "GET /b", 0, 50, Call("api", "GET /x", 1, 40))
             )
         );
 
@@ -103,12 +100,10 @@ public sealed class InferenceTests : ImportTestBase
     public void A_cycle_between_endpoints_is_unrolled()
     {
         ImportedSystem system = Import(
-            Repeat(
-                40,
-                index =>
-                    index % 2 == 0
-                        ? Server("a", "GET /", 0, 9, To("b", 1, 8))
-                        : Server("b", "GET /", 0, 9, To("a", 1, 8))
+            Repeat(40, index =>
+                index % 2 == 0
+                    ? Server("a", "GET /", 0, 9, To("b", 1, 8))
+                    : Server("b", "GET /", 0, 9, To("a", 1, 8))
             )
         );
 
@@ -234,15 +229,13 @@ public sealed class InferenceTests : ImportTestBase
     public void Untraced_callees_are_named_by_peer_database_or_host()
     {
         ImportedSystem system = Import(
-            Repeat(
-                40,
-                _ =>
-                    Web(
-                        Client("x", 1, 2).With("peer.service", "billing").With("server.address", "lb"),
-                        Client("SELECT", 3, 4).With("db.system", "postgresql").With("server.address", "pg"),
-                        Client("GET", 5, 6).With("url.full", "http://geo.maps.svc.cluster.local:80/a"),
-                        Client("unnamed", 7, 8)
-                    )
+            Repeat(40, _ =>
+                Web(
+                    Client("x", 1, 2).With("peer.service", "billing").With("server.address", "lb"),
+                    Client("SELECT", 3, 4).With("db.system", "postgresql").With("server.address", "pg"),
+                    Client("GET", 5, 6).With("url.full", "http://geo.maps.svc.cluster.local:80/a"),
+                    Client("unnamed", 7, 8)
+                )
             )
         );
 
@@ -254,9 +247,8 @@ public sealed class InferenceTests : ImportTestBase
     public void A_client_span_under_the_name_of_a_database_is_one_request_to_it()
     {
         ImportedSystem system = Import(
-            Repeat(
-                40,
-                _ => Web(new TestSpan("mysql", "SQL SELECT", "client", 1, 9).With("peer.service", "mysql"))
+            Repeat(40, _ =>
+                Web(new TestSpan("mysql", "SQL SELECT", "client", 1, 9).With("peer.service", "mysql"))
             )
         );
 
@@ -269,12 +261,8 @@ public sealed class InferenceTests : ImportTestBase
         TestSpan consumer = new("mail", "process", "consumer", 200, 230) { IsLinked = true };
 
         ImportedSystem system = Import(
-            Repeat(
-                40,
-                _ =>
-                    Web(
-                        new TestSpan("", "send", "producer", 1, 2, consumer).With("messaging.system", "kafka")
-                    )
+            Repeat(40, _ =>
+                Web(new TestSpan("", "send", "producer", 1, 2, consumer).With("messaging.system", "kafka"))
             )
         );
 

@@ -203,18 +203,16 @@ public sealed class LayoutTests : ImportTestBase
     }
 
     private static IEnumerable<TestSpan> Queries(params string[] hosts) =>
-        Repeat(
-            30,
-            index =>
-                Server(
-                    "web",
-                    "GET /",
-                    0,
-                    9,
-                    Client("SELECT", 1, 5)
-                        .With("db.system", "postgresql")
-                        .With("server.address", hosts[index % hosts.Length])
-                )
+        Repeat(30, index =>
+            Server(
+                "web",
+                "GET /",
+                0,
+                9,
+                Client("SELECT", 1, 5)
+                    .With("db.system", "postgresql")
+                    .With("server.address", hosts[index % hosts.Length])
+            )
         );
 
     private static string Workload(string name, string pod = "") =>

@@ -50,19 +50,15 @@ public sealed class OperatorServiceTests : ImportTestBase
     [InlineData("redis.redis.opstreelabs.in/v1beta2, kind: RedisReplication", "clusterSize: 3", "db-master")]
     [InlineData("redis.redis.opstreelabs.in/v1beta2, kind: RedisCluster", "clusterSize: 3", "db-leader")]
     public void An_operators_service_leads_to_its_store(string type, string spec, string hosts) =>
-        Assert.All(
-            hosts.Split(' '),
-            host =>
-            {
-                ImportedSystem system = ImportCallTo(host, type, spec);
+        Assert.All(hosts.Split(' '), host =>
+        {
+            ImportedSystem system = ImportCallTo(host, type, spec);
 
-                Assert.Equal([new Edge("web", "db")], system.Model.CandidateEdges);
-                Assert.DoesNotContain(
-                    system.Log.Warnings,
-                    one => one.Contains("DB_URL", StringComparison.Ordinal)
-                );
-            }
-        );
+            Assert.Equal([new Edge("web", "db")], system.Model.CandidateEdges);
+            Assert.DoesNotContain(system.Log.Warnings, one =>
+                one.Contains("DB_URL", StringComparison.Ordinal)
+            );
+        });
 
     [Theory]
     [InlineData(CloudNativePg, "db")]
@@ -73,9 +69,8 @@ public sealed class OperatorServiceTests : ImportTestBase
         ImportedSystem system = ImportCallTo(host, type, "instances: 3");
 
         Assert.Empty(system.Model.CandidateEdges);
-        Assert.Contains(
-            system.Log.Warnings,
-            one => one.EndsWith("no manifest defines", StringComparison.Ordinal)
+        Assert.Contains(system.Log.Warnings, one =>
+            one.EndsWith("no manifest defines", StringComparison.Ordinal)
         );
     }
 

@@ -23,16 +23,11 @@ public sealed class SharedInputTests : ImportTestBase
         );
         Assert.Equal("frontend", Assert.Single(system.Model.Entries).Name);
         Assert.Equal("redis-cart", Assert.Single(system.Model.Services, one => one.Store is not null).Name);
-        Assert.All(
-            system.Model.Services.Where(one => one.Store is null),
-            service =>
-                Assert.True(
-                    service.Replicas.Value == 1 && service.Deployment!.Settings["probe"].Value != "off"
-                )
+        Assert.All(system.Model.Services.Where(one => one.Store is null), service =>
+            Assert.True(service.Replicas.Value == 1 && service.Deployment!.Settings["probe"].Value != "off")
         );
-        Assert.All(
-            system.Model.Dependencies,
-            call => Assert.True(call.Timeout.IsAssumed && call.Retry.IsAssumed)
+        Assert.All(system.Model.Dependencies, call =>
+            Assert.True(call.Timeout.IsAssumed && call.Retry.IsAssumed)
         );
         Assert.Contains(
             "shoppingassistantservice",
@@ -129,9 +124,8 @@ public sealed class SharedInputTests : ImportTestBase
             (1, 1),
             (EntryOf("POST /api/checkout").Traced!.ErrorRatio, EntryOf("POST /api/cart").Traced!.ErrorRatio)
         );
-        Assert.All(
-            system.Log.NotModelled,
-            line => Assert.Contains("EventStream", line, StringComparison.Ordinal)
+        Assert.All(system.Log.NotModelled, line =>
+            Assert.Contains("EventStream", line, StringComparison.Ordinal)
         );
         Assert.False(Service(system, "cartservice").IsTraced);
     }
@@ -163,9 +157,8 @@ public sealed class SharedInputTests : ImportTestBase
         ImportedSystem system = Read("kafka-messaging", rate: 1);
 
         Assert.Equal(["kafka>servicea", "kafka>serviceb", "servicea>kafka"], EdgesOf(system));
-        Assert.All(
-            system.Model.Dependencies,
-            call => Assert.True(call.IsAsync.Value && !call.Target.Reaches(call.Caller))
+        Assert.All(system.Model.Dependencies, call =>
+            Assert.True(call.IsAsync.Value && !call.Target.Reaches(call.Caller))
         );
     }
 

@@ -82,9 +82,8 @@ public sealed class StorageTests : ImportTestBase
 
         ImportedSystem system = Import("k8s.yaml", hasVolume ? WithVolume(pods) : pods);
 
-        AssumedValue assumed = Assert.Single(
-            DraftOf(system).Assumed,
-            one => one.Path == "components.db.primary-backup.persistence"
+        AssumedValue assumed = Assert.Single(DraftOf(system).Assumed, one =>
+            one.Path == "components.db.primary-backup.persistence"
         );
         Assert.Equal(id, assumed.Assumption.Id);
         Assert.Matches($"persistence: log +# assumed: {id}", OutputOf(system));
@@ -195,16 +194,14 @@ public sealed class StorageTests : ImportTestBase
     [Fact]
     public void A_store_with_stated_workers_keeps_its_ephemeral_storage()
     {
-        IEnumerable<TestSpan> traces = Repeat(
-            30,
-            _ =>
-                Server(
-                    "web",
-                    "GET /",
-                    0,
-                    9,
-                    Client("INSERT", 1, 5).With("db.system", "postgresql").With("server.address", "db")
-                )
+        IEnumerable<TestSpan> traces = Repeat(30, _ =>
+            Server(
+                "web",
+                "GET /",
+                0,
+                9,
+                Client("INSERT", 1, 5).With("db.system", "postgresql").With("server.address", "db")
+            )
         );
 
         ImportedSystem system = Import(

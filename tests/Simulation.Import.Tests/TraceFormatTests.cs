@@ -9,25 +9,23 @@ public sealed class TraceFormatTests : ImportTestBase
 {
     private static readonly TestSpan[] Traces =
     [
-        .. Repeat(
-            40,
-            index =>
-                Server(
-                    "web",
-                    "GET /",
-                    0,
-                    30 + index,
-                    Call(
-                        "api",
-                        "GET /item",
-                        1,
-                        20,
-                        Call("db", "GET /row", 5, 10) with
-                        {
-                            Fails = index % 10 == 0,
-                        }
-                    )
+        .. Repeat(40, index =>
+            Server(
+                "web",
+                "GET /",
+                0,
+                30 + index,
+                Call(
+                    "api",
+                    "GET /item",
+                    1,
+                    20,
+                    Call("db", "GET /row", 5, 10) with
+                    {
+                        Fails = index % 10 == 0,
+                    }
                 )
+            )
         ),
     ];
 
@@ -117,9 +115,8 @@ public sealed class TraceFormatTests : ImportTestBase
         ImportedSystem system = Import("t.json", Otlp(Traces)[..^200] + ending);
 
         Assert.Equal((199, 1), (system.Input.Spans, system.Log.Counts[Irregularity.TruncatedFiles]));
-        Assert.Contains(
-            system.Log.Warnings,
-            warning => warning.Contains("t.json:200: the file is truncated", StringComparison.Ordinal)
+        Assert.Contains(system.Log.Warnings, warning =>
+            warning.Contains("t.json:200: the file is truncated", StringComparison.Ordinal)
         );
     }
 
@@ -168,9 +165,8 @@ public sealed class TraceFormatTests : ImportTestBase
         ImportedSystem system = Import(new() { Paths = [Folder] });
 
         Assert.Equal(2, system.Log.Counts[Irregularity.SkippedFiles]);
-        Assert.Contains(
-            system.Log.Warnings,
-            warning => warning.Contains("Docker Compose", StringComparison.Ordinal)
+        Assert.Contains(system.Log.Warnings, warning =>
+            warning.Contains("Docker Compose", StringComparison.Ordinal)
         );
     }
 
@@ -200,9 +196,11 @@ public sealed class TraceFormatTests : ImportTestBase
     {
         TestSpan deep = Enumerable
             .Range(0, 249)
-            .Aggregate(
-                new TestSpan("web", "work", "internal", 0, 1),
-                (inner, _) => inner with { Children = [inner] }
+            .Aggregate(new TestSpan("web", "work", "internal", 0, 1), (inner, _) =>
+                inner with
+                {
+                    Children = [inner],
+                }
             );
         string cycle = """
             [{"traceId": "f", "id": "a1", "parentId": "a2", "timestamp": 5},

@@ -91,9 +91,8 @@ public sealed class ConsentTests
             .. server.Log.Split('\n').Where(line => line.Contains("statement:") || line.Contains("execute")),
         ];
         Assert.NotEmpty(statements);
-        Assert.All(
-            statements,
-            statement => Assert.Contains(": select ", statement, StringComparison.OrdinalIgnoreCase)
+        Assert.All(statements, statement =>
+            Assert.Contains(": select ", statement, StringComparison.OrdinalIgnoreCase)
         );
     }
 

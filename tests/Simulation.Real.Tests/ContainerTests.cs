@@ -66,10 +66,8 @@ public sealed class ContainerTests
     {
         using TestFolder folder = new(hasPrograms: true);
         using CountingListener listener = new();
-        using FakeDocker engine = new(
-            folder,
-            listener.Port,
-            script => script.MustReplace(original, replacement)
+        using FakeDocker engine = new(folder, listener.Port, script =>
+            script.MustReplace(original, replacement)
         );
 
         using RealRunProcess lab = RealRunProcess.Start(Scenario, folder);

@@ -48,14 +48,11 @@ public sealed class ProblemTests
             (20, "NO_SUCH_VARIABLE is not set"),
             (21, "may be a remote host"),
         ];
-        Assert.All(
-            expected,
-            one =>
-            {
-                Assert.Contains($"scenario.yaml:{one.Line}:", report.Stderr);
-                Assert.Contains(one.Words, report.Stderr);
-            }
-        );
+        Assert.All(expected, one =>
+        {
+            Assert.Contains($"scenario.yaml:{one.Line}:", report.Stderr);
+            Assert.Contains(one.Words, report.Stderr);
+        });
         Assert.Contains("apt-get install etcd-server", report.Stderr);
     }
 

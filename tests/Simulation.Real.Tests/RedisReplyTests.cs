@@ -25,9 +25,8 @@ public sealed class RedisReplyTests
         Assert.True(RedisReply.TryRead([.. encoded, (byte)':'], out RedisReply reply, out int length));
         Assert.Equal(new RedisReply(value is { } number ? Value.Of(number) : default, text, error), reply);
         Assert.Equal(encoded.Length, length);
-        Assert.All(
-            Enumerable.Range(0, encoded.Length),
-            end => Assert.False(RedisReply.TryRead(encoded.AsSpan(0, end), out _, out _))
+        Assert.All(Enumerable.Range(0, encoded.Length), end =>
+            Assert.False(RedisReply.TryRead(encoded.AsSpan(0, end), out _, out _))
         );
     }
 

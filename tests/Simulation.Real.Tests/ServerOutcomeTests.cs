@@ -127,12 +127,8 @@ public sealed class ServerOutcomeTests
         Assert.Equal(PublishResult.Confirmed, await adapter.Publish(body, Cancellation));
         Assert.Equal(PublishResult.Nacked, await adapter.Publish(body, Cancellation));
 
-        Answer answer = await adapter.Send(
-            Write(2) with
-            {
-                Function = KvFunction.Enqueue,
-            },
-            (message, _) => adapter.Publish(message, Cancellation)
+        Answer answer = await adapter.Send(Write(2) with { Function = KvFunction.Enqueue }, (message, _) =>
+            adapter.Publish(message, Cancellation)
         );
         Assert.Equal(Outcome.Lost, answer.Outcome);
         Assert.Single((await adapter.ReadAll())[QueueDeclaration.Key].Items.ToArray());

@@ -79,11 +79,8 @@ public sealed class BatchWorkTests
         using World world = Simulator.Current.CreateWorld(1);
         Node node = world.Topology.AddNode("n1", StoreWorld.Here);
         BatchHost host = null!;
-        world.Deploy(
-            node,
-            "model@n1",
-            () =>
-                host = new BatchHost(new BatchOptions { Time = DefaultBatchTime }, [0, 1, 2, 3], withdrawn: 2)
+        world.Deploy(node, "model@n1", () =>
+            host = new BatchHost(new BatchOptions { Time = DefaultBatchTime }, [0, 1, 2, 3], withdrawn: 2)
         );
 
         world.RunUntil(SimTime.Zero + 1.Seconds);

@@ -18,28 +18,25 @@ public sealed class WorkStationTests
     {
         List<string> lines = [];
         using var test = new TestWorld();
-        test.Add(
-            "n1",
-            process =>
+        test.Add("n1", process =>
+        {
+            var options = new StationOptions
             {
-                var options = new StationOptions
-                {
-                    ServiceTime = Distribution.Constant(Second),
-                    Queue = new QueueOptions { Limit = 2, WhenFull = WhenFull.Shed },
-                };
-                var station = new WorkStation<string>(
-                    test.World.Topology.Nodes[0],
-                    name => process.RunAfter(1000.Seconds, () => { }),
-                    options,
-                    test.World.Random
-                );
-                foreach (string job in (string[])["a", "b", "c", "d"])
-                {
-                    bool isIn = station.TryEnter(job, out _, out string? shed);
-                    lines.Add($"{job} {isIn} {shed}");
-                }
+                ServiceTime = Distribution.Constant(Second),
+                Queue = new QueueOptions { Limit = 2, WhenFull = WhenFull.Shed },
+            };
+            var station = new WorkStation<string>(
+                test.World.Topology.Nodes[0],
+                name => process.RunAfter(1000.Seconds, () => { }),
+                options,
+                test.World.Random
+            );
+            foreach (string job in (string[])["a", "b", "c", "d"])
+            {
+                bool isIn = station.TryEnter(job, out _, out string? shed);
+                lines.Add($"{job} {isIn} {shed}");
             }
-        );
+        });
 
         test.RunTo(1.Seconds);
 

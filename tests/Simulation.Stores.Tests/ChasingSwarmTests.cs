@@ -27,9 +27,8 @@ public sealed class ChasingSwarmTests
         int[] kept = Array.FindAll(Seeds, seed => !HasChase(Draw("version: 4", seed)));
 
         Assert.InRange(kept.Length, 6, 18);
-        Assert.All(
-            kept,
-            seed => Assert.Equal(Draw("version: 3", seed).Resolved, Draw("version: 4", seed).Resolved)
+        Assert.All(kept, seed =>
+            Assert.Equal(Draw("version: 3", seed).Resolved, Draw("version: 4", seed).Resolved)
         );
     }
 
@@ -50,13 +49,11 @@ public sealed class ChasingSwarmTests
 
     [Fact]
     public void The_last_eighth_of_a_run_has_no_fault() =>
-        Assert.All(
-            Seeds.SelectMany(seed => Draw("version: 4", seed).Faults),
-            fault =>
-                Assert.True(
-                    (fault.Every is null ? fault.At : fault.Until) + fault.Length
-                        <= SimTime.Zero + 17_500.Milliseconds
-                )
+        Assert.All(Seeds.SelectMany(seed => Draw("version: 4", seed).Faults), fault =>
+            Assert.True(
+                (fault.Every is null ? fault.At : fault.Until) + fault.Length
+                    <= SimTime.Zero + 17_500.Milliseconds
+            )
         );
 
     [ScaledTheory]
@@ -65,10 +62,8 @@ public sealed class ChasingSwarmTests
     [InlineData("20s")]
     [InlineData("2h")]
     public void Mutated_trials_are_valid_for_any_duration(string duration) =>
-        Assert.All(
-            TestScale.Seeds(100),
-            seed =>
-                Assert.NotEmpty(Load(Text(Raft, "swarm: {version: 4}", duration), seed, [seed, 2, 3]).Cells)
+        Assert.All(TestScale.Seeds(100), seed =>
+            Assert.NotEmpty(Load(Text(Raft, "swarm: {version: 4}", duration), seed, [seed, 2, 3]).Cells)
         );
 
     [SlowTheory]

@@ -69,9 +69,8 @@ public sealed class DeleteTests
                     .Select(pair => pair.Second),
             ];
             Assert.NotEmpty(readsAfterDelete);
-            Assert.All(
-                readsAfterDelete,
-                read => Assert.Equal(preload == "true" ? Value.Missing : Value.Nil, read.Result)
+            Assert.All(readsAfterDelete, read =>
+                Assert.Equal(preload == "true" ? Value.Missing : Value.Nil, read.Result)
             );
         }
     }

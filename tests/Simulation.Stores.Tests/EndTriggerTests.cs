@@ -26,22 +26,13 @@ public sealed class EndTriggerTests
             .Activations;
 
         Assert.InRange(periods.Count, 7, 16);
-        Assert.All(
-            periods,
-            period =>
-            {
-                SimTime signal =
-                    SimTime.Zero + (1.Seconds * (1 + (period.Start.Nanoseconds / 1_000_000_000)));
-                Assert.InRange(
-                    (period.End!.Value - signal).Nanoseconds,
-                    0,
-                    (signal - period.Start).Nanoseconds
-                );
-            }
-        );
-        Assert.All(
-            periods.Zip(periods.Skip(1)),
-            pair => Assert.Equal(pair.First.End + 200.Milliseconds, pair.Second.Start)
+        Assert.All(periods, period =>
+        {
+            SimTime signal = SimTime.Zero + (1.Seconds * (1 + (period.Start.Nanoseconds / 1_000_000_000)));
+            Assert.InRange((period.End!.Value - signal).Nanoseconds, 0, (signal - period.Start).Nanoseconds);
+        });
+        Assert.All(periods.Zip(periods.Skip(1)), pair =>
+            Assert.Equal(pair.First.End + 200.Milliseconds, pair.Second.Start)
         );
     }
 

@@ -12,9 +12,8 @@ public sealed class EventualVerdictTests
 
     [Fact]
     public void A_healthy_store_under_load_until_the_end_never_fails() =>
-        Assert.All(
-            Enumerable.Range(1, 8),
-            seed => Assert.NotEqual(Judgement.Failed, Verdict("consistency: eventual", seed: seed))
+        Assert.All(Enumerable.Range(1, 8), seed =>
+            Assert.NotEqual(Judgement.Failed, Verdict("consistency: eventual", seed: seed))
         );
 
     [Theory]

@@ -7,23 +7,20 @@ public sealed class FailoverPresetTests
 {
     [Fact]
     public void Every_preset_has_a_source_a_time_range_and_valid_protocol_settings() =>
-        Assert.All(
-            FailoverPreset.All,
-            preset =>
-            {
-                Assert.Same(preset, FailoverPreset.Find(preset.Name));
-                Assert.True(preset.TakesMin < preset.TakesMax);
-                Assert.NotEmpty(preset.Source);
-                Assert.Equal(
-                    preset.Name is "etcd" or "mongodb" or "patroni" or "redis-sentinel",
-                    preset.Measured is not null
-                );
-                Assert.Equal(preset.Protocol == "raft", preset.Raft is not null);
-                Assert.Equal(preset.Protocol == "primary-backup", preset.PrimaryBackup is not null);
-                Assert.Empty(preset.Raft?.Validate() ?? []);
-                Assert.Empty(preset.PrimaryBackup?.Validate() ?? []);
-            }
-        );
+        Assert.All(FailoverPreset.All, preset =>
+        {
+            Assert.Same(preset, FailoverPreset.Find(preset.Name));
+            Assert.True(preset.TakesMin < preset.TakesMax);
+            Assert.NotEmpty(preset.Source);
+            Assert.Equal(
+                preset.Name is "etcd" or "mongodb" or "patroni" or "redis-sentinel",
+                preset.Measured is not null
+            );
+            Assert.Equal(preset.Protocol == "raft", preset.Raft is not null);
+            Assert.Equal(preset.Protocol == "primary-backup", preset.PrimaryBackup is not null);
+            Assert.Empty(preset.Raft?.Validate() ?? []);
+            Assert.Empty(preset.PrimaryBackup?.Validate() ?? []);
+        });
 
     [Fact]
     public void Option_description_lists_every_preset()
@@ -35,9 +32,8 @@ public sealed class FailoverPresetTests
             .Single()
             .Summary;
 
-        Assert.All(
-            FailoverPreset.All,
-            preset => Assert.Contains(preset.Name, summary, StringComparison.Ordinal)
+        Assert.All(FailoverPreset.All, preset =>
+            Assert.Contains(preset.Name, summary, StringComparison.Ordinal)
         );
     }
 
@@ -52,9 +48,8 @@ public sealed class FailoverPresetTests
     [InlineData("failover: etcd, replication: {mode: async}", "commits every write by consensus")]
     [InlineData("failover: rds-multi-az, replication: {lag: 1s}", "set 'mode: async' to use 'lag'")]
     public void Options_that_conflict_with_a_preset_are_rejected(string store, string message) =>
-        Assert.Contains(
-            TestScenario.Problems(Text($"kind: kv-store, {store}")),
-            problem => problem.Contains(message, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(Text($"kind: kv-store, {store}")), problem =>
+            problem.Contains(message, StringComparison.Ordinal)
         );
 
     [Theory]

@@ -65,9 +65,8 @@ public sealed class GroupSizeTests
     [InlineData("product: redis-sentinel, down-after-milliseconds: 500, save: 2 1")]
     [InlineData("product: redis-cluster, cluster-node-timeout: 1000, appendonly: yes")]
     public void The_invariants_hold_on_disks_that_lose_synced_data(string keys) =>
-        Assert.All(
-            TestScale.Seeds(Seeds * 3),
-            seed => Assert.Empty(Run(keys, replicas: 3 + (seed % 3), LyingDisks, "", seed).Offences)
+        Assert.All(TestScale.Seeds(Seeds * 3), seed =>
+            Assert.Empty(Run(keys, replicas: 3 + (seed % 3), LyingDisks, "", seed).Offences)
         );
 
     private static string KeysOf(string protocol, int replicas) =>

@@ -90,9 +90,8 @@ public sealed class LayeredSwarmTests
         LoadResult loaded = Load($"db: {{{keys}}}", $", faults: [{kind}]", 1);
 
         Assert.Empty(RunCoverage.PossibleFaults(loaded.Cells.Single()));
-        Assert.Contains(
-            loaded.Problems,
-            one => one.Message.Contains($"never draws '{kind}'", StringComparison.Ordinal)
+        Assert.Contains(loaded.Problems, one =>
+            one.Message.Contains($"never draws '{kind}'", StringComparison.Ordinal)
         );
         Assert.Contains(kind, RunCoverage.PossibleFaults(Load(Raft, "", 1).Cells.Single()));
     }
@@ -106,13 +105,11 @@ public sealed class LayeredSwarmTests
 
     [Fact]
     public void No_fault_waits_for_a_trigger_that_cannot_occur() =>
-        Assert.DoesNotContain(
-            Draw("db: {kind: service}", ", faults: [pause, partition]"),
-            one =>
-                one.Upon?.Signal
-                    is FaultTrigger.NodeRestarted
-                        or FaultTrigger.UnsyncedData
-                        or FaultTrigger.NewLeader
+        Assert.DoesNotContain(Draw("db: {kind: service}", ", faults: [pause, partition]"), one =>
+            one.Upon?.Signal
+                is FaultTrigger.NodeRestarted
+                    or FaultTrigger.UnsyncedData
+                    or FaultTrigger.NewLeader
         );
 
     [SlowTheory]

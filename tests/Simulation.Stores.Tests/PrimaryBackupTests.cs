@@ -77,13 +77,11 @@ public sealed class PrimaryBackupTests
         Operation[] acknowledged = [.. store.Operations.Where(IsAcknowledgedWrite)];
         Assert.True(acknowledged.Length > 500);
         Dictionary<(int Replica, string Key), int> shown = store.VisibleWrites();
-        Assert.All(
-            acknowledged,
-            write =>
-                Assert.True(
-                    shown[(0, write.Key!)] >= write.Index
-                        || store.Operations[shown[(0, write.Key!)]].CompletedOrder > write.InvokedOrder
-                )
+        Assert.All(acknowledged, write =>
+            Assert.True(
+                shown[(0, write.Key!)] >= write.Index
+                    || store.Operations[shown[(0, write.Key!)]].CompletedOrder > write.InvokedOrder
+            )
         );
     }
 

@@ -25,9 +25,8 @@ public sealed class VectorClockTests
                     }
 
                     Assert.Equal(ClockOrder.Equal, merged.CompareTo(right.Merge(left)));
-                    Assert.All(
-                        merged.Entries,
-                        entry => Assert.Contains(entry, left.Entries.Concat(right.Entries))
+                    Assert.All(merged.Entries, entry =>
+                        Assert.Contains(entry, left.Entries.Concat(right.Entries))
                     );
                 }
             );

@@ -103,16 +103,12 @@ internal static class RaceCases
     private static async Task<int> CountLostUpdatesAsync(bool isFixed)
     {
         int total = 0;
-        await Parallel.ForAsync(
-            0,
-            20,
-            async (_, token) =>
-            {
-                int seen = total;
-                await Task.Delay(5, token);
-                _ = isFixed ? Interlocked.Increment(ref total) : total = seen + 1;
-            }
-        );
+        await Parallel.ForAsync(0, 20, async (_, token) =>
+        {
+            int seen = total;
+            await Task.Delay(5, token);
+            _ = isFixed ? Interlocked.Increment(ref total) : total = seen + 1;
+        });
         return 20 - total;
     }
 }

@@ -14,21 +14,17 @@ internal static class RegisterServer
         if (app.Configuration["Database"] is { } database)
         {
             Execute(database, "CREATE TABLE IF NOT EXISTS registers (key TEXT PRIMARY KEY, value)", "");
-            app.MapGet(
-                "/{key}",
-                (string key) => Found(Execute(database, "SELECT value FROM registers WHERE key = $key", key))
+            app.MapGet("/{key}", (string key) =>
+                Found(Execute(database, "SELECT value FROM registers WHERE key = $key", key))
             );
-            app.MapPut(
-                "/{key}",
-                (string key, Write write) =>
-                    Execute(database, $"REPLACE INTO registers VALUES ($key, {write.To})", key)
+            app.MapPut("/{key}", (string key, Write write) =>
+                Execute(database, $"REPLACE INTO registers VALUES ($key, {write.To})", key)
             );
         }
         else
         {
-            app.MapGet(
-                "/{key}",
-                (string key) => Found(Memory.TryGetValue(key, out long value) ? value : null)
+            app.MapGet("/{key}", (string key) =>
+                Found(Memory.TryGetValue(key, out long value) ? value : null)
             );
             app.MapPut("/{key}", (string key, Write write) => Memory[key] = write.To);
         }

@@ -79,29 +79,24 @@ internal static class ServerCases
         int twice = app.Configuration.GetValue("Twice", int.MaxValue);
         Stack<Session> idle = [];
         bool hasTable = false;
-        app.MapPost(
-            "/{number:long}",
-            async (long number) =>
+        app.MapPost("/{number:long}", async (long number) =>
+        {
+            Session session = idle.TryPop(out Session? open) ? open : new Session(server);
+            if (session.IsPostgres && !hasTable)
             {
-                Session session = idle.TryPop(out Session? open) ? open : new Session(server);
-                if (session.IsPostgres && !hasTable)
-                {
-                    await session.QueryAsync("create table if not exists orders (number bigint)");
-                    hasTable = true;
-                }
-
-                for (int count = number % twice == 0 ? 2 : 1; count > 0; count--)
-                {
-                    await session.QueryAsync(
-                        session.IsPostgres
-                            ? $"insert into orders values ({number})"
-                            : $"RPUSH orders {number}"
-                    );
-                }
-
-                session.Release(idle.Push);
+                await session.QueryAsync("create table if not exists orders (number bigint)");
+                hasTable = true;
             }
-        );
+
+            for (int count = number % twice == 0 ? 2 : 1; count > 0; count--)
+            {
+                await session.QueryAsync(
+                    session.IsPostgres ? $"insert into orders values ({number})" : $"RPUSH orders {number}"
+                );
+            }
+
+            session.Release(idle.Push);
+        });
         app.Run();
     }
 

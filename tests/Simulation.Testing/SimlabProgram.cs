@@ -8,8 +8,8 @@ namespace Simulation.Testing;
 /// </summary>
 public static class SimlabProgram
 {
-    private static readonly string Folder =
-        Environment.GetEnvironmentVariable("SIMLAB_PROGRAM_FOLDER") ?? AppContext.BaseDirectory;
+    private static readonly string Folder = Environment.GetEnvironmentVariable("SIMLAB_PROGRAM_FOLDER")
+        ?? AppContext.BaseDirectory;
 
     /// <summary>The time after which a process or a wait counts as hung. It is long enough for a busy machine.</summary>
     public static TimeSpan HangTimeout { get; } = TimeSpan.FromMinutes(30);

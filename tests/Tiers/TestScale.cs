@@ -86,9 +86,8 @@ internal static class TestScale
     private static int[] ReadSeeds()
     {
         string text = Environment.GetEnvironmentVariable("SIMLAB_SEEDS") ?? "";
-        int[] ends = Array.ConvertAll(
-            text.Length == 0 ? [] : text.Split('-'),
-            end => int.TryParse(end, CultureInfo.InvariantCulture, out int seed) ? seed : 0
+        int[] ends = Array.ConvertAll(text.Length == 0 ? [] : text.Split('-'), end =>
+            int.TryParse(end, CultureInfo.InvariantCulture, out int seed) ? seed : 0
         );
         return ends is [] or [> 0] || (ends is [> 0, _] && ends[0] <= ends[1])
             ? ends

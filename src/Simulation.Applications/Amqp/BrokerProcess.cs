@@ -86,9 +86,8 @@ internal sealed class BrokerProcess(ApplicationHost host, RabbitMqOptions option
     {
         _sockets = new ProcessScheduler(host.Scheduler, Address, this, seed: 0);
         _inputTimer = CreateTimer("input", () => Serve(Receive));
-        _deadlineTimer = CreateTimer(
-            "deadline",
-            () => Serve(() => _links.ForEach(link => link.Session.CheckTimers()))
+        _deadlineTimer = CreateTimer("deadline", () =>
+            Serve(() => _links.ForEach(link => link.Session.CheckTimers()))
         );
         _store = new BrokerStore(Disk, Address);
         _flushTimer = CreateTimer("flush", () => Serve(_store.Flush));

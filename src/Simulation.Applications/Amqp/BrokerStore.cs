@@ -22,9 +22,8 @@ internal sealed class BrokerStore
     public BrokerStore(Disk disk, ProcessRef owner)
     {
         _disk = disk;
-        _log = disk.OpenLog<(long Id, object? Value)>(
-            "broker",
-            size: record => (record.Value as StoredMessage)?.Held.Message.BodyBytes ?? 0
+        _log = disk.OpenLog<(long Id, object? Value)>("broker", size: record =>
+            (record.Value as StoredMessage)?.Held.Message.BodyBytes ?? 0
         );
         foreach ((long id, object? value) in _log.Sound())
         {

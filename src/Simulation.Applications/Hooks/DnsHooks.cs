@@ -32,8 +32,7 @@ internal static class DnsHooks
     [Hook(Type, "GetHostEntryOrAddressesCore(IPAddress", Assembly = Assembly)]
     private static object ResolveAddress(IPAddress address, bool justAddresses)
     {
-        Node node =
-            Current.Host.Network.NodeAt(address, Current.Node)
+        Node node = Current.Host.Network.NodeAt(address, Current.Node)
             ?? throw new SocketException((int)SocketError.HostNotFound);
         IPAddress[] addresses =
         [

@@ -120,10 +120,8 @@ internal static class MachineHooks
     [Hook("System.Diagnostics.StackTrace", "ToString(TraceFormat,StringBuilder)", RunsBefore = true)]
     private static void KeepUserFrames(StackTrace trace)
     {
-        StackFrame[] frames = Array.FindAll(
-            trace.GetFrames(),
-            frame =>
-                frame.GetMethod() is { } method && ApplicationLoadContext.IsUserCode(method.Module.Assembly)
+        StackFrame[] frames = Array.FindAll(trace.GetFrames(), frame =>
+            frame.GetMethod() is { } method && ApplicationLoadContext.IsUserCode(method.Module.Assembly)
         );
         Frames(trace) = frames;
         FrameCount(trace) = frames.Length;

@@ -126,8 +126,7 @@ internal static unsafe class SocketHooks
         out bool isSocket
     )
     {
-        TcpSocket socket =
-            Find(handle)
+        TcpSocket socket = Find(handle)
             ?? throw ApplicationProcess.Current.Host.Unsupported("sockets of the operating system");
         (family, type, protocol) = (socket.Family, SocketType.Stream, ProtocolType.Tcp);
         (isBlocking, isListening, isSocket) = (true, socket.Backlog is not null, true);

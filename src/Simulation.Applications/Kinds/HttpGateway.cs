@@ -30,22 +30,18 @@ internal sealed class HttpGateway : IDisposable
 
     /// <summary>Deploys the gateway for an instance, on the same node.</summary>
     public static ProcessRef Deploy(DotnetComponent component, Instance instance) =>
-        component.World.Deploy(
-            instance.Node,
-            $"{component.Name}.http@{instance.Node.Name}",
-            () =>
-            {
-                var gateway = new HttpGateway(component, instance);
-                return component.Run.Host.CreateProcess(
-                    ApplicationOptions.ForDelegate(gateway.IgnoreSigterm) with
-                    {
+        component.World.Deploy(instance.Node, $"{component.Name}.http@{instance.Node.Name}", () =>
+        {
+            var gateway = new HttpGateway(component, instance);
+            return component.Run.Host.CreateProcess(
+                ApplicationOptions.ForDelegate(gateway.IgnoreSigterm) with
+                {
 #pragma warning disable MA0147 // An exception must end the process, which only async void does.
-                        OnMessage = gateway.OnMessage,
+                    OnMessage = gateway.OnMessage,
 #pragma warning restore MA0147
-                    }
-                );
-            }
-        );
+                }
+            );
+        });
 
     /// <inheritdoc/>
     public void Dispose()

@@ -19,10 +19,8 @@ internal sealed class Instance
     {
         _component = component;
         _slot = component.World.AddSlot(node, $"{component.Name}@{node.Name}", OnExit);
-        _supervisor = component.World.Deploy(
-            node,
-            $"{component.Name}.supervisor@{node.Name}",
-            () => new Supervisor(this)
+        _supervisor = component.World.Deploy(node, $"{component.Name}.supervisor@{node.Name}", () =>
+            new Supervisor(this)
         );
     }
 

@@ -85,10 +85,8 @@ internal sealed class RabbitMqDefinition : ComponentDefinition<RabbitMqOptions>
         Node node = deployment.World.Topology.ServersIn(options.RunsOn)[0];
         run.Host.Network.Aliases[deployment.Name] = () => node;
 #pragma warning disable AK1000 // The kernel calls this while it creates the actor.
-        ProcessRef address = deployment.World.Deploy(
-            node,
-            $"{deployment.Name}@{node.Name}",
-            () => new BrokerProcess(run.Host, options, ledger)
+        ProcessRef address = deployment.World.Deploy(node, $"{deployment.Name}@{node.Name}", () =>
+            new BrokerProcess(run.Host, options, ledger)
         );
 #pragma warning restore AK1000
         var broker = new DeployedBroker(deployment.Name, address, ledger);

@@ -25,8 +25,8 @@ internal static class ServerVerdicts
             if (invariant.Violation is var (at, result))
             {
                 string was = Summarize(result);
-                string expected =
-                    invariant.Options.Expected?.TrimEnd('\n').ReplaceLineEndings("; ") ?? "no rows";
+                string expected = invariant.Options.Expected?.TrimEnd('\n').ReplaceLineEndings("; ")
+                    ?? "no rows";
                 string query = InvariantMonitor.Excerpt(invariant.Options.TextWithoutComments);
                 string rows = ListRows(
                     result,

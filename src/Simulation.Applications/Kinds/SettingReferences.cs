@@ -22,10 +22,8 @@ internal static partial class SettingReferences
     /// <param name="resolve">Returns the value of a name, or null to leave the reference unchanged.</param>
     public static string Expand(string text, Func<string, string?> resolve) =>
         Reference()
-            .Replace(
-                text,
-                match =>
-                    IsEscaped(match) ? match.Value[1..^1] : resolve(match.Groups["name"].Value) ?? match.Value
+            .Replace(text, match =>
+                IsEscaped(match) ? match.Value[1..^1] : resolve(match.Groups["name"].Value) ?? match.Value
             );
 
     /// <summary>Returns an error for each reference that has no value.</summary>

@@ -116,22 +116,19 @@ internal sealed class ApplicationProcess(ApplicationHost host, ApplicationOption
         }
 
         _isTerminating = true;
-        Threads.StartThread(
-            ".NET Signal Handler",
-            () =>
+        Threads.StartThread(".NET Signal Handler", () =>
+        {
+            var context = new PosixSignalContext(PosixSignal.SIGTERM);
+            foreach (var registration in Enumerable.Reverse(TerminationHandlers.ToArray()))
             {
-                var context = new PosixSignalContext(PosixSignal.SIGTERM);
-                foreach (var registration in Enumerable.Reverse(TerminationHandlers.ToArray()))
-                {
-                    registration.Handler(context);
-                }
-
-                if (!context.Cancel)
-                {
-                    Stop(TerminatedExitCode, failure: null);
-                }
+                registration.Handler(context);
             }
-        );
+
+            if (!context.Cancel)
+            {
+                Stop(TerminatedExitCode, failure: null);
+            }
+        });
     }
 
     /// <summary>Runs the exit handlers and ends the process, from an application thread.</summary>

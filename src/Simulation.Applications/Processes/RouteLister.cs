@@ -74,10 +74,8 @@ internal sealed partial class RouteLister(AssemblyLoadContext context, Action<Ro
     {
         object[] metadata = [.. Items(endpoint, "Metadata")];
         object[] Named(params string[] types) =>
-            Array.FindAll(
-                metadata,
-                one =>
-                    one.GetType().GetInterfaces().Append(one.GetType()).Any(type => types.Contains(type.Name))
+            Array.FindAll(metadata, one =>
+                one.GetType().GetInterfaces().Append(one.GetType()).Any(type => types.Contains(type.Name))
             );
 
         object? pattern = Get(endpoint, "RoutePattern");
@@ -107,9 +105,8 @@ internal sealed partial class RouteLister(AssemblyLoadContext context, Action<Ro
 
         var required = (IReadOnlyDictionary<string, object?>)Get(pattern, "RequiredValues")!;
         string path = Parameter()
-            .Replace(
-                template,
-                one => required.GetValueOrDefault(one.Groups["name"].Value) as string ?? one.Value
+            .Replace(template, one =>
+                required.GetValueOrDefault(one.Groups["name"].Value) as string ?? one.Value
             );
         bool needsInput =
             (Named("IAuthorizeData").Length > 0 && Named("IAllowAnonymous").Length == 0)

@@ -34,14 +34,11 @@ internal sealed class Arbiter(ServerComponent cluster, SimDuration? downAfter) :
         if (downAfter is not null)
         {
             ProcessTimer? timer = null;
-            timer = CreateTimer(
-                "ping",
-                () =>
-                {
-                    timer!.Set(cluster.HeartbeatInterval);
-                    Ping();
-                }
-            );
+            timer = CreateTimer("ping", () =>
+            {
+                timer!.Set(cluster.HeartbeatInterval);
+                Ping();
+            });
             timer.Set(cluster.HeartbeatInterval);
         }
     }

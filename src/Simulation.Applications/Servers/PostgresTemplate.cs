@@ -53,20 +53,17 @@ internal static class PostgresTemplate
         string files = string.Concat(
             options.Init.Select(one => (one.Database, one.Sql ?? HashOf(one.File!)))
         );
-        return Cached(
-            RuntimeCache.KeyOf(key, files, $"{date.Ticks}", string.Concat(options.Settings)),
-            () =>
+        return Cached(RuntimeCache.KeyOf(key, files, $"{date.Ticks}", string.Concat(options.Settings)), () =>
+        {
+            using var server = new StandaloneServer(options, seed: 1, date);
+            using (var loader = new SchemaLoader(server, server.Start(Empty()).Machine, options))
             {
-                using var server = new StandaloneServer(options, seed: 1, date);
-                using (var loader = new SchemaLoader(server, server.Start(Empty()).Machine, options))
-                {
-                    loader.Load();
-                }
-
-                server.Stop();
-                return Finish(server.Folder, program.FullName, []);
+                loader.Load();
             }
-        );
+
+            server.Stop();
+            return Finish(server.Folder, program.FullName, []);
+        });
     }
 
     /// <summary>Returns the hash of a file, which is read again only if it has changed.</summary>
@@ -91,9 +88,8 @@ internal static class PostgresTemplate
         {
             if (!Images.TryGetValue(key, out FolderImage? image))
             {
-                string entry = RuntimeCache.Default.GetOrBuild(
-                    "postgres-" + key,
-                    folder => create().WriteTo(Path.Combine(folder, Data))
+                string entry = RuntimeCache.Default.GetOrBuild("postgres-" + key, folder =>
+                    create().WriteTo(Path.Combine(folder, Data))
                 );
                 Images[key] = image = FolderImage.Of(Path.Combine(entry, Data));
             }

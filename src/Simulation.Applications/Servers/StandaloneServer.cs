@@ -97,11 +97,8 @@ internal sealed class StandaloneServer(ServerOptions options, ulong seed, DateTi
     {
         Folder.ReplaceData(data);
         long startNanoseconds = (date - DateTime.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick;
-        var site = new ServerSite(
-            options.Engine.Title,
-            Folder,
-            _random,
-            () => ((FirstUptime + _elapsed).Nanoseconds, startNanoseconds + _elapsed.Nanoseconds)
+        var site = new ServerSite(options.Engine.Title, Folder, _random, () =>
+            ((FirstUptime + _elapsed).Nanoseconds, startNanoseconds + _elapsed.Nanoseconds)
         );
         _server = options.Engine.Start(options, site, IPAddress.Loopback, ServerRole.Primary);
         _server.Machine.Syncs.Disk = disk;

@@ -107,8 +107,7 @@ internal sealed class RemoteStatement
             return code;
         }
 
-        string reason =
-            _session.AbortReason
+        string reason = _session.AbortReason
             ?? link.Cause switch
             {
                 ResetCause.None => $"the command timed out after {_step.Command.CommandTimeout} s",

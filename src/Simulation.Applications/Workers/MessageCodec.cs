@@ -40,23 +40,21 @@ internal static class MessageCodec
     }
 
     private static FieldInfo[] FieldsOf(Type type) =>
-        Fields.GetValue(
-            type,
-            static type =>
-                type.IsPrimitive || type.IsInterface || type.IsSubclassOf(typeof(Delegate))
-                    ? throw new NotSupportedException($"a worker message cannot contain {type}")
-                    :
-                    [
-                        .. type.BaseType is { } parent ? FieldsOf(parent) : [],
-                        .. type.GetFields(
-                                BindingFlags.Instance
-                                    | BindingFlags.Public
-                                    | BindingFlags.NonPublic
-                                    | BindingFlags.DeclaredOnly
-                            )
-                            .Where(field => !field.IsDefined(typeof(NonSerializedAttribute)))
-                            .OrderBy(field => field.MetadataToken),
-                    ]
+        Fields.GetValue(type, static type =>
+            type.IsPrimitive || type.IsInterface || type.IsSubclassOf(typeof(Delegate))
+                ? throw new NotSupportedException($"a worker message cannot contain {type}")
+                :
+                [
+                    .. type.BaseType is { } parent ? FieldsOf(parent) : [],
+                    .. type.GetFields(
+                            BindingFlags.Instance
+                                | BindingFlags.Public
+                                | BindingFlags.NonPublic
+                                | BindingFlags.DeclaredOnly
+                        )
+                        .Where(field => !field.IsDefined(typeof(NonSerializedAttribute)))
+                        .OrderBy(field => field.MetadataToken),
+                ]
         );
 
     /// <summary>Returns the item type of an array or a collection interface, or null for any other type.</summary>

@@ -51,26 +51,21 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
         RuntimeNeeds needs = NeedsOf(cell);
         try
         {
-            return pool.Use(
-                needs,
-                worker =>
+            return pool.Use(needs, worker =>
+            {
+                RunReply reply = RunOn(worker, Progress);
+                reply = NeedsRepeat(reply) ? pool.Use(needs, other => Repeat(worker, reply, other)) : reply;
+                foreach (
+                    TraceRecord record in Sink is null || reply.IsAborted
+                        ? []
+                        : TraceOf(worker).Take(SinkRecordsMax)
+                )
                 {
-                    RunReply reply = RunOn(worker, Progress);
-                    reply = NeedsRepeat(reply)
-                        ? pool.Use(needs, other => Repeat(worker, reply, other))
-                        : reply;
-                    foreach (
-                        TraceRecord record in Sink is null || reply.IsAborted
-                            ? []
-                            : TraceOf(worker).Take(SinkRecordsMax)
-                    )
-                    {
-                        record.WriteTo(Sink!);
-                    }
-
-                    return NeedsBlame(reply) ? TestBlame(worker, reply) : reply;
+                    record.WriteTo(Sink!);
                 }
-            );
+
+                return NeedsBlame(reply) ? TestBlame(worker, reply) : reply;
+            });
         }
         catch (OperationCanceledException)
         {

@@ -48,14 +48,12 @@ internal static class SelfTest
         var host = ApplicationHost.Of(world);
         var seen = new Observation("the test client did not finish", Id: default, Fingerprint: 0);
         Deploy(ServerName, Serve);
-        Deploy(
-            "client",
-            async () =>
-                seen = seen with
-                {
-                    Id = (Guid.NewGuid(), new object().GetHashCode()),
-                    Problem = await CheckHooks(),
-                }
+        Deploy("client", async () =>
+            seen = seen with
+            {
+                Id = (Guid.NewGuid(), new object().GetHashCode()),
+                Problem = await CheckHooks(),
+            }
         );
         world.RunUntil(SimTime.Zero + 300.Seconds);
         return seen with

@@ -39,9 +39,8 @@ internal sealed class WorkerServer
         DeterminismLayer.Install();
 
         // Ctrl+C reaches the whole process group, but the parent decides when a worker ends.
-        using var interrupt = PosixSignalRegistration.Create(
-            PosixSignal.SIGINT,
-            signal => signal.Cancel = true
+        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, signal =>
+            signal.Cancel = true
         );
         using var replies = new BinaryWriter(new BufferedStream(Console.OpenStandardOutput()));
         using BlockingCollection<WorkerMessage> requests = [];

@@ -125,8 +125,7 @@ public sealed class ClusterKey
     private static ClusterKey FromPkcs12(byte[] bytes)
     {
         X509Certificate2Collection all = X509CertificateLoader.LoadPkcs12Collection(bytes, null);
-        X509Certificate2 own =
-            all.FirstOrDefault(one => one.HasPrivateKey)
+        X509Certificate2 own = all.FirstOrDefault(one => one.HasPrivateKey)
             ?? throw new CryptographicException("the file has no private key");
         return new ClusterKey(own);
     }

@@ -30,16 +30,11 @@ internal static class CausalOrder
 
         int[] next = new int[starts[^1]];
         int[] filled = starts[..^1];
-        ForEachEdge(
-            log,
-            guarantee,
-            extra,
-            (before, step) =>
-            {
-                next[filled[before]++] = step;
-                inDegrees[step]++;
-            }
-        );
+        ForEachEdge(log, guarantee, extra, (before, step) =>
+        {
+            next[filled[before]++] = step;
+            inDegrees[step]++;
+        });
         int[] order = new int[log.Count];
         int count = 0;
         PriorityQueue<int, long> ready = new();

@@ -85,14 +85,11 @@ internal static class EventualCheck
             return last.Length > 1 ? new Verdict.Holds() : null;
         }
 
-        SimDuration? allowed =
-            options.StalenessMax ?? (options.DivergedKeys is null ? DefaultConvergenceTime : null);
+        SimDuration? allowed = options.StalenessMax
+            ?? (options.DivergedKeys is null ? DefaultConvergenceTime : null);
         bool isDiverged = options.DivergedKeys?.Contains(last[0].Operation.Key ?? "") == true;
-        OperationEffect[] settled = Array.FindAll(
-            last,
-            read =>
-                isDiverged
-                || (history.HasTimes ? read.Operation.Invoked - updated : SimDuration.Zero) >= allowed
+        OperationEffect[] settled = Array.FindAll(last, read =>
+            isDiverged || (history.HasTimes ? read.Operation.Invoked - updated : SimDuration.Zero) >= allowed
         );
         if (FindDifferent(settled) is not { } proof)
         {

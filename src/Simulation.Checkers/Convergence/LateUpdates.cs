@@ -36,12 +36,10 @@ internal static class LateUpdates
                 .Select(read => read.Effect.Expected)
                 .Distinct()
                 .Any(start => Array.TrueForAll(reads, read => CanReach(specification, start, read, updates)))
-            || Array.TrueForAll(
-                reads,
-                read =>
-                    updates
-                        .Where(update => IsBefore(update, read) && update.Effect.Kind == EffectKind.Writes)
-                        .Any(update => CanReach(specification, update.Effect.Written, read, updates, update))
+            || Array.TrueForAll(reads, read =>
+                updates
+                    .Where(update => IsBefore(update, read) && update.Effect.Kind == EffectKind.Writes)
+                    .Any(update => CanReach(specification, update.Effect.Written, read, updates, update))
             );
     }
 
@@ -66,9 +64,8 @@ internal static class LateUpdates
         bool isDirect =
             start == found
             || Array.Exists(late, effect => effect.Kind == EffectKind.Writes && effect.Written == found);
-        bool isPlain = Array.TrueForAll(
-            late,
-            effect => effect.Kind is EffectKind.Writes or EffectKind.Replaces
+        bool isPlain = Array.TrueForAll(late, effect =>
+            effect.Kind is EffectKind.Writes or EffectKind.Replaces
         );
         return isDirect
             || (!isPlain && late.Length > MaxUpdates)

@@ -24,14 +24,11 @@ internal sealed class CompletionOrderCheck(SessionLog log)
         }
 
         CompletionOrderCheck check = new(log);
-        var graph = DependencyGraph.Build(
-            log.Count,
-            edges =>
-            {
-                check.AddKnownEdges(edges);
-                check.AddVersionEdges(order, edges);
-            }
-        );
+        var graph = DependencyGraph.Build(log.Count, edges =>
+        {
+            check.AddKnownEdges(edges);
+            check.AddVersionEdges(order, edges);
+        });
         return StrongComponents.Find(graph, (EdgeKinds)byte.MaxValue).IsAcyclic;
     }
 

@@ -42,10 +42,8 @@ internal static class SessionChecker
         JudgeOptions options = inquiry.Options with { FailedCas = FailedCas.DidNotHappen };
         return
         [
-            .. found.Zip(
-                check(inquiry with { Options = options }),
-                (verdict, plain) =>
-                    verdict is Verdict.Undecided && plain is Verdict.Violated ? plain : verdict
+            .. found.Zip(check(inquiry with { Options = options }), (verdict, plain) =>
+                verdict is Verdict.Undecided && plain is Verdict.Violated ? plain : verdict
             ),
         ];
     }
@@ -115,8 +113,8 @@ internal static class SessionChecker
     /// </summary>
     public static SessionLogCandidates? LogsOf(Inquiry inquiry, out string? reason)
     {
-        Specification? specification =
-            inquiry.Options.Specification ?? SpecificationCatalog.For(inquiry.History);
+        Specification? specification = inquiry.Options.Specification
+            ?? SpecificationCatalog.For(inquiry.History);
         SessionLogCandidates? logs = specification is null
             ? null
             : (inquiry.Options.Notes ?? new JudgeNotes()).SessionLogsOf(

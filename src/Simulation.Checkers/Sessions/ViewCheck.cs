@@ -309,9 +309,8 @@ internal sealed class ViewCheck
     private int[] SortWritesByKeyAndBatch(Dictionary<int, int> lastRead, out ulong[] ranks)
     {
         int[] writes = [.. _batchedWrites];
-        ranks = Array.ConvertAll(
-            writes,
-            write => RankOf(_log.Keys[write], _batchByStep[write], lastRead.ContainsKey(write))
+        ranks = Array.ConvertAll(writes, write =>
+            RankOf(_log.Keys[write], _batchByStep[write], lastRead.ContainsKey(write))
         );
         Array.Sort(ranks, writes);
         return writes;
@@ -361,9 +360,8 @@ internal sealed class ViewCheck
         }
 
         List<(int Before, int After)> edges = ListEdges(lastOf);
-        var graph = DependencyGraph.Build(
-            _batchedSteps.Count,
-            sink => edges.ForEach(edge => sink.Add(edge.Before, edge.After, EdgeKinds.Session))
+        var graph = DependencyGraph.Build(_batchedSteps.Count, sink =>
+            edges.ForEach(edge => sink.Add(edge.Before, edge.After, EdgeKinds.Session))
         );
         int[] inDegrees = new int[_batchedSteps.Count];
         foreach (int target in graph.Targets)

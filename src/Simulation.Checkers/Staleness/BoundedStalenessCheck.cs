@@ -25,8 +25,8 @@ internal static class BoundedStalenessCheck
         if (options.VersionsMax is null && options.StalenessMax is null)
         {
             AtomicityResult found = Atomicity.Measure(history, options);
-            string versionsFound =
-                found.VersionsMost?.ToString(CultureInfo.InvariantCulture) ?? "an unknown number of";
+            string versionsFound = found.VersionsMost?.ToString(CultureInfo.InvariantCulture)
+                ?? "an unknown number of";
             return new Verdict.Undecided(
                 $"no staleness bound was given; the history satisfies bounds of {versionsFound} versions and "
                     + (found.Age?.ToString() ?? "an unknown time")

@@ -197,10 +197,8 @@ internal sealed class BenchCommand : Command
         if (folder is not null)
         {
             BenchmarkRecord record = stored is null ? now : now.WithMissingPartsOf(stored);
-            FileOutput.WriteTo(
-                folder,
-                () =>
-                    WriteResults(folder, record, BenchmarkMarkdown.Write(record, CommandText(parsed, folder)))
+            FileOutput.WriteTo(folder, () =>
+                WriteResults(folder, record, BenchmarkMarkdown.Write(record, CommandText(parsed, folder)))
             );
         }
 

@@ -59,17 +59,15 @@ internal sealed class BenchYcsbCommand : Command
         );
         shell.Out.Write(page);
         string folder = parsed.GetValue(_outFolder) ?? BenchModelsCommand.DefaultFolder;
-        FileOutput.WriteTo(
-            folder,
-            () =>
-                AtomicFiles.WriteInto(
-                    folder,
-                    [
-                        ("ycsb.csv", YcsbReport.Csv(results)),
-                        (YcsbReport.ChartFile, YcsbReport.Chart(results)),
-                        ThroughputPage.WithYcsb(folder, page),
-                    ]
-                )
+        FileOutput.WriteTo(folder, () =>
+            AtomicFiles.WriteInto(
+                folder,
+                [
+                    ("ycsb.csv", YcsbReport.Csv(results)),
+                    (YcsbReport.ChartFile, YcsbReport.Chart(results)),
+                    ThroughputPage.WithYcsb(folder, page),
+                ]
+            )
         );
         return ExitCode.Held;
     }

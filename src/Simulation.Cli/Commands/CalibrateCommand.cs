@@ -197,11 +197,9 @@ internal sealed class CalibrateCommand : Command
         if (problems.Count > 0)
         {
             _shell.Say(
-                ProblemPrinter.Render(
-                    problems,
-                    name =>
-                        Array.Find(files, file => file.Path == name)?.Text
-                        ?? scenario.Texts.GetValueOrDefault(name)
+                ProblemPrinter.Render(problems, name =>
+                    Array.Find(files, file => file.Path == name)?.Text
+                    ?? scenario.Texts.GetValueOrDefault(name)
                 )
             );
         }

@@ -333,8 +333,7 @@ internal sealed class CapacityCommand : Command
             return found;
         }
 
-        string advice =
-            Suggestion.DidYouMean(id, FaultsOf(designs[0]).Select(fault => fault.Id))
+        string advice = Suggestion.DidYouMean(id, FaultsOf(designs[0]).Select(fault => fault.Id))
             ?? "use an id under 'faults', or one that 'simlab survey' prints";
         throw new CommandFailure(ExitCode.WrongCommand, $"--fault: unknown fault '{id}'; {advice}");
     }

@@ -155,8 +155,7 @@ internal sealed class CompareCommand : Command
             return ExitCode.WrongInput;
         }
 
-        string? by =
-            parsed.GetValue(_byKey)
+        string? by = parsed.GetValue(_byKey)
             ?? (inputs.Count == 1 && files is [var only] ? only.FindOnlyVariedKey() : null);
         SeedRounds rounds = PlanRounds(
             parsed,

@@ -197,9 +197,8 @@ internal sealed class ExportCommand : Command
         string partial = FileOutput.WriteTo(Path.GetTempPath(), Path.GetTempFileName);
         try
         {
-            FileOutput.WriteTo(
-                partial,
-                () => StoredRunRepeater.WithEventLog(partial, events => repeater.Recreate(run, events))
+            FileOutput.WriteTo(partial, () =>
+                StoredRunRepeater.WithEventLog(partial, events => repeater.Recreate(run, events))
             );
             Copy(partial, file, () => File.OpenRead(partial));
             return file;

@@ -26,17 +26,13 @@ internal sealed class InitCommand : Command
             Output.FileOutput.WriteTo(home, () => Directory.CreateDirectory(Path.Combine(home, "scenarios")));
             foreach (string name in StarterScenarios)
             {
-                WriteIfMissing(
-                    shell,
-                    Path.Combine(home, "scenarios", name + ".yaml"),
-                    path => ScenarioTemplate.Write(shell, laboratory, name, path)
+                WriteIfMissing(shell, Path.Combine(home, "scenarios", name + ".yaml"), path =>
+                    ScenarioTemplate.Write(shell, laboratory, name, path)
                 );
             }
 
-            WriteIfMissing(
-                shell,
-                Path.Combine(home, ".gitignore"),
-                path => CommandFailure.Write(path, "/results/\n")
+            WriteIfMissing(shell, Path.Combine(home, ".gitignore"), path =>
+                CommandFailure.Write(path, "/results/\n")
             );
             return (int)ExitCode.Held;
         });

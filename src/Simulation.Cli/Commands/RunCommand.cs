@@ -143,9 +143,8 @@ internal sealed class RunCommand : Command
 
         scenarios =
         [
-            .. sources.Zip(
-                scenarios,
-                (source, one) => _surveyFault.Apply(parsed, _laboratory, source, one, runner)
+            .. sources.Zip(scenarios, (source, one) =>
+                _surveyFault.Apply(parsed, _laboratory, source, one, runner)
             ),
         ];
         return Execute(parsed, sources, scenarios, runner, printer);

@@ -81,9 +81,8 @@ internal static class ScenarioTemplate
             others.Add((Beside(SchemaFile), laboratory.Schema));
         }
 
-        FileOutput.WriteTo(
-            path,
-            () => AtomicFiles.Write([(path, $"{SchemaLink}{SchemaFile}\n{text}"), .. others])
+        FileOutput.WriteTo(path, () =>
+            AtomicFiles.Write([(path, $"{SchemaLink}{SchemaFile}\n{text}"), .. others])
         );
         others.ForEach(file => shell.Say($"wrote {file.Path}"));
     }

@@ -31,14 +31,11 @@ internal static class ExampleCapture
             return;
         }
 
-        FileOutput.WriteTo(
-            path,
-            () =>
-            {
-                Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
-                using Stream source = typeof(ExampleCapture).Assembly.GetManifestResourceStream(resource)!;
-                AtomicFiles.Write(path, source.CopyTo);
-            }
-        );
+        FileOutput.WriteTo(path, () =>
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
+            using Stream source = typeof(ExampleCapture).Assembly.GetManifestResourceStream(resource)!;
+            AtomicFiles.Write(path, source.CopyTo);
+        });
     }
 }

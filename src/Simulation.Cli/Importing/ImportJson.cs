@@ -46,9 +46,8 @@ internal static class ImportJson
             .With(
                 "counts",
                 Enum.GetValues<Irregularity>()
-                    .Aggregate(
-                        new JsonMap(),
-                        (counts, one) => counts.With(NameOf(one), log.Counts.GetValueOrDefault(one))
+                    .Aggregate(new JsonMap(), (counts, one) =>
+                        counts.With(NameOf(one), log.Counts.GetValueOrDefault(one))
                     )
             );
     }

@@ -165,8 +165,8 @@ internal sealed class ImportRun(
             Progress = fraction => _bar.Draw(1, fraction, label),
             IsCancelled = () => shell.IsInterrupted,
         };
-        RunResult run =
-            Load(ScenarioWriter.Write(name, model, load, [])).Runs[0].Run(options) ?? throw Interrupted();
+        RunResult run = Load(ScenarioWriter.Write(name, model, load, [])).Runs[0].Run(options)
+            ?? throw Interrupted();
         return
         [
             .. entries.Select(one =>

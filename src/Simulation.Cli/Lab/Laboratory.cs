@@ -296,10 +296,8 @@ internal sealed class Laboratory(KindCatalog kinds, Shell? shell = null) : ILabo
             Looks = options.Looks,
             AtLook = options.StateAt is { } onStateAt
                 ? (at, processes) =>
-                    ReportProcessStates(
-                        processes,
-                        options.NamesProcesses,
-                        (node, state) => onStateAt(at, node, state)
+                    ReportProcessStates(processes, options.NamesProcesses, (node, state) =>
+                        onStateAt(at, node, state)
                     )
                 : null,
             AtEnd = options.NodeState is { } onState

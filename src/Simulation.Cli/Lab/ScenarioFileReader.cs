@@ -28,15 +28,11 @@ internal sealed class ScenarioFileReader(string? root)
     public string? Read(string path) => TryRead(path, ReadRegularFile);
 
     /// <summary>Reads a file named on the command line, which may be anywhere and may be a pipe.</summary>
-    public string? ReadArgument(string path) =>
-        TryRead(
-            path,
-            named =>
-            {
-                using FileStream stream = File.OpenRead(named);
-                return ReadText(stream);
-            }
-        );
+    public string? ReadArgument(string path) => TryRead(path, named =>
+        {
+            using FileStream stream = File.OpenRead(named);
+            return ReadText(stream);
+        });
 
     /// <summary>Returns why a path was refused, or null if it was read or does not exist.</summary>
     public string? RefusalOf(string path) => _refusals.GetValueOrDefault(path);

@@ -35,28 +35,23 @@ internal static partial class ScriptFiles
     {
         string last = "";
         string replaced = ScriptLine()
-            .Replace(
-                scenario,
-                line =>
+            .Replace(scenario, line =>
+            {
+                (string indent, string file) = (line.Groups["indent"].Value, line.Groups["file"].Value);
+                if (read(file) is not { } text)
                 {
-                    (string indent, string file) = (line.Groups["indent"].Value, line.Groups["file"].Value);
-                    if (read(file) is not { } text)
-                    {
-                        return line.Value;
-                    }
-
-                    string code = ScriptReader.Normalize(text);
-                    string block =
-                        $"{indent}script: |{(char.IsWhiteSpace(code[0]) ? "2" : "")} # a copy of {file}\n"
-                        + string.Concat(
-                            code[..^1]
-                                .Split('\n')
-                                .Select(one => one.Length == 0 ? "\n" : $"{indent}  {one}\n")
-                        );
-                    last = indent.Length == 0 ? block : last;
-                    return indent.Length == 0 ? "" : block;
+                    return line.Value;
                 }
-            );
+
+                string code = ScriptReader.Normalize(text);
+                string block =
+                    $"{indent}script: |{(char.IsWhiteSpace(code[0]) ? "2" : "")} # a copy of {file}\n"
+                    + string.Concat(
+                        code[..^1].Split('\n').Select(one => one.Length == 0 ? "\n" : $"{indent}  {one}\n")
+                    );
+                last = indent.Length == 0 ? block : last;
+                return indent.Length == 0 ? "" : block;
+            });
         return last.Length == 0 ? replaced : $"{replaced.TrimEnd()}\n\n{last}";
     }
 

@@ -24,8 +24,7 @@ internal sealed record Answer(string Path, string Text, ScenarioDocument Documen
         }
 
         ScenarioFileReader files = new(root: null);
-        string text =
-            new ScenarioInput(shell).ReadText(path)
+        string text = new ScenarioInput(shell).ReadText(path)
             ?? files.ReadArgument(path)
             ?? throw new CommandFailure(ExitCode.WrongInput, files.RefusalOf(path) ?? $"cannot read {path}");
         ProblemList problems = new();

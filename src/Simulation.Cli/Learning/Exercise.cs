@@ -88,17 +88,10 @@ internal sealed class Exercise
     /// <summary>Returns the learner's file for an answer. Its unchanged sections keep their layout.</summary>
     public string Write(ScenarioDocument answer)
     {
-        IEnumerable<string> sections = _root.Entries.Zip(
-            _root.Entries.Skip(1),
-            (entry, next) =>
-                ExerciseRules.AreEqual(entry.Value, answer.Find(entry.Key.Text))
-                    ? string.Join('\n', _lines[(entry.Key.Span.Line - 1)..(next.Key.Span.Line - 1)]) + "\n"
-                    : ResolvedYamlWriter.Write(
-                        _root with
-                        {
-                            Entries = [answer.Root.EntryOf(entry.Key.Text)!],
-                        }
-                    )
+        IEnumerable<string> sections = _root.Entries.Zip(_root.Entries.Skip(1), (entry, next) =>
+            ExerciseRules.AreEqual(entry.Value, answer.Find(entry.Key.Text))
+                ? string.Join('\n', _lines[(entry.Key.Span.Line - 1)..(next.Key.Span.Line - 1)]) + "\n"
+                : ResolvedYamlWriter.Write(_root with { Entries = [answer.Root.EntryOf(entry.Key.Text)!] })
         );
         return $"# Grade this exercise with: simlab learn {FileName}\n# You may change:\n"
             + string.Concat(Rules.Descriptions.Select(rule => $"#   {rule}\n"))

@@ -42,10 +42,8 @@ internal sealed record ExerciseRules(
 
     /// <summary>Returns the start with the values that another scenario has at the paths that may change.</summary>
     public ScenarioDocument TakeChangesFrom(ScenarioDocument changed) =>
-        Paths.Aggregate(
-            Start,
-            (answer, path) =>
-                changed.Find(path) is { } value ? answer.With(path, value) : answer.Without(path)
+        Paths.Aggregate(Start, (answer, path) =>
+            changed.Find(path) is { } value ? answer.With(path, value) : answer.Without(path)
         );
 
     /// <summary>Returns an error for each rule that an answer breaks, in the order of its lines.</summary>

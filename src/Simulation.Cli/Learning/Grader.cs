@@ -48,17 +48,15 @@ internal sealed class Grader(Shell shell, ILaboratory laboratory, BatchRunner ru
         scenario.PrintProblems(shell);
         return scenario.ProblemCount > 0
             ? ExitCode.WrongInput
-            : new ScenarioRuns(runner, Settings).Execute(
-                [scenario],
-                completed => Print(answer, completed[0])
+            : new ScenarioRuns(runner, Settings).Execute([scenario], completed =>
+                Print(answer, completed[0])
             );
     }
 
     /// <summary>Returns the lines of one goal. They show the first run that fails it, or that is unknown.</summary>
     private static IEnumerable<string> Describe(ExpectationOutcome[] runs, int plannedCount)
     {
-        ExpectationOutcome shown =
-            Array.Find(runs, run => run.Judgement == Judgement.Failed)
+        ExpectationOutcome shown = Array.Find(runs, run => run.Judgement == Judgement.Failed)
             ?? Array.Find(runs, run => run.Judgement != Judgement.Held)
             ?? runs[0];
         int heldCount = runs.Count(run => run.Judgement == Judgement.Held);

@@ -92,8 +92,7 @@ internal static class LearningText
     public static string SuggestExercise(string name)
     {
         string[] names = [.. Exercise.All.Select(one => one.Name)];
-        string? nearest =
-            Likeness.Nearest(name, names)
+        string? nearest = Likeness.Nearest(name, names)
             ?? Exercise
                 .All.FirstOrDefault(one =>
                     name.Length > 2

@@ -41,10 +41,8 @@ internal static class CapacityTables
                 .Select(HeadingOf)
                 .Distinct(StringComparer.Ordinal)
                 .Select(heading =>
-                    Column.Numbers(
-                        heading,
-                        rows,
-                        row => Simulated(Select(row, setup => HeadingOf(setup) == heading))
+                    Column.Numbers(heading, rows, row =>
+                        Simulated(Select(row, setup => HeadingOf(setup) == heading))
                     )
                 ),
         ];
@@ -92,10 +90,8 @@ internal static class CapacityTables
                         Column.Numbers("shards", rows, row => Figures.Count(row[0].Setup.Shards)),
                         Column.Numbers("capacity", rows, row => Simulated(row)),
                         Column.Numbers("formula", rows, row => Calculated(row)),
-                        Column.Numbers(
-                            "speedup",
-                            rows,
-                            row => Figures.Number(Math.Round(Speedup(row), 1)) + "x"
+                        Column.Numbers("speedup", rows, row =>
+                            Figures.Number(Math.Round(Speedup(row), 1)) + "x"
                         ),
                         Column.Text("bottleneck", rows, row => Median(row).Bottleneck),
                     ]),

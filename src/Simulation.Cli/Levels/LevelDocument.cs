@@ -66,10 +66,8 @@ internal static class LevelDocument
     {
         LevelTopology topology = rows[0].Setup.Topology;
         Column ColumnOf(CostColumn column) =>
-            Column.Numbers(
-                column.Heading,
-                rows,
-                row => column.MeanOf(row) is { } mean ? column.Format(mean) : Figures.Nothing
+            Column.Numbers(column.Heading, rows, row =>
+                column.MeanOf(row) is { } mean ? column.Format(mean) : Figures.Nothing
             ) with
             {
                 Group = column.Group,

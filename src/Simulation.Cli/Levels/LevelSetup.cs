@@ -69,10 +69,8 @@ internal sealed record LevelSetup(LevelTopology Topology, Level Level)
                 """
             )
             .With("topology", Topology.Yaml);
-        return Topology.Hosts.Aggregate(
-            scenario,
-            (placed, site) =>
-                placed.With($"topology.regions.{site.Name}.nodes", $"[{string.Join(", ", NodesAt(site))}]")
+        return Topology.Hosts.Aggregate(scenario, (placed, site) =>
+            placed.With($"topology.regions.{site.Name}.nodes", $"[{string.Join(", ", NodesAt(site))}]")
         );
     }
 

@@ -80,15 +80,11 @@ internal static class LevelTies
     public static string[] Explain(IReadOnlyList<LevelResult> results)
     {
         CostColumn[] latencies = [.. CostColumn.All.Where(column => column.Group is "read" or "write")];
-        IEnumerable<Tie> inLatency = Find(
-            results.Where(result => result.Costs.Count > 0),
-            "latency",
-            row => latencies.Select(column => column.MeanOf(row))
+        IEnumerable<Tie> inLatency = Find(results.Where(result => result.Costs.Count > 0), "latency", row =>
+            latencies.Select(column => column.MeanOf(row))
         );
-        IEnumerable<Tie> inCapacity = Find(
-            results,
-            "capacity at 95% reads",
-            row => [CapacityTables.UsualRate(row)]
+        IEnumerable<Tie> inCapacity = Find(results, "capacity at 95% reads", row =>
+            [CapacityTables.UsualRate(row)]
         );
         int topologyCount = results.DistinctBy(result => result.Setup.Topology).Count();
         string Describe(IGrouping<string, Tie> subject) =>
@@ -133,9 +129,8 @@ internal static class LevelTies
 
     private static string ReasonFor(LevelSetup one, Level other) =>
         Array
-            .Find(
-                Reasons(one.ChargesOperations),
-                entry => entry.Levels.Contains(one.Level.Name) && entry.Levels.Contains(other.Name)
+            .Find(Reasons(one.ChargesOperations), entry =>
+                entry.Levels.Contains(one.Level.Name) && entry.Levels.Contains(other.Name)
             )
             .Reason
         ?? "Their protocols differ, so the tie may not hold for another topology or load.";

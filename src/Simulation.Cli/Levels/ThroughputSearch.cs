@@ -147,9 +147,8 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
             "components.store.cpu",
             $"{{read: {CapacityFormula.ReadMilliseconds}ms, write: {CapacityFormula.WriteMilliseconds}ms}}"
         );
-        scenario = setup.Topology.Hosts.Aggregate(
-            scenario,
-            (sized, site) => sized.With($"topology.regions.{site.Name}.cores", "1")
+        scenario = setup.Topology.Hosts.Aggregate(scenario, (sized, site) =>
+            sized.With($"topology.regions.{site.Name}.cores", "1")
         );
         if (setup.LostNode is { } lost)
         {

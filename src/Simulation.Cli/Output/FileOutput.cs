@@ -10,15 +10,11 @@ internal static class FileOutput
     public static T WriteTo<T>(string folder, Func<T> write) => CommandFailure.WriteTo(folder, write);
 
     /// <inheritdoc cref="WriteTo{T}"/>
-    public static void WriteTo(string folder, Action write) =>
-        WriteTo(
-            folder,
-            () =>
-            {
-                write();
-                return 0;
-            }
-        );
+    public static void WriteTo(string folder, Action write) => WriteTo(folder, () =>
+        {
+            write();
+            return 0;
+        });
 
     /// <summary>Writes text to a file, or to standard output if the path is <c>-</c>.</summary>
     /// <returns>True if a file was written.</returns>

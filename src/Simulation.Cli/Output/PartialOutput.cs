@@ -47,9 +47,8 @@ internal static class PartialOutput
     {
         string target = comment is null
             ? path
-            : FileOutput.WriteTo(
-                path,
-                () => ChoosePath(shell, path, old => !old.EndsWith(comment, StringComparison.Ordinal))
+            : FileOutput.WriteTo(path, () =>
+                ChoosePath(shell, path, old => !old.EndsWith(comment, StringComparison.Ordinal))
             );
         FileOutput.WriteFile(shell, target, text + comment);
         return target;

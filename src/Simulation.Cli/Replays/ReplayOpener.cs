@@ -64,8 +64,7 @@ internal sealed class ReplayOpener(Shell shell, SimTime? until, bool allowsChang
             ? run
             : WithStored(run, new StoredReplay(folder), verdict) with
             {
-                Warning =
-                    stored.ServerWarning(result)
+                Warning = stored.ServerWarning(result)
                     ?? $"warning: {StoredResult.ScenarioFile} was simulated again, but this is not the run "
                         + $"that was stored: {difference}. Data from the new run is labelled. "
                         + StoredOrigin.Of(folder).Describe(),

@@ -36,14 +36,8 @@ internal sealed record RunVerdict(RunResult Run, ExitCode Exit)
     /// <summary>Reads the verdict of the run in a folder. Returns null if it is missing or damaged.</summary>
     public static RunVerdict? Read(string folder) =>
         RunOutline.Read(folder) is { } outline
-            ? StoredJson.Read(
-                Path.Combine(folder, "result.json"),
-                root =>
-                    Read(
-                        outline.Run,
-                        root.GetProperty("runs")[0],
-                        StoredFiles.ListInScenario(folder, "check")
-                    )
+            ? StoredJson.Read(Path.Combine(folder, "result.json"), root =>
+                Read(outline.Run, root.GetProperty("runs")[0], StoredFiles.ListInScenario(folder, "check"))
             )
             : null;
 

@@ -35,16 +35,11 @@ internal sealed class StoredReplay
 
     /// <summary>Reads events until the window is full.</summary>
     /// <exception cref="CommandFailure">An event is damaged.</exception>
-    public void FillWindow(TraceWindow window) =>
-        StoredFiles.ReadEvents(
-            _folder,
-            () =>
-                _events?.Read(line =>
-                {
-                    window.Write(line.Time, line.Kind, line.Source, line.Target, line.Detail);
-                    return !window.IsFull;
-                })
-        );
+    public void FillWindow(TraceWindow window) => StoredFiles.ReadEvents(_folder, () => _events?.Read(line =>
+            {
+                window.Write(line.Time, line.Kind, line.Source, line.Target, line.Detail);
+                return !window.IsFull;
+            }));
 
     /// <summary>Returns the node states at a time, or null if they are not stored.</summary>
     public List<NodeSnapshot>? StatesAt(SimTime? time) =>

@@ -106,22 +106,18 @@ internal sealed class SimulatedAndRealRuns
     }
 
     /// <summary>Writes the results folder.</summary>
-    public string Write(Report report, string root) =>
-        FileOutput.WriteTo(
-            root,
-            () =>
+    public string Write(Report report, string root) => FileOutput.WriteTo(root, () =>
+        {
+            ResultsFolder folder = new(root, report.Scenario, $"{Environment.ProcessId}-real");
+            try
             {
-                ResultsFolder folder = new(root, report.Scenario, $"{Environment.ProcessId}-real");
-                try
-                {
-                    return folder.Complete(report, BuildMetadata());
-                }
-                finally
-                {
-                    folder.Discard();
-                }
+                return folder.Complete(report, BuildMetadata());
             }
-        );
+            finally
+            {
+                folder.Discard();
+            }
+        });
 
     private void Simulate()
     {

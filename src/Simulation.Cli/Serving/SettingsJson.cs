@@ -14,9 +14,8 @@ internal static class SettingsJson
     /// <summary>Returns the settings as a JSON array.</summary>
     /// <param name="exercise">The rules that limit the menu, or null if the scenario is no exercise.</param>
     public static string Write(WhatIfScenario scenario, ExerciseWhatIf? exercise = null) =>
-        ArrayOf(
-                exercise?.Offer(scenario) ?? Offered(scenario),
-                control => ToJson(control, exercise?.ChoicesOf(control) ?? control.Alternatives)
+        ArrayOf(exercise?.Offer(scenario) ?? Offered(scenario), control =>
+                ToJson(control, exercise?.ChoicesOf(control) ?? control.Alternatives)
             )
             .ToJsonString();
 
@@ -47,16 +46,18 @@ internal static class SettingsJson
         new()
         {
             ["path"] = control.Path,
-            ["owners"] = ArrayOf(
-                control.Owners,
-                owner => new JsonObject { ["section"] = owner.Section, ["name"] = owner.Name }
-            ),
+            ["owners"] = ArrayOf(control.Owners, owner => new JsonObject
+            {
+                ["section"] = owner.Section,
+                ["name"] = owner.Name,
+            }),
             ["label"] = control.Label,
             ["value"] = IsDescribed(control) ? "default" : TextOf(control.Value),
-            ["choices"] = ArrayOf(
-                choices,
-                yaml => new JsonObject { ["text"] = TextOf(yaml), ["yaml"] = yaml }
-            ),
+            ["choices"] = ArrayOf(choices, yaml => new JsonObject
+            {
+                ["text"] = TextOf(yaml),
+                ["yaml"] = yaml,
+            }),
             ["help"] = IsDescribed(control) ? $"{control.Help} Default: {control.Value}." : control.Help,
             ["isMain"] = control.IsMain,
             ["removes"] = ArrayOf(control.Removes, path => path),

@@ -72,8 +72,7 @@ internal static class WhatIf
         (string written, string resolved) = scenario.Prune();
         return new(null, resolved, [])
         {
-            Scenario =
-                exercise?.WriteAnswer(scenario)
+            Scenario = exercise?.WriteAnswer(scenario)
                 ?? (request.IsResolved ? StoredRun.ResolvedNote + written : written),
             Settings = request.IsResolved ? null : SettingsJson.Write(scenario, exercise),
         };

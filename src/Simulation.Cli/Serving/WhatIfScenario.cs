@@ -172,9 +172,8 @@ internal sealed class WhatIfScenario
 
     private static IEnumerable<(string Path, SourceSpan Span)> UnusedKeysOf(LoadedScenario loaded) =>
         KeysIn(loaded.Runs[0].Scenario!.Stages!.Source, "")
-            .IntersectBy(
-                loaded.Found.Where(one => one.IsUnusedOption).Select(one => one.Where),
-                key => key.Span
+            .IntersectBy(loaded.Found.Where(one => one.IsUnusedOption).Select(one => one.Where), key =>
+                key.Span
             );
 
     private static IEnumerable<(string Path, SourceSpan Span)> KeysIn(YamlNode node, string prefix) =>

@@ -54,9 +54,8 @@ internal sealed partial class Workbench(
         {
             ScenarioFileReader files = new(Directory.GetCurrentDirectory());
             return files.Read(name) is { } text
-                ? ScriptFiles.Inline(
-                    text,
-                    script => files.Read(Path.Combine(Path.GetDirectoryName(name)!, script))
+                ? ScriptFiles.Inline(text, script =>
+                    files.Read(Path.Combine(Path.GetDirectoryName(name)!, script))
                 )
                 : null;
         }

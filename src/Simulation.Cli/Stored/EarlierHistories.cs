@@ -33,8 +33,8 @@ internal sealed class EarlierHistories(string folder, RunOutline outline, IReadO
         List<HistoryEntry> entries = [];
         foreach ((int index, WorkloadOutline workload) in outline.Workloads.Index())
         {
-            string target =
-                ((written.ElementAtOrDefault(index) as YamlMap)?["target"] as YamlScalar)?.Text ?? "";
+            string target = ((written.ElementAtOrDefault(index) as YamlMap)?["target"] as YamlScalar)?.Text
+                ?? "";
             int[] group = GroupOf(index);
             entries.Add(
                 new HistoryEntry(

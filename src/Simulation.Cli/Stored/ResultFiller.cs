@@ -60,9 +60,8 @@ internal sealed class ResultFiller(StoredRun run, StoredRunRepeater repeater)
     private void Recreate(StagingFolder staging)
     {
         RunResult result = LacksEvents
-            ? StoredRunRepeater.WithEventLog(
-                Path.Combine(staging.Path, StorageManifest.EventsFile),
-                events => repeater.Run(run.Folder, events)
+            ? StoredRunRepeater.WithEventLog(Path.Combine(staging.Path, StorageManifest.EventsFile), events =>
+                repeater.Run(run.Folder, events)
             )
             : repeater.Run(run.Folder, sink: null);
         string? runDifference = StoredRunRepeater.DifferenceOf(run, result);

@@ -19,15 +19,13 @@ internal sealed record RunOutline(RunResult Run, IReadOnlyList<WorkloadOutline> 
 {
     /// <summary>Reads the outline of the run in a folder. Returns null if the file is missing or damaged.</summary>
     public static RunOutline? Read(string folder) =>
-        StoredJson.Read(
-            Path.Combine(folder, "result.json"),
-            root =>
-                root.GetProperty("runs") is var runs && runs.GetArrayLength() == 1
-                    ? new RunOutline(
-                        ReadRun(runs[0]),
-                        [.. runs[0].GetProperty("workloads").EnumerateArray().Select(ReadWorkload)]
-                    )
-                    : null
+        StoredJson.Read(Path.Combine(folder, "result.json"), root =>
+            root.GetProperty("runs") is var runs && runs.GetArrayLength() == 1
+                ? new RunOutline(
+                    ReadRun(runs[0]),
+                    [.. runs[0].GetProperty("workloads").EnumerateArray().Select(ReadWorkload)]
+                )
+                : null
         );
 
     /// <summary>Returns the name of a workload's history file.</summary>

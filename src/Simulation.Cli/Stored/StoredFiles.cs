@@ -45,9 +45,8 @@ internal static class StoredFiles
         string text = CommandFailure.Read(path);
         bool isWhole = Path.GetFileName(path) switch
         {
-            "result.json" => StoredJson.Read(
-                path,
-                root => root.GetProperty("runs").ValueKind == JsonValueKind.Array ? path : null
+            "result.json" => StoredJson.Read(path, root =>
+                root.GetProperty("runs").ValueKind == JsonValueKind.Array ? path : null
             )
                 is not null,
             "junit.xml" => EndsWith("</testsuites>"),

@@ -62,18 +62,13 @@ internal sealed class StoredRun(string folder)
                 : path;
         }
 
-        return Read(
-            path,
-            () =>
-            {
-                using Stream content = HistoryFiles.Open(path);
-                return Convert.ToHexStringLower(SHA256.HashData(content)) == recorded
-                    ? path
-                    : throw new InvalidDataException(
-                        $"its hash differs from the one in {StorageManifest.Name}"
-                    );
-            }
-        );
+        return Read(path, () =>
+        {
+            using Stream content = HistoryFiles.Open(path);
+            return Convert.ToHexStringLower(SHA256.HashData(content)) == recorded
+                ? path
+                : throw new InvalidDataException($"its hash differs from the one in {StorageManifest.Name}");
+        });
     }
 
     /// <summary>Returns the path of the complete event log, after verifying its checksum.</summary>
@@ -131,18 +126,12 @@ internal sealed class StoredRun(string folder)
             };
 
     /// <summary>Returns all records of the event log.</summary>
-    private List<TraceLine>? ReadEvents() =>
-        FindEvents() is { } path
-            ? Read(
-                path,
-                () =>
-                {
-                    List<TraceLine> lines = [];
-                    EventsReader.Read(path, SimTime.Zero, () => SimTime.MaxValue, lines.Add);
-                    return lines;
-                }
-            )
-            : null;
+    private List<TraceLine>? ReadEvents() => FindEvents() is { } path ? Read(path, () =>
+            {
+                List<TraceLine> lines = [];
+                EventsReader.Read(path, SimTime.Zero, () => SimTime.MaxValue, lines.Add);
+                return lines;
+            }) : null;
 
     /// <summary>Returns the run with the operations of each workload's own clients.</summary>
     private RunResult? ReadOperations(string? workload)

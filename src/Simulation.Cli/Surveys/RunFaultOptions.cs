@@ -83,8 +83,7 @@ internal sealed class RunFaultOptions
         List<string> known = [];
         foreach (SurveyPlan plan in scenario.Runs.Select(run => new SurveyPlan(run, _settings.Read(parsed))))
         {
-            ReplicaCensus census =
-                plan.TakeCensus(laboratory, source, runner)
+            ReplicaCensus census = plan.TakeCensus(laboratory, source, runner)
                 ?? throw new CommandFailure(
                     runner.Stop.Exit,
                     $"{runner.Stop.Reason} before the fault was found"

@@ -36,9 +36,8 @@ internal static class SweepEvidence
 
         return results with
         {
-            Recorded = Array.ConvertAll(
-                results.Recorded,
-                trial => DependsOnOthers(trial) ? Decide(trial) : trial
+            Recorded = Array.ConvertAll(results.Recorded, trial =>
+                DependsOnOthers(trial) ? Decide(trial) : trial
             ),
         };
     }

@@ -48,24 +48,21 @@ internal static class SweepTable
     public static string Save(Shell shell, string folder, SweepPlan plan, Results results, int trials)
     {
         string usual = Path.Combine(folder, $"sweep-{plan.Id}.csv");
-        return FileOutput.WriteTo(
-            usual,
-            () =>
+        return FileOutput.WriteTo(usual, () =>
+        {
+            Directory.CreateDirectory(folder);
+            string path =
+                results.Recorded.Length < trials
+                    ? PartialOutput.ChoosePath(shell, usual, old => CountRows(old) >= trials)
+                    : usual;
+            AtomicFiles.Replace(path, Write(plan, results));
+            if (path == usual)
             {
-                Directory.CreateDirectory(folder);
-                string path =
-                    results.Recorded.Length < trials
-                        ? PartialOutput.ChoosePath(shell, usual, old => CountRows(old) >= trials)
-                        : usual;
-                AtomicFiles.Replace(path, Write(plan, results));
-                if (path == usual)
-                {
-                    File.Delete(PartialOutput.PathBeside(usual));
-                }
-
-                return path;
+                File.Delete(PartialOutput.PathBeside(usual));
             }
-        );
+
+            return path;
+        });
     }
 
     /// <summary>Counts the rows after the header. A line break between quotes is part of a cell.</summary>

@@ -99,13 +99,10 @@ internal sealed class SweepTallies(SweepPlan plan, IReadOnlyList<TrialResult> re
         return new ReportTable([
             Column.Names("class", rows, row => row.Class),
             Column.Text("kind", rows, row => row.Kind),
-            Column.Numbers(
-                "injected",
-                rows,
-                row =>
-                    Figures.Count(
-                        _completedTrials.Count(result => result.Reach!.Injected.Intersect(row.Kinds).Any())
-                    )
+            Column.Numbers("injected", rows, row =>
+                Figures.Count(
+                    _completedTrials.Count(result => result.Reach!.Injected.Intersect(row.Kinds).Any())
+                )
             ),
             Column.Numbers("active", rows, row => Figures.Count(Trials(row.Kinds, isActive: true).Count)),
             Column.Numbers("failed", rows, row => FailureRate(Trials(row.Kinds, isActive: true))),

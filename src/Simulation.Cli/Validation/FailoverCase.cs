@@ -88,8 +88,8 @@ internal sealed record FailoverCase(
     private string? FaultOf(FailoverStep step, string[] nodes)
     {
         string targets = string.Join(", ", step.Nodes);
-        int end =
-            Array.Find(Steps, other => other.Action == FailoverAction.Heal)?.AtSeconds ?? DurationSeconds;
+        int end = Array.Find(Steps, other => other.Action == FailoverAction.Heal)?.AtSeconds
+            ?? DurationSeconds;
         string Until(FailoverAction action) =>
             Array.Find(Steps, other => other.Action == action) is { } last
                 ? $", for: {last.AtSeconds - step.AtSeconds}s"
@@ -128,29 +128,22 @@ internal sealed record FailoverMeasure(string Name, bool IsAtOldPrimary, Func<do
 
     /// <summary>The time from the start to the first write that the standby acknowledged.</summary>
     public static FailoverMeasure Takeover { get; } =
-        new(
-            "time until the standby acknowledges, s",
-            IsAtOldPrimary: false,
-            (times, end) => times.FirstOrDefault(end)
+        new("time until the standby acknowledges, s", IsAtOldPrimary: false, (times, end) =>
+            times.FirstOrDefault(end)
         );
 
     /// <summary>The longest time without an acknowledged write. If writes never return, it lasts to the end.</summary>
     public static FailoverMeasure Outage { get; } =
-        new(
-            "longest outage, s",
-            IsAtOldPrimary: false,
-            (times, end) =>
-                times.Length == 0
-                    ? double.NaN
-                    : times.Append(end).Zip(times.Prepend(0), (later, earlier) => later - earlier).Max()
+        new("longest outage, s", IsAtOldPrimary: false, (times, end) =>
+            times.Length == 0
+                ? double.NaN
+                : times.Append(end).Zip(times.Prepend(0), (later, earlier) => later - earlier).Max()
         );
 
     /// <summary>The time from the first fault to the last write that the first primary acknowledged.</summary>
     public static FailoverMeasure Survival { get; } =
-        new(
-            "time until the primary stops acknowledging, s",
-            IsAtOldPrimary: true,
-            (times, _) => times.Length == 0 ? double.NaN : Math.Max(0, times[^1] - FailoverCase.FaultSeconds)
+        new("time until the primary stops acknowledging, s", IsAtOldPrimary: true, (times, _) =>
+            times.Length == 0 ? double.NaN : Math.Max(0, times[^1] - FailoverCase.FaultSeconds)
         );
 
     /// <summary>Whether it uses only the writes that were lost.</summary>

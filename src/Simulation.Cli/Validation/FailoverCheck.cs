@@ -85,15 +85,11 @@ internal sealed class FailoverCheck(
         var runs = cases.ToDictionary(one => one, _ => new List<Acknowledgement[]>());
         IEnumerable<SoftwareRow> RowsOf(FailoverCase one) =>
             _simulatedRows[one]
-                .Zip(
-                    one.Figures,
-                    (row, figure) =>
-                        row with
-                        {
-                            Real = Spread.Of(
-                                runs[one].Select(writes => Measure(one, figure.Measure, writes))
-                            ),
-                        }
+                .Zip(one.Figures, (row, figure) =>
+                    row with
+                    {
+                        Real = Spread.Of(runs[one].Select(writes => Measure(one, figure.Measure, writes))),
+                    }
                 );
 
         for (int round = 0; round < Math.Max(runCount, DecidingRunCount); round++)
@@ -129,10 +125,8 @@ internal sealed class FailoverCheck(
         {
             await Task.WhenAll(deployments.Select(deployment => deployment.Start(guard, options)));
             return await Task.WhenAll(
-                due.Zip(
-                    deployments,
-                    (one, deployment) =>
-                        FailoverExperiment.Run(deployment, one.Steps, one.DurationSeconds, options.CalledOff)
+                due.Zip(deployments, (one, deployment) =>
+                    FailoverExperiment.Run(deployment, one.Steps, one.DurationSeconds, options.CalledOff)
                 )
             );
         }

@@ -27,8 +27,7 @@ public sealed class ClientContext
     /// <param name="onCompleted">Receives the result of each call. It may start another call.</param>
     public ClientContext(ProcessRef caller, Action<CallResult> onCompleted)
     {
-        _process =
-            caller.CurrentProcess
+        _process = caller.CurrentProcess
             ?? throw new InvalidOperationException(
                 $"{caller.Name} is not running. Create its clients in OnStart or later."
             );

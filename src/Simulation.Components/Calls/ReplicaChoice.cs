@@ -198,14 +198,8 @@ internal sealed class ReplicaChoice(
     }
 
     private static ProcessRef[] InRegionOfFirst(ProcessRef[] replicas) =>
-        Array.FindAll(
-            replicas,
-            replica =>
-                string.Equals(
-                    replica.Node.Place.Region,
-                    replicas[0].Node.Place.Region,
-                    StringComparison.Ordinal
-                )
+        Array.FindAll(replicas, replica =>
+            string.Equals(replica.Node.Place.Region, replicas[0].Node.Place.Region, StringComparison.Ordinal)
         );
 
     /// <summary>Returns one of the replicas that are as healthy as a given one. The index wraps around.</summary>

@@ -148,8 +148,8 @@ internal sealed class TokenAwarePolicy
         QueryPlan plan = call.Plan ?? default;
         bool IsUntried(int node) => (plan.TriedMask & (1UL << node)) == 0;
 
-        int[] datacenter =
-            (_ring.FailsOver ? Array.Find(_datacenters, HasLiveNode) : null) ?? _datacenters[0];
+        int[] datacenter = (_ring.FailsOver ? Array.Find(_datacenters, HasLiveNode) : null)
+            ?? _datacenters[0];
         string region = Connections[datacenter[0]].Node.Place.Region;
         _candidates.Clear();
         foreach (

@@ -16,8 +16,7 @@ internal sealed record CloudProvider(string Title, IReadOnlyList<string> Spellin
         clouds.All(cloud => Of(cloud) == this || (Of(cloud) is null && clouds.Count == 1));
 
     private static CloudProvider? Of(string cloud) =>
-        Array.Find<CloudProvider>(
-            [Amazon, Google, Microsoft],
-            one => one.Spellings.Intersect(cloud.Split(' ', '-', '_'), StringComparer.OrdinalIgnoreCase).Any()
+        Array.Find<CloudProvider>([Amazon, Google, Microsoft], one =>
+            one.Spellings.Intersect(cloud.Split(' ', '-', '_'), StringComparer.OrdinalIgnoreCase).Any()
         );
 }

@@ -92,10 +92,8 @@ internal sealed class ActorDefinition : ComponentDefinition<ActorOptions>
             options.Disk.ApplyTo(node.Device);
             Queue<DiskWrite> unsynced = [];
             group.Replicas.Add(
-                deployment.World.Deploy(
-                    node,
-                    $"{deployment.Name}@{node.Name}",
-                    () => new ActorReplica(group, index, unsynced)
+                deployment.World.Deploy(node, $"{deployment.Name}@{node.Name}", () =>
+                    new ActorReplica(group, index, unsynced)
                 )
             );
         }

@@ -173,14 +173,11 @@ internal sealed class ScriptPhase
             {
                 _openWaits++;
                 client
-                    .CreateTimer(
-                        "sleep",
-                        () =>
-                        {
-                            _openWaits--;
-                            action();
-                        }
-                    )
+                    .CreateTimer("sleep", () =>
+                    {
+                        _openWaits--;
+                        action();
+                    })
                     .Set(delay);
             }
 

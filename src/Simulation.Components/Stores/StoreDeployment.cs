@@ -41,10 +41,8 @@ public sealed record StoreDeployment(World World, string Name, IReadOnlyList<Nod
         {
             int place = index;
             peers.Add(
-                World.Deploy(
-                    Nodes[index],
-                    $"{Name}@{Nodes[index].Name}",
-                    () => WithTable(create(place, peers))
+                World.Deploy(Nodes[index], $"{Name}@{Nodes[index].Name}", () =>
+                    WithTable(create(place, peers))
                 )
             );
         }

@@ -119,10 +119,7 @@ internal sealed class KeyTransaction
         if (HasIdempotencyRow && results[0].Items is [Value firstResult])
         {
             // The commit confirms that the row was read on the current leader.
-            Reply = KvReply.Done(_request.Operation, firstResult) with
-            {
-                ChangedNothing = true,
-            };
+            Reply = KvReply.Done(_request.Operation, firstResult) with { ChangedNothing = true };
             Commit([]);
         }
         else

@@ -32,8 +32,8 @@ internal sealed class ClosedLoad : LoadSource
         _nextIndexes = [.. Enumerable.Range(0, count).Select(client => (long)client)];
         _thinkTimeRandom = [.. Enumerable.Range(0, count).Select(client => Stream("think", client))];
         _roamRandom = [.. Enumerable.Range(0, count).Select(client => Stream("roaming", client))];
-        KeyWindow? turns =
-            plan.Share?.SharedKeyWindow ?? (plan.Shape.HasCommonKeys ? new KeyWindow(plan.KeyCount) : null);
+        KeyWindow? turns = plan.Share?.SharedKeyWindow
+            ?? (plan.Shape.HasCommonKeys ? new KeyWindow(plan.KeyCount) : null);
         _generators =
         [
             .. Enumerable

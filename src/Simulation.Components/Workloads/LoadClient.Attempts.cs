@@ -22,8 +22,8 @@ internal abstract partial class LoadClient<TOpen>
         workload.AttemptCount++;
         open.Sessions?.OnAttempt(open, replica);
         open.TargetIncarnation = open.UnansweredCount == 0 ? replica.Incarnation : open.TargetIncarnation;
-        SimDuration attemptTimeout =
-            RetryPlanOf(open)?.TimeoutAfter(open.RetryCount) ?? open.TimeRemaining(Monotonic);
+        SimDuration attemptTimeout = RetryPlanOf(open)?.TimeoutAfter(open.RetryCount)
+            ?? open.TimeRemaining(Monotonic);
         Transmit(open, replica, open.StartAttempt(replica, Monotonic, attemptTimeout));
     }
 

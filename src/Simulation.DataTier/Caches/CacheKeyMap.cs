@@ -44,8 +44,7 @@ internal sealed class CacheKeyMap(CacheOptions options, IReadOnlyList<ProcessRef
         if (!_replicasByPoint.TryGetValue(point, out ProcessRef[]? holders))
         {
             int count = options.Replicas == 1 ? 1 : nodes.Count;
-            IReadOnlyList<int> walk =
-                _ring?.OwnersFrom(point, count)
+            IReadOnlyList<int> walk = _ring?.OwnersFrom(point, count)
                 ?? [.. Enumerable.Range(point, count).Select(node => node % nodes.Count)];
             holders = [.. _placement.ChooseGroup(walk, options.Replicas).Select(place => nodes[place])];
             _replicasByPoint.Add(point, holders);

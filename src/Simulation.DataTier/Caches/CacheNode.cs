@@ -39,11 +39,8 @@ internal sealed class CacheNode(CacheLayout layout) : Process, IExecutesOperatio
     private WriteBuffer DescribeBuffer()
     {
         (ProcessRef self, int incarnation) = (Address, Address.Incarnation);
-        return new WriteBuffer(
-            self.Node.Index,
-            World.Loop.Now,
-            _writeBack.UnflushedKeys,
-            () => self.IsAlive && self.Incarnation == incarnation
+        return new WriteBuffer(self.Node.Index, World.Loop.Now, _writeBack.UnflushedKeys, () =>
+            self.IsAlive && self.Incarnation == incarnation
         )
         {
             Component = layout.Name,
@@ -131,8 +128,9 @@ internal sealed class CacheNode(CacheLayout layout) : Process, IExecutesOperatio
         {
             int queued = _requestQueue.QueuedCount;
             _requestQueue.TryEnter((source, message));
-            RequestWaits waits =
-                (message as KvRequest)?.Waits ?? (message as CacheMessage.Get)?.Waits ?? default;
+            RequestWaits waits = (message as KvRequest)?.Waits
+                ?? (message as CacheMessage.Get)?.Waits
+                ?? default;
             _backlog ??= new BacklogTracker(Address, workers: 0);
             waits.BeginQueue(Address, _backlog.OnArrival(queued, isServed: _requestQueue.QueuedCount == 0));
         }

@@ -28,10 +28,9 @@ internal sealed class CacheResharder(World world, CacheLayout layout, NodePool p
         long moved = 0;
         foreach (ProcessRef node in before.Nodes)
         {
-            moved +=
-                (node.CurrentProcess as CacheNode)?.Table?.CountKeys(key =>
-                    before.ReplicasOf(key).Contains(node) && !layout.ReplicasOf(key).Contains(node)
-                )
+            moved += (node.CurrentProcess as CacheNode)?.Table?.CountKeys(key =>
+                before.ReplicasOf(key).Contains(node) && !layout.ReplicasOf(key).Contains(node)
+            )
                 ?? 0;
         }
 

@@ -187,10 +187,8 @@ internal sealed class DerivedStoreDefinition : ComponentDefinition<DerivedStoreO
             Node relayNode = options.RelayOn is { } place
                 ? world.Topology.Nodes.First(node => !node.IsClient && node.IsIn(place))
                 : nodes[0];
-            layout.Relay = world.Deploy(
-                relayNode,
-                $"{deployment.Name}.relay@{relayNode.Name}",
-                () => new DerivedRelay(layout)
+            layout.Relay = world.Deploy(relayNode, $"{deployment.Name}.relay@{relayNode.Name}", () =>
+                new DerivedRelay(layout)
             );
             if (options.RebuildPlan is { Beside: true })
             {

@@ -172,8 +172,7 @@ internal sealed class RequestForwarder
 
     private void OnTimer(ProcessTimer timer)
     {
-        KvCaller owner =
-            _callers.OwnerOf(timer)
+        KvCaller owner = _callers.OwnerOf(timer)
             ?? _indexCallers.OwnerOf(timer)
             ?? _readCallers.Select(callers => callers?.OwnerOf(timer)).OfType<KvCaller>().First();
         if (owner.TryExpire(timer, out KvCallResult end))

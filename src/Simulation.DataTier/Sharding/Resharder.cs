@@ -174,11 +174,8 @@ internal sealed class Resharder(
             _keeperSeenAt = deployment.World.Loop.Now;
         }
 
-        LatestProgress = new(
-            deployment.World,
-            deployment.Name,
-            change.Describe(),
-            () => [.. Enumerable.Range(0, ShardCount).Select(shards.RequestsOf)]
+        LatestProgress = new(deployment.World, deployment.Name, change.Describe(), () =>
+            [.. Enumerable.Range(0, ShardCount).Select(shards.RequestsOf)]
         )
         {
             Shard = change.Kind is ShardChange.Add or ShardChange.Split or ShardChange.Remove
@@ -279,10 +276,8 @@ internal sealed class Resharder(
 
         foreach (ShardTransfer transfer in batch.Transfers)
         {
-            KeyOwnership.Transfer(
-                OwnershipOf(transfer.Source),
-                OwnershipOf(transfer.Target),
-                stored => stored.Where(CurrentMap.KeysOf(transfer.Parts))
+            KeyOwnership.Transfer(OwnershipOf(transfer.Source), OwnershipOf(transfer.Target), stored =>
+                stored.Where(CurrentMap.KeysOf(transfer.Parts))
             );
             Metrics.PartitionsMoved.Add(transfer.Parts.Count);
         }

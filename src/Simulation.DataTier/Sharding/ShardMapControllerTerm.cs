@@ -51,17 +51,13 @@ internal sealed class ShardMapControllerTerm(
     public bool IsCongested(ProcessRef target) => replica.IsCongested(target);
 
     /// <inheritdoc/>
-    public ProcessTimer CreateTimer(string name, Action due) =>
-        replica.CreateTimer(
-            name,
-            () =>
+    public ProcessTimer CreateTimer(string name, Action due) => replica.CreateTimer(name, () =>
+        {
+            if (!_hasEnded)
             {
-                if (!_hasEnded)
-                {
-                    due();
-                }
+                due();
             }
-        );
+        });
 
     /// <inheritdoc/>
     public void Announce(string happening, string detail = "") => replica.Announce(happening, detail);

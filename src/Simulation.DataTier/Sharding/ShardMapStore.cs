@@ -23,16 +23,12 @@ internal sealed class ShardMapStore(ShardMapControllerTerm term, Resharder resha
     public ReshardingOperation Operation => resharder.Operations[Ledger.ChangesStarted - 1];
 
     /// <summary>Commits a ledger with a new map, sends the map to the servers, and then continues.</summary>
-    public void Publish(MapLedger ledger, Action afterCommit) =>
-        Write(
-            ledger,
-            () =>
-            {
-                _publishedMap = ledger.Map;
-                SendToStaleServers();
-                afterCommit();
-            }
-        );
+    public void Publish(MapLedger ledger, Action afterCommit) => Write(ledger, () =>
+        {
+            _publishedMap = ledger.Map;
+            SendToStaleServers();
+            afterCommit();
+        });
 
     /// <summary>Commits a ledger and then continues. Only one write may be in flight.</summary>
     public void Write(MapLedger ledger, Action afterCommit)

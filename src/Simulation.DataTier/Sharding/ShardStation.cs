@@ -103,14 +103,11 @@ internal sealed class ShardStation<TRequest>(
 
         void Add(string setting, int size, Func<double> busyNanoseconds) =>
             process.World.Resources?.Add(
-                new Resource(
-                    setting,
-                    setting,
-                    () =>
-                        new(busyNanoseconds(), _startedWork.Jobs + _queue.Count, _queue.Count)
-                        {
-                            Offered = _offeredCount,
-                        }
+                new Resource(setting, setting, () =>
+                    new(busyNanoseconds(), _startedWork.Jobs + _queue.Count, _queue.Count)
+                    {
+                        Offered = _offeredCount,
+                    }
                 )
                 {
                     Process = process,

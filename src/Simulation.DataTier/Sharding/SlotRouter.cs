@@ -23,18 +23,13 @@ internal sealed class SlotRouter
     )
     {
         (_context, _store, _table, _view) = (context, store, store.Resharder!.Slots!, view);
-        Migrator = new SlotMigrator(
-            context,
-            store,
-            _table,
-            () =>
+        Migrator = new SlotMigrator(context, store, _table, () =>
+        {
+            while (_blocked.TryDequeue(out (ProcessRef Client, KvRequest Request) next))
             {
-                while (_blocked.TryDequeue(out (ProcessRef Client, KvRequest Request) next))
-                {
-                    serve(next.Client, next.Request);
-                }
+                serve(next.Client, next.Request);
             }
-        );
+        });
     }
 
     public SlotMigrator Migrator { get; }
@@ -65,8 +60,7 @@ internal sealed class SlotRouter
         )
         {
             _store.ReshardingMetrics.Redirects.Add();
-            ProcessRef? master =
-                asked?.Address
+            ProcessRef? master = asked?.Address
                 ?? _store
                     .ReplicasOf(shard)
                     .FirstOrDefault(one => one.CurrentProcess is RegisterReplica { IsServing: true });

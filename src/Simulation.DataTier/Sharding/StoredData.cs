@@ -116,9 +116,8 @@ internal sealed class StoredData(
             ? sizes
             :
             [
-                .. sizes.Zip(
-                    TableFractions(map),
-                    (size, fraction) => (size.Keys, fraction * _storage.Options.Data.Bytes)
+                .. sizes.Zip(TableFractions(map), (size, fraction) =>
+                    (size.Keys, fraction * _storage.Options.Data.Bytes)
                 ),
             ];
     }

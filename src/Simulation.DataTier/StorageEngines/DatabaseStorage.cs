@@ -219,14 +219,10 @@ internal sealed class DatabaseStorage(ComponentDeployment deployment, int shards
         int id = isEven ? -1 : shard;
         if (!_layouts.TryGetValue((id, fraction), out TableLayout? layout))
         {
-            _layouts[(id, fraction)] = layout = new TableLayout(
-                Options,
-                deployment.TableLoads,
-                key =>
-                    isEven ? fraction / shards
-                    : shardOf!(key) == shard ? fraction
-                    : 0
-            );
+            _layouts[(id, fraction)] = layout = new TableLayout(Options, deployment.TableLoads, key => isEven
+                    ? fraction / shards
+                : shardOf!(key) == shard ? fraction
+                : 0);
         }
 
         return layout;

@@ -193,10 +193,9 @@ internal sealed record DatabasePlan(
     /// <summary>Returns the options of a primary with standbys. <c>promote</c> overrides the preset.</summary>
     private static KvStoreOptions StandbyOptions(DatabaseOptions options)
     {
-        PrimaryBackupOptions settings =
-            FailoverPreset
-                .Pending(options.Failover, options.Product)
-                ?.ApplyTo(options.PrimaryBackup, options.Replication)
+        PrimaryBackupOptions settings = FailoverPreset
+            .Pending(options.Failover, options.Product)
+            ?.ApplyTo(options.PrimaryBackup, options.Replication)
             ?? options.PrimaryBackup with
             {
                 Preset = options.Product?.Name,

@@ -77,13 +77,11 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
         Measure([.. phases.SelectMany(all => all)]);
         return
         [
-            .. failures.Zip(
-                phases,
-                (failure, all) =>
-                    new MeasuredFailure(failure, Combine(all), new[] { Hold, all[0].Hold }.Max())
-                    {
-                        IsWhole = all[0].IsWhole,
-                    }
+            .. failures.Zip(phases, (failure, all) =>
+                new MeasuredFailure(failure, Combine(all), new[] { Hold, all[0].Hold }.Max())
+                {
+                    IsWhole = all[0].IsWhole,
+                }
             ),
         ];
     }
@@ -105,15 +103,13 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
     public OutageMeasurement[][] MeasurePairs(OutageRun[] pairs) =>
         Measure(
             WithRecovery([
-                .. pairs.Zip(
-                    Measure(pairs),
-                    (run, seen) =>
-                        plan.Settings.Window is null && seen.Any(one => one.Impact.Remainder?.Share > 0)
-                            ? run with
-                            {
-                                Stagger = LongWait,
-                            }
-                            : run
+                .. pairs.Zip(Measure(pairs), (run, seen) =>
+                    plan.Settings.Window is null && seen.Any(one => one.Impact.Remainder?.Share > 0)
+                        ? run with
+                        {
+                            Stagger = LongWait,
+                        }
+                        : run
                 ),
             ])
         );
@@ -176,15 +172,13 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
     /// <summary>Gives more time to the runs that end before the system has recovered.</summary>
     private OutageRun[] WithRecovery(OutageRun[] batch) =>
         [
-            .. batch.Zip(
-                Measure(batch),
-                (run, seen) =>
-                    plan.Settings.Recovery is null && seen.Any(one => one.IsStillDown)
-                        ? run with
-                        {
-                            Recovery = run.Recovery + LongWait,
-                        }
-                        : run
+            .. batch.Zip(Measure(batch), (run, seen) =>
+                plan.Settings.Recovery is null && seen.Any(one => one.IsStillDown)
+                    ? run with
+                    {
+                        Recovery = run.Recovery + LongWait,
+                    }
+                    : run
             ),
         ];
 
@@ -213,8 +207,7 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
             );
             foreach ((OutageRun run, DerivedOutcome<OutageMeasurement[]> outcome) in missing.Zip(outcomes))
             {
-                _results[run] =
-                    outcome.Value
+                _results[run] = outcome.Value
                     ?? Unknown(outcome.Problem is { } problem ? $"cannot run: {problem}" : "did not run");
             }
         }
@@ -228,9 +221,8 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
         return run.Fault == SingleFault.None
                 ?
                 [
-                    .. result.Workloads.Zip(
-                        _thinkTimes,
-                        (one, think) => OutageMeasurement.OfBaseline(one, think, times)
+                    .. result.Workloads.Zip(_thinkTimes, (one, think) =>
+                        OutageMeasurement.OfBaseline(one, think, times)
                     ),
                 ]
             : EvidenceRule.CountIdleFaults(result) >= run.Fault.Injected.Count

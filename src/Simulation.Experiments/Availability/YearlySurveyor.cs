@@ -28,9 +28,11 @@ internal sealed class YearlySurveyor(DerivedRuns runs, FaultFilter filter)
         runs.ExpectedCount += targets.Sum(RunCountOf);
         SurveyVariant[] variants =
         [
-            .. survey.Variants.Zip(
-                targets,
-                (variant, target) => variant with { Yearly = YearOf(variant, target) }
+            .. survey.Variants.Zip(targets, (variant, target) =>
+                variant with
+                {
+                    Yearly = YearOf(variant, target),
+                }
             ),
         ];
         return survey with { Variants = variants, StopReason = survey.StopReason ?? runs.StopReason };

@@ -36,8 +36,7 @@ internal static class BottleneckFinder
             .. run.Resources.Where(resource => resource.Size == 0).OrderByDescending(one => one.Queue.Mean),
         ];
         bool isBlocked = locks.Sum(one => one.Queue.Mean) >= Math.Max(1, BlockedFractionMin * inFlight);
-        ResourceLoad? resource =
-            saturated.Find(one => one.OwnUtilization >= Saturated)
+        ResourceLoad? resource = saturated.Find(one => one.OwnUtilization >= Saturated)
             ?? (isBlocked ? locks[0] : saturated.FirstOrDefault());
         if (resource is null && QueueGrowth.GrowingBacklogs(run).FirstOrDefault() is { } backlog)
         {

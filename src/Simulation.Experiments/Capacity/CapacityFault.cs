@@ -40,8 +40,7 @@ internal sealed record CapacityFault(string Id, Func<YamlMap[]> Entries, SimDura
 
         SurveySettings settings = new(null, null, null);
         SurveyPlan survey = new(design, settings);
-        ReplicaCensus census =
-            survey.TakeCensus(laboratory, source, runner)
+        ReplicaCensus census = survey.TakeCensus(laboratory, source, runner)
             ?? throw new CommandFailure(runner.Stop.Exit, $"{runner.Stop.Reason} before the fault was found");
         foreach (SingleFault fault in SingleFault.AllOf(survey.Cell, census, settings.AddedTime))
         {

@@ -52,12 +52,10 @@ internal sealed class DesignDoubts(ScenarioCell cell)
 
     /// <summary>Returns the components whose requests cost no CPU time, under the load of a run or none.</summary>
     public IReadOnlyList<UnlimitedComponent> UnlimitedIn(LoadOutcome? run) =>
-        new UnlimitedHardware(
-            cell,
-            workload =>
-                run?.Workloads.Where(one => one.Name == workload.Name)
-                    .Sum(one => one.Requests / run.Length.TotalSeconds)
-                ?? 0
+        new UnlimitedHardware(cell, workload =>
+            run?.Workloads.Where(one => one.Name == workload.Name)
+                .Sum(one => one.Requests / run.Length.TotalSeconds)
+            ?? 0
         ).Components;
 
     /// <summary>Returns whether a resource has a size that the scenario does not mark as assumed.</summary>

@@ -264,8 +264,9 @@ internal sealed class LoadScenario
             (string path, string key) in AutoscalersIn(scenario.Find("components"), "components").ToList()
         )
         {
-            string replicas =
-                scenario.TextAt($"{path}.replicas") ?? scenario.TextAt($"{path}.{key}.min") ?? "1";
+            string replicas = scenario.TextAt($"{path}.replicas")
+                ?? scenario.TextAt($"{path}.{key}.min")
+                ?? "1";
             scenario = scenario.Without($"{path}.{key}").With($"{path}.replicas", replicas);
             _notes.Add(
                 $"Autoscaling of {path.Split('.')[^1]} was off, with 'replicas: {replicas}'. Raise "

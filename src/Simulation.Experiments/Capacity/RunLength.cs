@@ -54,8 +54,7 @@ internal sealed class RunLength(SimDuration writtenDuration, double smallestBudg
             writtenDuration.TotalSeconds,
             Math.Min(EventsMax / _idleEventsPerSecond ?? 0, 7 * 86_400)
         );
-        double seconds =
-            fixedLength?.TotalSeconds
+        double seconds = fixedLength?.TotalSeconds
             ?? Math.Max(
                 Math.Min(requests / rate, longest),
                 Math.Max(SecondsMin, 4 * delay ?? FirstSecondsMin)

@@ -34,9 +34,8 @@ internal static class GateEvidence
         Ruling[] rulings = [.. design.Runs.Select(Decide)];
         bool isUntested = rule.Measure is not null && rulings.All(one => one.Objection != Objection.None);
         return
-            Array.Find(
-                rulings,
-                one => isUntested || one.Objection is not (Objection.None or Objection.Untested)
+            Array.Find(rulings, one =>
+                isUntested || one.Objection is not (Objection.None or Objection.Untested)
             )
                 is { } ruling
             ? $"that is no evidence for {design.Label}. {ruling.Because}"

@@ -38,8 +38,8 @@ internal sealed class MetricSelection
             MetricRequest request = MetricRequest.Parse(text);
             request = request with
             {
-                Expression =
-                    Measure.Find(request.Expression)?.Name ?? GateMetrics.ExpressionOf(request.Expression),
+                Expression = Measure.Find(request.Expression)?.Name
+                    ?? GateMetrics.ExpressionOf(request.Expression),
             };
             return request.HasWindow ? request : request with { During = during };
         }

@@ -82,10 +82,7 @@ internal sealed class StoredMetrics
             }
 
             // A metric counts calls by default. The filter only says that the requests do not matter.
-            MetricCall plain = call with
-            {
-                Filters = [.. call.Filters.Except([("of", "calls")])],
-            };
+            MetricCall plain = call with { Filters = [.. call.Filters.Except([("of", "calls")])] };
             MetricValue? value = _run.FindRecorded(KeyOf(call)) ?? _run.Find(KeyOf(plain));
             return plain.Filters.Count < call.Filters.Count && value is { Evidence: { } evidence } known
                 ? known with
@@ -142,13 +139,10 @@ internal sealed class StoredMetrics
         public static StoredSeries Of(MetricOutcome entry)
         {
             string name = entry.Name;
-            string statistic =
-                Array.Find(
-                    Statistics,
-                    suffix =>
-                        name.EndsWith("." + suffix, StringComparison.Ordinal)
-                        && name != ScriptOutcome.MetricPrefix + suffix
-                ) ?? "";
+            string statistic = Array.Find(Statistics, suffix =>
+                name.EndsWith("." + suffix, StringComparison.Ordinal)
+                && name != ScriptOutcome.MetricPrefix + suffix
+            ) ?? "";
             string[] parts = name[..^statistic.Length]
                 .TrimEnd('.')
                 .Split(['{', ',', '}'], StringSplitOptions.RemoveEmptyEntries);

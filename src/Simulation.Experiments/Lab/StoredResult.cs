@@ -69,12 +69,10 @@ internal sealed class StoredResult
 
     /// <summary>Reads the outcome of the run in a folder. Returns null if it is missing or damaged.</summary>
     public static StoredResult? In(string folder) =>
-        StoredJson.Read(
-            Path.Combine(folder, "result.json"),
-            root =>
-                root.GetProperty("runs") is var runs && runs.GetArrayLength() == 1
-                    ? new StoredResult(runs[0], StoredOrigin.Of(folder))
-                    : null
+        StoredJson.Read(Path.Combine(folder, "result.json"), root =>
+            root.GetProperty("runs") is var runs && runs.GetArrayLength() == 1
+                ? new StoredResult(runs[0], StoredOrigin.Of(folder))
+                : null
         );
 
     /// <summary>

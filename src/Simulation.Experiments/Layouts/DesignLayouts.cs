@@ -146,8 +146,7 @@ internal sealed class DesignLayouts
             return false;
         }
 
-        Proposal? proposal =
-            (_space.MayShare ? _shared.FindWithout(expectation) : null)
+        Proposal? proposal = (_space.MayShare ? _shared.FindWithout(expectation) : null)
             ?? (_space.Tiers.Count > 1 ? _tiers.FindWithout(expectation) : null);
         Rejection? rejection = proposal is null
             ? null

@@ -28,9 +28,8 @@ internal sealed class SiteOrder
     {
         (_cell, _level, _latencyBetween) = (cell, level, TopologyBuilder.LatenciesOf(cell.Options.Topology));
         Place[] all = [.. Sites.Of(cell).Select(site => new Place(site.Value.Cloud, site.Key, Zone: ""))];
-        Place[] offered = Array.FindAll(
-            all,
-            site => ManagedProducts.Of(cell).All(one => one.Product.Provider!.MayOwn([site.Cloud]))
+        Place[] offered = Array.FindAll(all, site =>
+            ManagedProducts.Of(cell).All(one => one.Product.Provider!.MayOwn([site.Cloud]))
         );
 
         // If the provider has too few places, the other sites stay, so that the report can say why they do not help.

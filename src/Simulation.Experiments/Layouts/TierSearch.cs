@@ -116,10 +116,8 @@ internal sealed class TierSearch(
             }
 
             if (
-                tester.RunUntilRejected(
-                    proposal,
-                    TrialDepth.Losses,
-                    one => !one.IsOfCost && !one.IsAbout(waived)
+                tester.RunUntilRejected(proposal, TrialDepth.Losses, one =>
+                    !one.IsOfCost && !one.IsAbout(waived)
                 )
                 is not { } rejection
             )
@@ -169,9 +167,8 @@ internal sealed class TierSearch(
             { IsContended: true } when growable.Contains(busy.Tier) => [busy.Tier!],
 
             // Only a larger cache takes load from a store.
-            { IsSaturated: true } => Array.FindAll(
-                growable,
-                tier => tier.Components.Any(one => one.Kind.Part == ComponentPart.Cache)
+            { IsSaturated: true } => Array.FindAll(growable, tier =>
+                tier.Components.Any(one => one.Kind.Part == ComponentPart.Cache)
             ),
 
             // If it fails without load too, more servers will not help.

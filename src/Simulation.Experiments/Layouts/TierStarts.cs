@@ -75,10 +75,8 @@ internal sealed class TierStarts(LayoutSpace space, DesignRuns runs)
             // The loader's refusal explains why nothing is found.
             TierSize[] refused =
             [
-                .. _stores.Zip(
-                    shapes,
-                    (tier, valid) =>
-                        valid.FirstOrDefault() ?? space.ShapesOf(tier).FirstOrDefault() ?? AsWritten(tier)
+                .. _stores.Zip(shapes, (tier, valid) =>
+                    valid.FirstOrDefault() ?? space.ShapesOf(tier).FirstOrDefault() ?? AsWritten(tier)
                 ),
             ];
             return step == 0 && setting is null ? Wide(refused, siteCount: 1, setting) : null;

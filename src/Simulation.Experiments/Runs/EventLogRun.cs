@@ -43,9 +43,8 @@ internal sealed class EventLogRun(
     public RunResult? WriteAll(RunWishes options)
     {
         RunResult? result = null;
-        return TryWrite(
-            OutputEstimate.EventBytes(run),
-            sink => result = run.Run(options with { Sink = sink })
+        return TryWrite(OutputEstimate.EventBytes(run), sink =>
+            result = run.Run(options with { Sink = sink })
         )
             ? result
             : run.Run(options);

@@ -98,9 +98,8 @@ internal sealed class AssumedLocations(ScenarioCell cell)
     {
         string[] before = [.. NamesIn(scenario.Find(component + RunsOn))];
         string[] after = [.. NodesIn(place).Select(ScenarioDocument.Quote)];
-        string[] keys = Array.FindAll(
-            MemberKeys,
-            key => scenario.Find(component + key) is YamlList or YamlMap
+        string[] keys = Array.FindAll(MemberKeys, key =>
+            scenario.Find(component + key) is YamlList or YamlMap
         );
         if (
             after.Length < before.Length

@@ -41,9 +41,8 @@ internal sealed record BacklogTimeline(
             Array.FindAll(all, condition) is [_, ..] found ? found : all;
 
         string[] entries = [component, .. ComponentGraph.ReachableFrom(cell.Components, component)];
-        int[] reaching = Prefer(
-            [.. Enumerable.Range(0, run.Workloads.Count)],
-            index => entries.Any(entry => WorkloadReach.Includes(cell, cell.Workloads[index], entry))
+        int[] reaching = Prefer([.. Enumerable.Range(0, run.Workloads.Count)], index =>
+            entries.Any(entry => WorkloadReach.Includes(cell, cell.Workloads[index], entry))
         );
         return Prefer(reaching, index => run.Workloads[index].History.Operations.Any(one => !one.OnlyReads));
     }

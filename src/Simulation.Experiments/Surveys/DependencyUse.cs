@@ -23,12 +23,10 @@ internal static class DependencyUse
         plan
             .Cell.Workloads.Index()
             .Where(workload => !workload.Item.IsJob())
-            .Aggregate(
-                plan.ScenarioFor(SingleFault.None, null),
-                (scenario, workload) =>
-                    plan.Schedule.Start - workload.Item.Starts is var lead && lead > SimDuration.Zero
-                        ? scenario.With($"workload.{workload.Index}.lasts", $"{lead + workload.Item.Drain}")
-                        : scenario.With($"workload.{workload.Index}.only", $"[{int.MaxValue}]")
+            .Aggregate(plan.ScenarioFor(SingleFault.None, null), (scenario, workload) =>
+                plan.Schedule.Start - workload.Item.Starts is var lead && lead > SimDuration.Zero
+                    ? scenario.With($"workload.{workload.Index}.lasts", $"{lead + workload.Item.Drain}")
+                    : scenario.With($"workload.{workload.Index}.only", $"[{int.MaxValue}]")
             );
 
     /// <summary>Returns the components to which the load adds no traffic.</summary>

@@ -42,14 +42,12 @@ internal sealed class SurveyCells(SurveyPlan plan)
         Array.Exists(Reach, reached => reached.Contains(fault.Component!))
             ?
             [
-                .. plan.Cell.Workloads.Zip(
-                    Reach,
-                    (workload, reached) =>
-                        new SurveyCell(
-                            workload.Name,
-                            [],
-                            reached.Contains(fault.Component!) ? Certainty.MayAffect : Certainty.NoKnownPath
-                        )
+                .. plan.Cell.Workloads.Zip(Reach, (workload, reached) =>
+                    new SurveyCell(
+                        workload.Name,
+                        [],
+                        reached.Contains(fault.Component!) ? Certainty.MayAffect : Certainty.NoKnownPath
+                    )
                 ),
             ]
             : Unknown();

@@ -42,9 +42,8 @@ internal sealed class SurveyRows(
         HashSet<string> unused = DependencyUse.Unused(plan.Cell, baseline, idle);
         SurveyRow[] rows =
         [
-            .. faults.Zip(
-                outcomes,
-                (fault, runs) => Checked(MarkIfUnused(RowOf(fault, runs, baseline), fault.Component, unused))
+            .. faults.Zip(outcomes, (fault, runs) =>
+                Checked(MarkIfUnused(RowOf(fault, runs, baseline), fault.Component, unused))
             ),
         ];
         return
@@ -142,13 +141,11 @@ internal sealed class SurveyRows(
             .OfType<SurveyMetric>()
             .DistinctBy(one => one.Measure.Name, StringComparer.Ordinal)
         let request = SurveyRuleReader.RequestOf(metric, plan.Schedule)
-        let values = Array.ConvertAll(
-            runs,
-            run =>
-                run.Metrics.FirstOrDefault(
-                    one => one.Request == request,
-                    (Request: request, Value: MetricValue.Missing("The run was cut short."))
-                ).Value
+        let values = Array.ConvertAll(runs, run =>
+            run.Metrics.FirstOrDefault(
+                one => one.Request == request,
+                (Request: request, Value: MetricValue.Missing("The run was cut short."))
+            ).Value
         )
         where fault != SingleFault.None || values[0].Value is not null
         select new SurveyMetricValues(metric.Measure, values);

@@ -115,10 +115,8 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
             .. RepeatCommand.ArgumentsFor(laboratory, source, plan.Original.Cell, plan.Original.Seed),
             .. plan.Settings.Arguments(),
         ];
-        SurveyRows rows = new(
-            plan,
-            rules,
-            fault => RepeatCommand.Of(source, ["--fault", fault.Id, .. arguments])
+        SurveyRows rows = new(plan, rules, fault =>
+            RepeatCommand.Of(source, ["--fault", fault.Id, .. arguments])
         );
         SurveyVariant variant = new(
             plan.Original.Cell,
@@ -200,10 +198,8 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
         ];
         return faults
             .Zip(
-                runs.Run(
-                        batch,
-                        (index, result) =>
-                            FaultMeasurement.Of(result, plan.Cell, plan.Schedule, faults[index / sets.Length])
+                runs.Run(batch, (index, result) =>
+                        FaultMeasurement.Of(result, plan.Cell, plan.Schedule, faults[index / sets.Length])
                     )
                     .Chunk(sets.Length)
             )

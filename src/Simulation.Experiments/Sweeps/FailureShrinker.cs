@@ -32,8 +32,8 @@ internal sealed class FailureShrinker(ILaboratory laboratory, int jobs, Func<boo
         Dictionary<string, Tried> failing = new(StringComparer.Ordinal);
         int FindFirstFailing(IEnumerable<string> texts)
         {
-            IEnumerable<(string, Tried?)> outcomes =
-                pool?.Run(texts) ?? texts.Select(text => (text, Tried.Run(laboratory, text, isStopped)));
+            IEnumerable<(string, Tried?)> outcomes = pool?.Run(texts)
+                ?? texts.Select(text => (text, Tried.Run(laboratory, text, isStopped)));
             foreach ((int index, (string text, Tried? tried)) in outcomes.Index())
             {
                 if (tried is not null && original.Signature!.BreaksTheSame(tried.Signature))

@@ -24,8 +24,7 @@ internal sealed class Challenger(DesignRuns runs)
             planned.Scenario!,
             candidate
         );
-        Caveat? broken =
-            (candidate.Layout is null ? null : _places.Try(planned))
+        Caveat? broken = (candidate.Layout is null ? null : _places.Try(planned))
             ?? TryLongerFaults(candidate, planned, seeds[0])
             ?? TryShorterFaults(candidate, planned, seeds[0])
             ?? TryLongerRun(candidate, planned)

@@ -87,9 +87,8 @@ internal sealed class ChangeSearch
     private void TryLayouts()
     {
         Attempt[] attempts = _layouts.Try([.. _neighbours.Select(one => (one, _runs.Written[0].Seed))]);
-        _layouts.Challenge(
-            attempts.OrderBy(one => one.Candidate.Size),
-            () => _layouts.FamilyCount >= ListedMax || _layouts.SoundCount >= SoundLayoutsMax
+        _layouts.Challenge(attempts.OrderBy(one => one.Candidate.Size), () =>
+            _layouts.FamilyCount >= ListedMax || _layouts.SoundCount >= SoundLayoutsMax
         );
     }
 

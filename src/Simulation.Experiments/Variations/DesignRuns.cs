@@ -101,8 +101,7 @@ internal sealed class DesignRuns
     public (DerivedOutcome<PlannedRun> Plan, Problem[] Warnings) TryPlanLayout(Candidate candidate)
     {
         LoadedScenario loaded = Load(candidate, Written[0].Seed);
-        string? problem =
-            loaded.Found.FirstOrDefault(one => one.Severity == ProblemSeverity.Error)?.Message
+        string? problem = loaded.Found.FirstOrDefault(one => one.Severity == ProblemSeverity.Error)?.Message
             ?? FindOtherExpectations(loaded);
         return (
             new(problem is null ? loaded.Runs[0] with { Label = candidate.Key } : null, problem),
@@ -246,8 +245,7 @@ internal sealed class DesignRuns
     private string? FindProblem(LoadedScenario loaded, ulong seed)
     {
         // The note that a change replaces another key is no objection. Another seed may draw other faults.
-        Problem? problem =
-            loaded.Found.FirstOrDefault(one => one.Severity == ProblemSeverity.Error)
+        Problem? problem = loaded.Found.FirstOrDefault(one => one.Severity == ProblemSeverity.Error)
             ?? loaded.Found.FirstOrDefault(one =>
                 one is { Code: not ProblemCode.BadOverride, IsAdvice: false }
                 && (seed == Original.Seed || Original.Scenario!.Options.Swarm is null)

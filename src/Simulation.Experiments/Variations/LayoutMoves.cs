@@ -119,9 +119,8 @@ internal sealed class LayoutMoves
             foreach (int factor in ShardFactors)
             {
                 LayoutDraft draft = new(_cell);
-                Array.ForEach(
-                    _occupied,
-                    region => draft.Add(region, (factor - 1) * CountIn(region, component), component)
+                Array.ForEach(_occupied, region =>
+                    draft.Add(region, (factor - 1) * CountIn(region, component), component)
                 );
                 yield return draft.ToCandidate(
                     $"shards\n{component}",

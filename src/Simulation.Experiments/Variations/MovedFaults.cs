@@ -221,10 +221,8 @@ internal sealed class MovedFaults(PlacedDesign written, PlacedDesign layout)
         IEnumerable<string> paths = _faults
             .Where(fault => fault.Options is not OutageTarget)
             .SelectMany(_ => PlaceKeys, (fault, key) => $"faults.{fault.Id}.{key}");
-        return paths.Aggregate(
-            scenario,
-            (changed, path) =>
-                changed.Find(path) is { } value ? changed.With(path, Rename(value, names)) : changed
+        return paths.Aggregate(scenario, (changed, path) =>
+            changed.Find(path) is { } value ? changed.With(path, Rename(value, names)) : changed
         );
     }
 

@@ -80,9 +80,8 @@ internal sealed class Sensitivity(DesignRuns runs, IReadOnlyList<Control> contro
         string?[] values = control.InsteadOfDefault is { } alternative
             ? [null, alternative]
             : [control.Domain.Scale(control.Value, 0.5m), control.Domain.Scale(control.Value, 2)];
-        return Array.ConvertAll(
-            values,
-            value => value is null ? null : new Candidate(new Edit(control, value))
+        return Array.ConvertAll(values, value =>
+            value is null ? null : new Candidate(new Edit(control, value))
         );
     }
 
@@ -130,10 +129,8 @@ internal sealed class Sensitivity(DesignRuns runs, IReadOnlyList<Control> contro
                 new(
                     control.Path,
                     [
-                        .. results.Zip(
-                            values,
-                            (result, value) =>
-                                result is null ? null : new DependencyPoint(value!, result.Exit)
+                        .. results.Zip(values, (result, value) =>
+                            result is null ? null : new DependencyPoint(value!, result.Exit)
                         ),
                     ],
                     changesVerdict,

@@ -55,13 +55,9 @@ internal sealed class PlaceSetting(Setting setting)
     /// <summary>Returns the edit that exchanges two places, or nothing if the setting names neither.</summary>
     public IEnumerable<Edit> Exchange(string one, string other)
     {
-        string[] names = Array.ConvertAll(
-            Names,
-            name =>
-                name == one ? other
-                : name == other ? one
-                : name
-        );
+        string[] names = Array.ConvertAll(Names, name => name == one ? other
+            : name == other ? one
+            : name);
         return names.SequenceEqual(Names)
             ? []
             :

@@ -72,22 +72,17 @@ internal sealed class StretchedScenario(PlannedRun planned)
         SimTime Move(SimTime time) =>
             periods
                 .Where(one => one.Start < time)
-                .Aggregate(
-                    time,
-                    (moved, period) =>
-                    {
-                        SimDuration length = period.End - period.Start;
-                        long passed = Math.Min((time - period.Start).Nanoseconds, length.Nanoseconds);
-                        return moved
-                            + new SimDuration(
-                                (long)(
-                                    (Int128)(Longer(length) - length).Nanoseconds
-                                    * passed
-                                    / length.Nanoseconds
-                                )
-                            );
-                    }
-                );
+                .Aggregate(time, (moved, period) =>
+                {
+                    SimDuration length = period.End - period.Start;
+                    long passed = Math.Min((time - period.Start).Nanoseconds, length.Nanoseconds);
+                    return moved
+                        + new SimDuration(
+                            (long)(
+                                (Int128)(Longer(length) - length).Nanoseconds * passed / length.Nanoseconds
+                            )
+                        );
+                });
         SimDuration LengthOf(PlannedFault fault) =>
             !HasFixedTimes(fault) && fault.Length is { } length
                 ? Longer(length)
@@ -125,9 +120,8 @@ internal sealed class StretchedScenario(PlannedRun planned)
             );
 
         return (
-            Ending.Aggregate(
-                WithTimes(time => time, end => end),
-                (scenario, fault) => Replace(scenario, $"faults.{fault.Id}.for", LengthOf(fault))
+            Ending.Aggregate(WithTimes(time => time, end => end), (scenario, fault) =>
+                Replace(scenario, $"faults.{fault.Id}.for", LengthOf(fault))
             ),
             LengthOf(Ending.First())
         );

@@ -116,9 +116,8 @@ internal sealed class SurveyRuns
 
         foreach (
             (int index, DerivedOutcome<SurveyedFault> outcome) in _runs
-                .Trials.Run(
-                    valid.ConvertAll(one => one.Run),
-                    (index, run) => Measure(run, valid[index].Fault)
+                .Trials.Run(valid.ConvertAll(one => one.Run), (index, run) =>
+                    Measure(run, valid[index].Fault)
                 )
                 .Index()
         )

@@ -108,9 +108,8 @@ internal sealed partial class AspireManifest
     /// <remarks>In .NET's configuration, keys ignore case, and a colon in a key separates sections.</remarks>
     public string? ConfiguredValueOf(Resource parameter) =>
         Array
-            .Find(
-                Settings,
-                one => one.Key.Equals($"Parameters:{parameter.Label}", StringComparison.OrdinalIgnoreCase)
+            .Find(Settings, one =>
+                one.Key.Equals($"Parameters:{parameter.Label}", StringComparison.OrdinalIgnoreCase)
             )
             .Value;
 
@@ -124,8 +123,8 @@ internal sealed partial class AspireManifest
                 throw project.Json["path"].Error($"'{project.Label}' needs the 'path' of its project file");
             }
 
-            project.Assembly =
-                _options.FindAssembly(Path.GetFullPath(path.Replace('\\', '/'), _folder)) ?? "";
+            project.Assembly = _options.FindAssembly(Path.GetFullPath(path.Replace('\\', '/'), _folder))
+                ?? "";
             if (project.Assembly.Length > 0 && _options.CheckAssembly(project.Assembly) is { } problem)
             {
                 (project.Kind, project.Unsupported) = (null, problem);
@@ -138,9 +137,8 @@ internal sealed partial class AspireManifest
     private void Add(YamlValue key, YamlValue json)
     {
         // A component's node has its name with the suffix -1.
-        string name = Slug.Unique(
-            key.Text!,
-            slug => Resources.Any(one => slug == one.Name || slug == one.Name + "-1")
+        string name = Slug.Unique(key.Text!, slug =>
+            Resources.Any(one => slug == one.Name || slug == one.Name + "-1")
         );
         Resource resource = new(key.Text!, name, json);
         string? problem =

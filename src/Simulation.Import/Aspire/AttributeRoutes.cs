@@ -92,9 +92,8 @@ internal static partial class AttributeRoutes
             select new Route(
                 method.ToUpperInvariant(),
                 Token()
-                    .Replace(
-                        template,
-                        token => token.Groups["action"].Success ? name : type.Name[..^Controller.Length]
+                    .Replace(template, token =>
+                        token.Groups["action"].Success ? name : type.Name[..^Controller.Length]
                     ),
                 NeedsLogin(action, type, parent)
                     || (template == pattern && action.Parameters.Any(one => one.Name == "id"))

@@ -29,8 +29,8 @@ internal sealed partial class Expressions(AspireManifest manifest)
     /// <exception cref="ImportException">A reference is unknown or part of a cycle.</exception>
     public Expansion Expand(YamlValue value, string name)
     {
-        string template =
-            value.Text ?? (value.IsEmpty ? "" : throw value.Error("this value must be a string"));
+        string template = value.Text
+            ?? (value.IsEmpty ? "" : throw value.Error("this value must be a string"));
         string[] parts = Reference().Split(template);
         StringBuilder text = new();
         HashSet<Resource> uses = [];
@@ -109,8 +109,7 @@ internal sealed partial class Expressions(AspireManifest manifest)
         string[] keys = reference.Split('.');
         Resource resource = manifest.Find(keys[0]) ?? throw at.Error(manifest.DescribeUnknown(keys[0]));
         _path.Add(reference);
-        Expansion found =
-            PropertyOf(resource, keys[1..])
+        Expansion found = PropertyOf(resource, keys[1..])
             ?? throw at.Error(
                 $"'{resource.Label}' has no '{string.Join('.', keys[1..])}'; correct the reference"
             );

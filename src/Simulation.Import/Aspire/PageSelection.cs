@@ -31,9 +31,8 @@ internal sealed partial class PageSelection
             Pages.Add(
                 page with
                 {
-                    Name = Slug.Unique(
-                        page.Path == "/" ? $"{page}home" : $"{page}",
-                        name => Pages.Exists(one => one.Name == name)
+                    Name = Slug.Unique(page.Path == "/" ? $"{page}home" : $"{page}", name =>
+                        Pages.Exists(one => one.Name == name)
                     ),
                 }
             );

@@ -47,15 +47,14 @@ internal sealed partial record Route(string Method, string Template, bool NeedsI
 
         // These two route requests without the table of endpoints.
         calls.IntersectWith(["MapBlazorHub", "UseMvc"]);
-        IEnumerable<Route> routes =
-            listed
-                ?.Select(one =>
-                    one with
-                    {
-                        NeedsInput = one.NeedsInput || needsInput[(one.Method, one.Path)].Contains(true),
-                    }
-                )
-                .Concat(AttributeRoutes.Of(module, null, calls))
+        IEnumerable<Route> routes = listed
+            ?.Select(one =>
+                one with
+                {
+                    NeedsInput = one.NeedsInput || needsInput[(one.Method, one.Path)].Contains(true),
+                }
+            )
+            .Concat(AttributeRoutes.Of(module, null, calls))
             ?? declared;
         return
         [

@@ -69,9 +69,8 @@ internal static partial class ServerImage
                 .Select(one => one.Path),
         ];
         if (
-            Array.Find(
-                files,
-                one => !Path.Exists(one.Path) || Path.GetExtension(one.Name) is ".sh" or ".xz" or ".zst"
+            Array.Find(files, one =>
+                !Path.Exists(one.Path) || Path.GetExtension(one.Name) is ".sh" or ".xz" or ".zst"
             ) is
             ({ } script, var path)
         )

@@ -81,9 +81,8 @@ internal sealed class StartupHook : IObserver<DiagnosticListener>, IObserver<Key
 
     private static void Print(string start, params object?[] values) =>
         Console.WriteLine(
-            values.Aggregate(
-                start,
-                (line, value) => line + " " + Convert.ToBase64String(Encoding.UTF8.GetBytes($"{value}"))
+            values.Aggregate(start, (line, value) =>
+                line + " " + Convert.ToBase64String(Encoding.UTF8.GetBytes($"{value}"))
             )
         );
 

@@ -76,11 +76,8 @@ internal sealed class ConnectionFacts
         foreach (Dependency call in _call.Has(Pool) ? calls.DistinctBy(one => one.Edge) : [])
         {
             PoolModel pool = call.Caller.Service.PoolFor(call.Target.Service);
-            pool.Size = log.Choose(
-                $"{call.Edge} pool size",
-                pool.Size,
-                _size,
-                size => size is null ? "unlimited" : $"{size}"
+            pool.Size = log.Choose($"{call.Edge} pool size", pool.Size, _size, size =>
+                size is null ? "unlimited" : $"{size}"
             );
             pool.Timeout = log.Choose($"{call.Edge} pool timeout", pool.Timeout, _timeout, Numbers.Timeout);
         }

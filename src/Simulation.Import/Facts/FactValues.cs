@@ -78,32 +78,24 @@ internal sealed partial class FactValues
 
     /// <summary>Reads an integer, or "unlimited" as a null value.</summary>
     public Sourced<int?>? Limit(YamlValue map, string key, int min) =>
-        Read<int?>(
-            map,
-            key,
-            $"an integer of at least {min}, or unlimited",
-            text =>
-                IsNone(text)
-                    ? (true, null)
-                    : (
-                        int.TryParse(text, System.Globalization.CultureInfo.InvariantCulture, out int number)
-                            && number >= min,
-                        number
-                    )
+        Read<int?>(map, key, $"an integer of at least {min}, or unlimited", text =>
+            IsNone(text)
+                ? (true, null)
+                : (
+                    int.TryParse(text, System.Globalization.CultureInfo.InvariantCulture, out int number)
+                        && number >= min,
+                    number
+                )
         );
 
     public Sourced<int>? Count(YamlValue map, string key, int min, int max) =>
-        Read(
-            map,
-            key,
-            $"an integer from {min} to {max}",
-            text =>
-                (
-                    int.TryParse(text, System.Globalization.CultureInfo.InvariantCulture, out int number)
-                        && number >= min
-                        && number <= max,
-                    number
-                )
+        Read(map, key, $"an integer from {min} to {max}", text =>
+            (
+                int.TryParse(text, System.Globalization.CultureInfo.InvariantCulture, out int number)
+                    && number >= min
+                    && number <= max,
+                number
+            )
         );
 
     /// <summary>Reads one of some names.</summary>
@@ -126,43 +118,26 @@ internal sealed partial class FactValues
         Read(map, key, "true or false", text => (bool.TryParse(text, out bool value), value));
 
     public Sourced<double>? Probability(YamlValue map, string key) =>
-        Read(
-            map,
-            key,
-            "a percentage from 0% to 100%",
-            text =>
-                (
-                    QuantityText.TryRatio(text, out Ratio ratio, out _) && ratio.Value is >= 0 and <= 1,
-                    ratio.Value
-                )
+        Read(map, key, "a percentage from 0% to 100%", text =>
+            (QuantityText.TryRatio(text, out Ratio ratio, out _) && ratio.Value is >= 0 and <= 1, ratio.Value)
         );
 
     public Sourced<long>? Duration(YamlValue map, string key) =>
-        Read(
-            map,
-            key,
-            "a duration up to 1d, such as 5ms",
-            text => (TryDuration(text, 0, out long value), value)
+        Read(map, key, "a duration up to 1d, such as 5ms", text =>
+            (TryDuration(text, 0, out long value), value)
         );
 
     public Sourced<long>? ClientTimeout(YamlValue map) =>
-        Read(
-            map,
-            "timeout",
-            TimeoutForm,
-            text => (TryDuration(text, DependencyInference.TimeoutNanosecondsMin, out long value), value)
+        Read(map, "timeout", TimeoutForm, text =>
+            (TryDuration(text, DependencyInference.TimeoutNanosecondsMin, out long value), value)
         );
 
     /// <summary>Reads a timeout, or "none" as a null value.</summary>
     public Sourced<long?>? Timeout(YamlValue map, string key = "timeout") =>
-        Read<long?>(
-            map,
-            key,
-            TimeoutForm + ", or none",
-            text =>
-                IsNone(text)
-                    ? (true, null)
-                    : (TryDuration(text, DependencyInference.TimeoutNanosecondsMin, out long value), value)
+        Read<long?>(map, key, TimeoutForm + ", or none", text =>
+            IsNone(text)
+                ? (true, null)
+                : (TryDuration(text, DependencyInference.TimeoutNanosecondsMin, out long value), value)
         );
 
     /// <summary>Reads a retry policy, or "none" or zero retries as a null value.</summary>

@@ -115,11 +115,8 @@ internal sealed class FactsMerger(FactsFile facts, SystemModel model, ImportLog 
     {
         service.Workers = log.Choose($"{service.Name} workers", service.Workers, stated.Workers, Limit);
         service.QueueLimit = stated.QueueLimit ?? service.QueueLimit;
-        service.Replicas = log.Choose(
-            $"{service.Name} replicas",
-            service.Replicas,
-            stated.Replicas,
-            count => $"{count}"
+        service.Replicas = log.Choose($"{service.Name} replicas", service.Replicas, stated.Replicas, count =>
+            $"{count}"
         );
         if (stated.Locations is { } locations)
         {

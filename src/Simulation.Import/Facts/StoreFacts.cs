@@ -50,8 +50,7 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
     {
         bool isConfigured =
             service.Store is { IsFromFiles: true } configured && configured.Product.Value == _product?.Value;
-        StoreKind? kind =
-            _kind?.Value
+        StoreKind? kind = _kind?.Value
             ?? (service.Store?.Kind == StoreKind.Cache ? null : _product?.Value.Kind)
             ?? service.Store?.Kind;
         service.HasUnmodelledState &= kind != StoreKind.Service;
@@ -90,8 +89,7 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
 
     private StoreModel Merge(ServiceModel service, StoreKind kind, ImportLog log)
     {
-        StoreModel store =
-            service.Store
+        StoreModel store = service.Store
             ?? new(_product ?? FactValues.Stated(new StoreProduct(map["kind"].Text!, kind, ""), map["kind"]));
         bool isOther = _product is not null && _product.Value != store.Product.Value;
         bool hasReplicas = service.Replicas.Source == Source.Stated;
@@ -130,11 +128,8 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
                     ? _product ?? store.Product
                     : store.Product,
             SyncStandbys = store.SyncStandbys is { } declared
-                ? log.Choose(
-                    $"{service.Name} synchronous standbys",
-                    declared,
-                    _syncStandbys,
-                    count => $"{count}"
+                ? log.Choose($"{service.Name} synchronous standbys", declared, _syncStandbys, count =>
+                    $"{count}"
                 )
                 : _syncStandbys,
             Lag = _lag,

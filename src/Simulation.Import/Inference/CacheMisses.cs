@@ -68,9 +68,8 @@ internal sealed class CacheMisses(CallSites sites)
             yield return new(
                 calls[index],
                 position,
-                Array.FindAll(
-                    calls[(index + 1)..(next < 0 ? calls.Length : next)],
-                    call => call.Start >= answered
+                Array.FindAll(calls[(index + 1)..(next < 0 ? calls.Length : next)], call =>
+                    call.Start >= answered
                 )
             );
         }
@@ -94,9 +93,8 @@ internal sealed class CacheMisses(CallSites sites)
             return misses;
         }
 
-        Dictionary<int, double> frequencies = Frequencies(
-            lookups,
-            one => one.Later.DistinctBy(call => call.Target)
+        Dictionary<int, double> frequencies = Frequencies(lookups, one =>
+            one.Later.DistinctBy(call => call.Target)
         );
         bool IsOccasional(Call call) => IsSource(call) && frequencies[call.Target] < 1;
         bool IsRead(Call call) =>
@@ -105,12 +103,10 @@ internal sealed class CacheMisses(CallSites sites)
 
         // If a stated source follows every lookup, the cache was cold.
         bool isCold = !lookups.Any(one => one.Later.Any(IsOccasional));
-        misses = Array.ConvertAll<Lookup, Call[]>(
-            lookups,
-            one =>
-                stated is null
-                    ? [.. one.Later.TakeWhile(call => IsOccasional(call) && IsRead(call))]
-                    : [.. one.Later.Where(isCold ? IsSource : IsOccasional)]
+        misses = Array.ConvertAll<Lookup, Call[]>(lookups, one =>
+            stated is null
+                ? [.. one.Later.TakeWhile(call => IsOccasional(call) && IsRead(call))]
+                : [.. one.Later.Where(isCold ? IsSource : IsOccasional)]
         );
         return HasSource(misses) ? misses : [];
     }

@@ -73,10 +73,10 @@ internal static class DependencyInference
                 .DefaultIfEmpty()
                 .Max();
             long typical = dependency.P99 ?? 0;
-            dependency.Timeout =
-                InferTimeout(attempts, typical) ?? InferTimeout(all, slowest) ?? dependency.Timeout;
-            dependency.Retry =
-                InferRetry(attempts)
+            dependency.Timeout = InferTimeout(attempts, typical)
+                ?? InferTimeout(all, slowest)
+                ?? dependency.Timeout;
+            dependency.Retry = InferRetry(attempts)
                 ?? (attempts.Exists(call => call.CallFailed) ? null : shared)
                 ?? dependency.Retry;
         }

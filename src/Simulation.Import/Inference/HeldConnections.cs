@@ -28,9 +28,8 @@ internal sealed class HeldConnections(EndpointModel endpoint, CallSites sites)
     private Call[] Group(Call[] calls, Dependency pooled)
     {
         ServiceModel store = pooled.Target.Service;
-        calls = Array.ConvertAll(
-            calls,
-            call => call.Inner is [] ? call : call with { Inner = Group(call.Inner, pooled) }
+        calls = Array.ConvertAll(calls, call =>
+            call.Inner is [] ? call : call with { Inner = Group(call.Inner, pooled) }
         );
         int[] own = IndexesOf(calls, service => service == store);
         IEnumerable<(int First, int Last)> extents =

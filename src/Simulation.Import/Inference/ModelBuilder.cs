@@ -111,9 +111,8 @@ internal sealed class ModelBuilder(Capture capture, Action<Dependency> prepare, 
             }
         }
 
-        List<Request> handled = Prefer(
-            [.. endpoints.SelectMany(requests => requests)],
-            request => request.Visibility == Visibility.Traced
+        List<Request> handled = Prefer([.. endpoints.SelectMany(requests => requests)], request =>
+            request.Visibility == Visibility.Traced
         );
         service.IsTraced = handled[0].Visibility == Visibility.Traced;
         foreach (string name in ShortNames.OfService(handled))

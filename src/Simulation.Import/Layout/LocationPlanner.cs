@@ -80,15 +80,14 @@ internal sealed partial class LocationPlanner(SystemModel model, ImportLog log)
     private Location Complete(Location location)
     {
         Location[] others = Array.FindAll(_named, other => (location.Cloud ?? other.Cloud) == other.Cloud);
-        string region =
-            location.Region
+        string region = location.Region
             ?? Only(others.Where(other => other.Zone == location.Zone).Select(other => other.Region))
             ?? (RegionOfZone().Match(location.Zone ?? "") is { Success: true } match ? match.Value : null)
             ?? Only(others.Select(other => other.Region))
             ?? DefaultRegion;
-        string? cloud =
-            Only(others.Where(other => (other.Region ?? region) == region).Select(other => other.Cloud))
-            ?? Only(others.Select(other => other.Cloud));
+        string? cloud = Only(
+            others.Where(other => (other.Region ?? region) == region).Select(other => other.Cloud)
+        ) ?? Only(others.Select(other => other.Cloud));
         return new(cloud, region, location.Zone);
     }
 

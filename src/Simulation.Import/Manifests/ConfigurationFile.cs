@@ -200,9 +200,8 @@ internal sealed partial record ConfigurationFile(
 
         // The lines of 'save' add up, and an empty one clears those before it.
         Entry[] saves = [.. entries.Where(one => one.Name == "save")];
-        string points = saves.Aggregate(
-            "",
-            (all, one) => one.Value is "\"\"" or "''" ? "" : $"{all} {one.Value}"
+        string points = saves.Aggregate("", (all, one) =>
+            one.Value is "\"\"" or "''" ? "" : $"{all} {one.Value}"
         );
         return Of(
             path,

@@ -57,8 +57,7 @@ internal static partial class CustomResources
     {
         (string group, string kind) = (resource.Group, resource.Root["kind"].Text!);
         Operator? known = Array.Find(Operators, one => one.Kind == $"{group}/{kind}");
-        StoreProduct? product =
-            StoreProduct.Find(known?.Product)
+        StoreProduct? product = StoreProduct.Find(known?.Product)
             ?? ServerRecognizer.NamedIn(kind)
             ?? ServerRecognizer.NamedIn($"{group} {DefinitionOf(resource.Spec)}");
         if (product is null || OtherKind().IsMatch(kind))
@@ -68,8 +67,7 @@ internal static partial class CustomResources
 
         PodSettings settings = reader.Read(resource);
         settings.Texts.Add(new(known?.Defaults ?? "", resource.Root.Location, SettingsOrigin.Default));
-        StoreRole ofKind =
-            StorePart.RoleOf(kind)
+        StoreRole ofKind = StorePart.RoleOf(kind)
             ?? (kind.EndsWith("Sentinel", StringComparison.Ordinal) ? StoreRole.Monitor : StoreRole.Member);
         List<Section> sections = SectionsOf(resource.Spec, ofKind);
         if (

@@ -101,16 +101,13 @@ internal static partial class DeploymentReader
     {
         (string What, Func<Workload, bool> IsUsed)[] omissions =
         [
-            (
-                "liveness and startup probes",
-                one =>
-                    one.Containers.Any(container =>
-                        container.Has("livenessProbe") || container.Has("startupProbe")
-                    )
+            ("liveness and startup probes", one =>
+                one.Containers.Any(container =>
+                    container.Has("livenessProbe") || container.Has("startupProbe")
+                )
             ),
-            (
-                "resource limits",
-                one => one.Containers.Any(container => !container["resources"]["limits"].IsEmpty)
+            ("resource limits", one =>
+                one.Containers.Any(container => !container["resources"]["limits"].IsEmpty)
             ),
             ("scheduling rules other than for zones and regions", PlacementReader.HasOtherRules),
         ];
@@ -170,21 +167,18 @@ internal static partial class DeploymentReader
         IReadOnlyList<YamlValue> metrics = autoscaler
             .Spec[autoscaler.Kind == "ScaledObject" ? "triggers" : "metrics"]
             .Items;
-        YamlValue target =
-            metrics
-                .Select(metric => metric["resource"])
-                .Where(resource => resource["name"].Text == "cpu")
-                .SelectMany(cpu =>
-                    new[] { cpu["target"]["averageUtilization"], cpu["targetAverageUtilization"] }
-                )
-                .Concat(
-                    from trigger in metrics
-                    where
-                        trigger["type"].Text == "cpu"
-                        && (trigger["metricType"].Text ?? trigger["metadata"]["type"].Text) == "Utilization"
-                    select trigger["metadata"]["value"]
-                )
-                .FirstOrDefault(value => !value.IsEmpty)
+        YamlValue target = metrics
+            .Select(metric => metric["resource"])
+            .Where(resource => resource["name"].Text == "cpu")
+            .SelectMany(cpu => new[] { cpu["target"]["averageUtilization"], cpu["targetAverageUtilization"] })
+            .Concat(
+                from trigger in metrics
+                where
+                    trigger["type"].Text == "cpu"
+                    && (trigger["metricType"].Text ?? trigger["metadata"]["type"].Text) == "Utilization"
+                select trigger["metadata"]["value"]
+            )
+            .FirstOrDefault(value => !value.IsEmpty)
             ?? autoscaler.Spec["targetCPUUtilizationPercentage"];
         int? percent = target.AsInteger("averageUtilization", 1, 200_000);
         if (

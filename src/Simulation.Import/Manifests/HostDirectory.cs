@@ -94,14 +94,14 @@ internal sealed partial class HostDirectory
     {
         string[] words = name.Split('-', 16);
         return Enumerable
-                .Range(0, Math.Min(2, words.Length))
-                .SelectMany(start =>
-                    Enumerable
-                        .Range(start + 1, words.Length - start)
-                        .Reverse()
-                        .Select(end => _operated[string.Join('-', words[start..end])])
-                )
-                .FirstOrDefault(found => found.Any())
+            .Range(0, Math.Min(2, words.Length))
+            .SelectMany(start =>
+                Enumerable
+                    .Range(start + 1, words.Length - start)
+                    .Reverse()
+                    .Select(end => _operated[string.Join('-', words[start..end])])
+            )
+            .FirstOrDefault(found => found.Any())
             ?? [];
     }
 

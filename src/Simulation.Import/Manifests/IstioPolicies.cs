@@ -61,11 +61,10 @@ internal sealed class IstioPolicies(SystemModel model, Func<string, ServiceModel
 
     private static string? OutliersOf(YamlValue outliers)
     {
-        string key =
-            Array.Find(
-                ["consecutive5xxErrors", "consecutiveGatewayErrors", "consecutiveErrors"],
-                one => outliers[one].AsInteger(one, 0) > 0
-            ) ?? "consecutive5xxErrors";
+        string key = Array.Find(
+            ["consecutive5xxErrors", "consecutiveGatewayErrors", "consecutiveErrors"],
+            one => outliers[one].AsInteger(one, 0) > 0
+        ) ?? "consecutive5xxErrors";
         int failures = outliers[key].AsInteger(key, 0) ?? 5;
         string Time(string name, long fallback) =>
             Numbers.Timeout(Math.Max(DurationOf(outliers, name) ?? fallback, 1_000_000));

@@ -56,11 +56,8 @@ internal sealed class ManifestMerger(
                 continue;
             }
 
-            service.Replicas = log.Choose(
-                $"{service.Name} replicas",
-                service.Replicas,
-                replicas,
-                count => $"{count}"
+            service.Replicas = log.Choose($"{service.Name} replicas", service.Replicas, replicas, count =>
+                $"{count}"
             );
         }
 
@@ -248,10 +245,9 @@ internal sealed class ManifestMerger(
                 workload.ServiceName,
                 .. workload.Services,
             ];
-            ServiceModel? match =
-                model.Services.Find(service =>
-                    service.TracedWorkloads.Overlaps([workload.Name, workload.TemplateName])
-                )
+            ServiceModel? match = model.Services.Find(service =>
+                service.TracedWorkloads.Overlaps([workload.Name, workload.TemplateName])
+            )
                 ?? TelemetryNames
                     .Configured(workload)
                     .Concat(names)

@@ -74,8 +74,9 @@ internal static class OperatorReader
             Product: new(StoreProduct.CloudNativePg, Source.Declared, cluster.Root.Location)
         )
         {
-            SyncStandbys =
-                Declared(synchronous, "number") ?? Declared(spec, "maxSyncReplicas", min: 0) ?? Default(0),
+            SyncStandbys = Declared(synchronous, "number")
+                ?? Declared(spec, "maxSyncReplicas", min: 0)
+                ?? Default(0),
             PrefersAvailability = synchronous.IsEmpty || synchronous["dataDurability"].Text == "preferred",
             PromotesByQuorum = !synchronous.IsEmpty && HasFailoverQuorum(cluster),
             FailoverDelaySeconds = Declared(spec, "failoverDelay", 0, SecondsMax)?.Value ?? 0,
@@ -151,9 +152,8 @@ internal static class OperatorReader
     {
         YamlValue kafka = cluster.Spec["kafka"];
         YamlValue config = kafka["config"];
-        Manifest[] brokers = Array.FindAll(
-            pools,
-            pool => pool.Spec["roles"].Items.Any(role => role.Text == "broker")
+        Manifest[] brokers = Array.FindAll(pools, pool =>
+            pool.Spec["roles"].Items.Any(role => role.Text == "broker")
         );
         int pooled = brokers.Sum(pool => Declared(pool.Spec, "replicas", min: 0)?.Value ?? 0);
         Dictionary<string, TopicModel> byName = new(StringComparer.Ordinal);

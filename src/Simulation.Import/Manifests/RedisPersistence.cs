@@ -64,8 +64,8 @@ internal sealed partial record RedisPersistence(
     private static RedisPersistence Read(ConfigurationFile file, DeployedStore store)
     {
         StoreSettings settings = new(file.Settings);
-        Sourced<string> log =
-            settings.Choice("appendonly") ?? new("false", Source.Declared, $"the default in {file.FileName}");
+        Sourced<string> log = settings.Choice("appendonly")
+            ?? new("false", Source.Declared, $"the default in {file.FileName}");
         Sourced<string>? sync = settings.Choice("appendfsync", "always", "everysec", "no");
         store.Settings.Undecided.AddRange(settings.Undecided);
         if (log.Value == "true")

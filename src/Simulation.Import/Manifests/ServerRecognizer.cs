@@ -37,9 +37,8 @@ internal static partial class ServerRecognizer
     public static StoreProduct? NamedIn(string text) =>
         StoreProduct.Find(
             Array
-                .Find(
-                    Signs,
-                    sign => sign.Names.Any(name => text.Contains(name, StringComparison.OrdinalIgnoreCase))
+                .Find(Signs, sign =>
+                    sign.Names.Any(name => text.Contains(name, StringComparison.OrdinalIgnoreCase))
                 )
                 .Product
         );
@@ -49,8 +48,8 @@ internal static partial class ServerRecognizer
     public static StoreProduct? ProductOf(YamlValue container)
     {
         string image = ImageOf(container);
-        StoreProduct? named =
-            NamedIn(image) ?? NamedIn($"{container["image"].Text} {container["name"].Text}");
+        StoreProduct? named = NamedIn(image)
+            ?? NamedIn($"{container["image"].Text} {container["name"].Text}");
         bool isServer =
             ServerImage().IsMatch(image)
             || Signs.Any(sign =>

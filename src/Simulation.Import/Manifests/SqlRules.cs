@@ -97,8 +97,8 @@ internal static partial class SqlRules
         {
             // MySQL Reference Manual, "Expel Timeout": it follows a detection period of 5 s, and is 5 s by default.
             store.Product = StoreProduct.GroupReplication;
-            Sourced<long> expel =
-                settings.Number("group_replication_member_expel_timeout", 0, 3600) ?? store.Implied(5L);
+            Sourced<long> expel = settings.Number("group_replication_member_expel_timeout", 0, 3600)
+                ?? store.Implied(5L);
             Detect(store, expel with { Value = expel.Value + 5 });
         }
         else
@@ -118,10 +118,9 @@ internal static partial class SqlRules
         {
             store.Model = store.Model with
             {
-                SyncStandbys =
-                    store.Count(
-                        "rpl_semi_sync_source_wait_for_replica_count|rpl_semi_sync_master_wait_for_slave_count"
-                    ) ?? new(1, enabled.Source, enabled.Evidence),
+                SyncStandbys = store.Count(
+                    "rpl_semi_sync_source_wait_for_replica_count|rpl_semi_sync_master_wait_for_slave_count"
+                ) ?? new(1, enabled.Source, enabled.Evidence),
                 SyncTimeout =
                     (
                         settings

@@ -347,12 +347,11 @@ internal sealed class StoreFinder
             Join(named);
         }
 
-        IEnumerable<StorePart> namesakes =
-            Enumerable
-                .Range(1, Math.Min(job.Workload.Name.Length, byte.MaxValue))
-                .Reverse()
-                .Select(length => _byStem[job.Workload.Name[..length]])
-                .FirstOrDefault(found => found.Any())
+        IEnumerable<StorePart> namesakes = Enumerable
+            .Range(1, Math.Min(job.Workload.Name.Length, byte.MaxValue))
+            .Reverse()
+            .Select(length => _byStem[job.Workload.Name[..length]])
+            .FirstOrDefault(found => found.Any())
             ?? [];
         foreach (
             List<StorePart> store in (named.Length > 0 ? named : namesakes)

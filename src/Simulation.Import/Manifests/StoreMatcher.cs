@@ -226,8 +226,7 @@ internal sealed class StoreMatcher(StoreFinder finder, ManifestSet manifests, Im
         [
             .. peer.Hosts.Select(host => AddressFinder.ServiceNameOf(host, manifests.Namespaces)),
         ];
-        Manifest? candidate =
-            ofProduct
+        Manifest? candidate = ofProduct
             ?? manifests.Unread.FirstOrDefault(one =>
                 CustomResources.MayRunStore(one)
                 && names.Any(name => $"-{name}-".Contains($"-{one.Name}-", StringComparison.Ordinal))

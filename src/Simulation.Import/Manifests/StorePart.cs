@@ -92,12 +92,11 @@ internal sealed partial class StorePart(
         }
 
         // A store beside an application is the application's own, unless callers address it.
-        YamlValue main =
-            containers
-                .Take(called is null && workload.Manifest.Kind != "StatefulSet" ? 1 : containers.Length)
-                .FirstOrDefault(one =>
-                    ServerRecognizer.ProductOf(one) is not null && !ServerRecognizer.IsProxy(one)
-                )
+        YamlValue main = containers
+            .Take(called is null && workload.Manifest.Kind != "StatefulSet" ? 1 : containers.Length)
+            .FirstOrDefault(one =>
+                ServerRecognizer.ProductOf(one) is not null && !ServerRecognizer.IsProxy(one)
+            )
             ?? containers[0];
         StoreProduct? product = ServerRecognizer.ProductOf(main) ?? called;
         bool isProxy = ServerRecognizer.IsProxy(main);
@@ -148,18 +147,18 @@ internal sealed partial class StorePart(
             workload.PodMetadata["labels"]["role"].Text,
         ];
         return words
-                .Select(RoleOf)
-                .FirstOrDefault(role =>
-                    role switch
-                    {
-                        StoreRole.Hidden or StoreRole.NonVoting or StoreRole.Metadata => product.System
-                            == "mongodb",
-                        StoreRole.Arbiter => product.System is "mongodb" or "mysql",
-                        StoreRole.Monitor => product.System is "postgresql" or "mysql",
-                        StoreRole.Proxy => product.System != "redis" && product.Kind == StoreKind.Database,
-                        _ => role is not null,
-                    }
-                )
+            .Select(RoleOf)
+            .FirstOrDefault(role =>
+                role switch
+                {
+                    StoreRole.Hidden or StoreRole.NonVoting or StoreRole.Metadata => product.System
+                        == "mongodb",
+                    StoreRole.Arbiter => product.System is "mongodb" or "mysql",
+                    StoreRole.Monitor => product.System is "postgresql" or "mysql",
+                    StoreRole.Proxy => product.System != "redis" && product.Kind == StoreKind.Database,
+                    _ => role is not null,
+                }
+            )
             ?? (
                 settings.Texts.Any(text =>
                     text.Origin == SettingsOrigin.CommandLine

@@ -59,17 +59,13 @@ internal sealed partial class StoreSettings(IEnumerable<SettingsText> texts)
 
     /// <summary>Returns "true", "false" or one of some other words, or null if the setting is absent.</summary>
     public Sourced<string>? Choice(string names, params string[] others) =>
-        Find(
-            names,
-            word =>
-                word.ToLowerInvariant() switch
-                {
-                    var other when others.Contains(other, StringComparer.Ordinal) => other,
-                    "true" or "yes" or "on" or "1" => "true",
-                    "false" or "no" or "off" or "0" => "false",
-                    _ => null,
-                }
-        );
+        Find(names, word => word.ToLowerInvariant() switch
+            {
+                var other when others.Contains(other, StringComparer.Ordinal) => other,
+                "true" or "yes" or "on" or "1" => "true",
+                "false" or "no" or "off" or "0" => "false",
+                _ => null,
+            });
 
     public bool IsOn(string names) => Choice(names)?.Value == "true";
 

@@ -211,10 +211,9 @@ internal sealed class Workload(Manifest manifest, Manifest? referenced = null)
         foreach (Workload workload in workloads)
         {
             // The Service with the shortest name that the workload's name extends is the one for all versions.
-            workload.ServiceName =
-                workload.Services.FindLast(service =>
-                    $"{workload.TemplateName}-".StartsWith($"{service}-", StringComparison.Ordinal)
-                ) ?? workload.TemplateName;
+            workload.ServiceName = workload.Services.FindLast(service =>
+                $"{workload.TemplateName}-".StartsWith($"{service}-", StringComparison.Ordinal)
+            ) ?? workload.TemplateName;
         }
 
         // A database is often named after its application.

@@ -53,11 +53,8 @@ internal static class Precedence
             timeout,
             Numbers.Timeout
         );
-        dependency.Retry = log.Choose(
-            $"{dependency.Edge} retries",
-            dependency.Retry,
-            retry,
-            policy => $"{policy?.Max ?? 0}"
+        dependency.Retry = log.Choose($"{dependency.Edge} retries", dependency.Retry, retry, policy =>
+            $"{policy?.Max ?? 0}"
         );
     }
 }

@@ -148,8 +148,9 @@ internal sealed class OperationTable
             method is not null || name == "ingress"
         )
         {
-            Namespace =
-                Safe(key.PeerNamespace) ?? space ?? SafeNames.RestOfHost(key.Peer ?? "", null).Namespace,
+            Namespace = Safe(key.PeerNamespace)
+                ?? space
+                ?? SafeNames.RestOfHost(key.Peer ?? "", null).Namespace,
             Port = port,
             SpanWord = key.IsQuery ? SafeNames.VerbOf(key.SpanName) : null,
             RpcService = Safe(key.RpcService),

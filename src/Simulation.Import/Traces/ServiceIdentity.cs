@@ -67,9 +67,8 @@ internal static class ServiceIdentity
     {
         string name = rename(namesakes.Key);
         Func<Resource, string?>[] namespaces = [one => one.ServiceNamespace, one => one.Namespace];
-        Func<Resource, string?>[] differing = Array.FindAll(
-            namespaces,
-            of => ValuesOf(namesakes, of).Length > 1
+        Func<Resource, string?>[] differing = Array.FindAll(namespaces, of =>
+            ValuesOf(namesakes, of).Length > 1
         );
         return resource =>
             differing.Select(of => of(resource)).OfType<string>().Distinct(StringComparer.Ordinal).ToArray()

@@ -26,9 +26,8 @@ internal sealed class BrokerWriter(
 
     /// <summary>Returns the traced times of publishing, without the linger time that a log's producer adds.</summary>
     public static long[] PublishTimeOf(EndpointModel topic) =>
-        Array.ConvertAll(
-            topic.ServiceTime.Value,
-            time => Math.Max(0, time - (IsLog(topic) ? LingerNanoseconds : 0))
+        Array.ConvertAll(topic.ServiceTime.Value, time =>
+            Math.Max(0, time - (IsLog(topic) ? LingerNanoseconds : 0))
         );
 
     /// <summary>Returns a producer's keys for a delivery timeout, which must cover lingering and one attempt.</summary>
@@ -119,8 +118,8 @@ internal sealed class BrokerWriter(
     {
         int copies = Math.Min(settings.Copies?.Value ?? UsualCopies, topic.Service.Replicas.Value);
         int inSync = Math.Min(settings.MinInSync?.Value ?? 1, copies);
-        Sourced<int> partitions =
-            settings.Partitions ?? new(topic.Dependencies.Select(MembersOf).Append(copies).Max());
+        Sourced<int> partitions = settings.Partitions
+            ?? new(topic.Dependencies.Select(MembersOf).Append(copies).Max());
         _text.Line(4, $"partitions: {partitions.Value}", Assumption.Brokers.OriginOf(partitions));
         if (settings.Copies is null && copies > inSync)
         {

@@ -88,9 +88,8 @@ internal sealed class ServiceWriter(ScenarioDraft draft, TopologyWriter topology
 
         if (
             !service.Balance.ContainsKey("by")
-            && Array.Exists(
-                spread,
-                callee => callee.Locations.Value.DistinctBy(one => (one.Cloud, one.Region)).Count() > 1
+            && Array.Exists(spread, callee =>
+                callee.Locations.Value.DistinctBy(one => (one.Cloud, one.Region)).Count() > 1
             )
         )
         {

@@ -255,9 +255,8 @@ internal sealed class TopologyWriter
         text.Line(2, "links:").Line(4, $"- {{within: {ListOf(regions)}, latency: 1us}}");
         foreach ((int index, string region) in regions.Index())
         {
-            Array.ForEach(
-                regions[..index],
-                other => text.Line(4, $"- {{between: [{other}, {region}], latency: 1us}}")
+            Array.ForEach(regions[..index], other =>
+                text.Line(4, $"- {{between: [{other}, {region}], latency: 1us}}")
             );
         }
     }

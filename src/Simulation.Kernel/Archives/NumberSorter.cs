@@ -137,10 +137,8 @@ public sealed class NumberSorter
         }
 
         pages.Add(_archive.Add(writer.Written));
-        return new PagedList<long>(
-            count,
-            PageLength,
-            page => Unpack(pages[page], Math.Min(PageLength, count - page * PageLength))
+        return new PagedList<long>(count, PageLength, page =>
+            Unpack(pages[page], Math.Min(PageLength, count - page * PageLength))
         );
     }
 

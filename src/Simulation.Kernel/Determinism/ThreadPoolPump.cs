@@ -53,8 +53,7 @@ internal sealed class ThreadPoolPump : IDisposable
             as ConcurrentQueue<object>;
 
         // .NET 11 has the second name.
-        MethodInfo? execute =
-            typeof(Task).GetMethod("ExecuteFromThreadPool", AnyMember)
+        MethodInfo? execute = typeof(Task).GetMethod("ExecuteFromThreadPool", AnyMember)
             ?? typeof(Task).GetMethod("ExecuteDirectly", AnyMember);
         if (items is null || urgent is null || execute is null)
         {

@@ -140,10 +140,8 @@ public sealed class Crash : Fault
                 node.Drain();
                 _drainingNodes.Add(node);
                 long activation = _activationId;
-                new GracefulStop(
-                    context.World,
-                    node,
-                    () => StopDrained(node, context.World, activation)
+                new GracefulStop(context.World, node, () =>
+                    StopDrained(node, context.World, activation)
                 ).Wait();
             }
             else

@@ -240,8 +240,10 @@ public sealed class Connection : IEventTarget
     /// <summary>Schedules a refusal for a packet that the network rejected, after a round trip.</summary>
     internal void ScheduleRefusal(SimDuration outboundDelay)
     {
-        SimDuration returnDelay =
-            Local.World.Topology.LinkBetween(Remote, Local).Carry(Local.World.Loop.Now, 0)?.Total
+        SimDuration returnDelay = Local
+            .World.Topology.LinkBetween(Remote, Local)
+            .Carry(Local.World.Loop.Now, 0)
+            ?.Total
             ?? SimDuration.Zero;
         Local.World.Loop.After(
             outboundDelay + returnDelay,

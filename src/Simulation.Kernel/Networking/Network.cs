@@ -167,8 +167,10 @@ public sealed class Network
     public void Refuse(in Packet packet)
     {
         RecordLoss(packet, "refused");
-        SimDuration outboundDelay =
-            _world.Topology.LinkBetween(packet.Source, packet.Target).Carry(_world.Loop.Now, 0)?.Total
+        SimDuration outboundDelay = _world
+            .Topology.LinkBetween(packet.Source, packet.Target)
+            .Carry(_world.Loop.Now, 0)
+            ?.Total
             ?? SimDuration.Zero;
         if (packet.Connection is { } connection)
         {

@@ -48,11 +48,8 @@ internal static class ConsistentHashing
             }
 
             foreach (
-                KnownAnswer answer in MeasureMovedKeys(
-                    experiment,
-                    "rendezvous",
-                    owners,
-                    (hash, count) => RendezvousHash.OwnerOf(hash, count == owners ? before : after)
+                KnownAnswer answer in MeasureMovedKeys(experiment, "rendezvous", owners, (hash, count) =>
+                    RendezvousHash.OwnerOf(hash, count == owners ? before : after)
                 )
             )
             {

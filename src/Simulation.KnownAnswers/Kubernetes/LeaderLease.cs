@@ -73,9 +73,8 @@ internal static class LeaderLease
         return (taken - renewed).Nanoseconds / 1e9;
 
         void Watch(World world) =>
-            world.At(
-                FaultTime - 10.Seconds,
-                () => ClusterControl.Find(world, "shop")!.Observers.Add(change => OnChange(world, change))
+            world.At(FaultTime - 10.Seconds, () =>
+                ClusterControl.Find(world, "shop")!.Observers.Add(change => OnChange(world, change))
             );
 
         void OnChange(World world, CommittedChange change)

@@ -42,10 +42,8 @@ internal static class ReplacedPods
 
     private static double MeasureReplacementTime(Experiment experiment, ulong seed)
     {
-        LabRun run = experiment.Run(
-            Yaml,
-            seed,
-            world => world.At(CrashTime, () => world.Topology.Find("n1")!.Crash())
+        LabRun run = experiment.Run(Yaml, seed, world =>
+            world.At(CrashTime, () => world.Topology.Find("n1")!.Crash())
         );
         LevelSeries ready = run.FindLevelSeries("shop", "ready");
         IReadOnlyList<long> counts = ready.HighestIn(CrashTime + 100.Seconds, run.End);

@@ -64,15 +64,11 @@ internal static class DuplicateProcessing
     private static double CountDuplicates(Experiment experiment, string commit, int crash, int crashes)
     {
         SimTime crashTime = SimTime.Zero + 30.Seconds + CommitInterval * (2 * crash + 1) / (2 * crashes);
-        LabRun run = experiment.Run(
-            Yaml(commit),
-            seed: 1,
-            world =>
-            {
-                world.At(crashTime, () => world.Topology.Find("c1")!.Crash());
-                world.At(crashTime + 1.Seconds, () => world.Topology.Find("c1")!.Restart());
-            }
-        );
+        LabRun run = experiment.Run(Yaml(commit), seed: 1, world =>
+        {
+            world.At(crashTime, () => world.Topology.Find("c1")!.Crash());
+            world.At(crashTime + 1.Seconds, () => world.Topology.Find("c1")!.Restart());
+        });
         return run.OperationsOf(Functions.Effect)
             .GroupBy(effect => effect.Argument.ToString())
             .Count(record => record.Count() > 1);

@@ -24,15 +24,11 @@ internal static class MovedPartitions
 
     private static KnownAnswer Measure(Experiment experiment, string assign, int published)
     {
-        LabRun run = experiment.Run(
-            Yaml(assign),
-            seed: 1,
-            world =>
-            {
-                world.At(SimTime.Zero + 1.Milliseconds, () => world.Topology.Find("c4")!.Crash());
-                world.At(JoinTime, () => world.Topology.Find("c4")!.Restart());
-            }
-        );
+        LabRun run = experiment.Run(Yaml(assign), seed: 1, world =>
+        {
+            world.At(SimTime.Zero + 1.Milliseconds, () => world.Topology.Find("c4")!.Crash());
+            world.At(JoinTime, () => world.Topology.Find("c4")!.Restart());
+        });
         return new KnownAnswer(
             $"revoked with assignor {assign}",
             published,

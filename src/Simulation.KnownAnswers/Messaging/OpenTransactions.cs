@@ -52,19 +52,11 @@ internal static class OpenTransactions
     {
         // Each transaction takes 10 s, so the producer crashes in the middle of its third.
         SimTime crashTime = SimTime.Zero + (starts + 25).Seconds;
-        LabRun run = experiment.Run(
-            Yaml(starts),
-            seed: 1,
-            world =>
-                world.At(
-                    crashTime,
-                    () =>
-                    {
-                        Node[] clients = [.. world.Topology.Nodes.Where(node => node.IsClient)];
-                        clients[0].Crash();
-                    }
-                )
-        );
+        LabRun run = experiment.Run(Yaml(starts), seed: 1, world => world.At(crashTime, () =>
+            {
+                Node[] clients = [.. world.Topology.Nodes.Where(node => node.IsClient)];
+                clients[0].Crash();
+            }));
         SimTime begun = run.OperationsOf(Functions.Send)
             .First(send => send.Outcome == Outcome.Lost && send.Invoked < crashTime)
             .Invoked;

@@ -39,27 +39,22 @@ internal static class SessionTimeout
     private static double UnassignedSeconds(Experiment experiment, ulong seed)
     {
         SimTime crashTime = default;
-        LabRun run = experiment.Run(
-            Yaml,
-            seed,
-            world =>
+        LabRun run = experiment.Run(Yaml, seed, world =>
+        {
+            // Restart two members at random times, so that the heartbeats are not aligned.
+            var random = world.Random.Split("known answer");
+            SimDuration Within(SimDuration most) => new(random.NextBelow(most.Nanoseconds));
+            foreach (string name in (string[])["c2", "c3"])
             {
-                // Restart two members at random times, so that the heartbeats are not aligned.
-                var random = world.Random.Split("known answer");
-                SimDuration Within(SimDuration most) => new(random.NextBelow(most.Nanoseconds));
-                foreach (string name in (string[])["c2", "c3"])
-                {
-                    world.At(SimTime.Zero + 1.Milliseconds, () => world.Topology.Find(name)!.Crash());
-                    world.At(
-                        SimTime.Zero + 10.Seconds + Within(3.Seconds),
-                        () => world.Topology.Find(name)!.Restart()
-                    );
-                }
-
-                crashTime = EarliestCrashTime + 10.Seconds + Within(3.Seconds);
-                world.At(crashTime, () => world.Topology.Find("c3")!.Crash());
+                world.At(SimTime.Zero + 1.Milliseconds, () => world.Topology.Find(name)!.Crash());
+                world.At(SimTime.Zero + 10.Seconds + Within(3.Seconds), () =>
+                    world.Topology.Find(name)!.Restart()
+                );
             }
-        );
+
+            crashTime = EarliestCrashTime + 10.Seconds + Within(3.Seconds);
+            world.At(crashTime, () => world.Topology.Find("c3")!.Crash());
+        });
         LevelSeries ownerless = run.FindLevelSeries("group", "ownerless");
 
         // The cooperative rebalance keeps the other partitions assigned, so the area is one partition's

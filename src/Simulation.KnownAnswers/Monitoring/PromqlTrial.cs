@@ -92,8 +92,7 @@ internal sealed class PromqlTrial
         var patterns = new LabelPatterns();
         foreach ((string text, int seconds) in Queries)
         {
-            Query query =
-                QueryParser.Parse(text, known.AvailableSeries, out _, patterns, known.DefaultStepMs)
+            Query query = QueryParser.Parse(text, known.AvailableSeries, out _, patterns, known.DefaultStepMs)
                 ?? throw new InvariantViolation($"the generated query {text} is valid");
             var evaluator = new QueryEvaluator(
                 store,
@@ -133,17 +132,14 @@ internal sealed class PromqlTrial
         var firing = new Dictionary<string, double>(StringComparer.Ordinal);
         for (int index = 0; index < SampleCount; index++)
         {
-            rules.Evaluate(
-                index * IntervalSeconds * 1_000L,
-                (_, _, changes) =>
+            rules.Evaluate(index * IntervalSeconds * 1_000L, (_, _, changes) =>
+            {
+                foreach ((string name, LabelSet labels, bool isFiring) in changes)
                 {
-                    foreach ((string name, LabelSet labels, bool isFiring) in changes)
-                    {
-                        string key = labels.With("alertname", name).With("alertstate", "firing").Text;
-                        Invariant.That(isFiring ? firing.TryAdd(key, 1) : firing.Remove(key));
-                    }
+                    string key = labels.With("alertname", name).With("alertstate", "firing").Text;
+                    Invariant.That(isFiring ? firing.TryAdd(key, 1) : firing.Remove(key));
                 }
-            );
+            });
             yield return new PromqlResult(firing.ToDictionary());
         }
     }
@@ -175,19 +171,13 @@ internal sealed class PromqlTrial
         foreach ((int index, string job) in jobs.Index())
         {
             string labels = FormattableString.Invariant($"job={job},instance=i{index + 1}");
-            Add(
-                "up",
-                labels,
-                hasGaps: true,
-                last => random.NextBelow(5) == 0 ? (last == 0 ? 1 : 0) : Math.Min(last, 1)
+            Add("up", labels, hasGaps: true, last =>
+                random.NextBelow(5) == 0 ? (last == 0 ? 1 : 0) : Math.Min(last, 1)
             );
             Add("queue", labels, hasGaps: true, _ => (60 * random.NextUnit()) - 10);
             Add("requests", labels + ",code=2xx", hasGaps: true, last => last + (90 * random.NextUnit()));
-            Add(
-                "requests",
-                labels + ",code=5xx",
-                hasGaps: false,
-                last => (last != Start && random.NextBelow(12) == 0 ? 0 : last) + (90 * random.NextUnit())
+            Add("requests", labels + ",code=5xx", hasGaps: false, last =>
+                (last != Start && random.NextBelow(12) == 0 ? 0 : last) + (90 * random.NextUnit())
             );
         }
 
@@ -196,11 +186,8 @@ internal sealed class PromqlTrial
             Add("busy", $"job={job},version=v1", hasGaps: true, _ => 20 * random.NextUnit());
             foreach ((int index, string bound) in bounds.Index())
             {
-                Add(
-                    "latency_bucket",
-                    $"job={job},le={bound}",
-                    hasGaps: false,
-                    last => last + index + (2 * random.NextUnit())
+                Add("latency_bucket", $"job={job},le={bound}", hasGaps: false, last =>
+                    last + index + (2 * random.NextUnit())
                 );
             }
         }

@@ -60,15 +60,11 @@ internal static class HeadOfLineBlocking
         world.Network.AddRule(new LosesOnce(world.Random.Split("loss")));
         var place = new Place("", "lab", "");
         var deliveries = new Deliveries();
-        ProcessRef target = world.Deploy(
-            world.Topology.AddNode("n1", place),
-            "listener@n1",
-            () => new ReceivingProcess(deliveries)
+        ProcessRef target = world.Deploy(world.Topology.AddNode("n1", place), "listener@n1", () =>
+            new ReceivingProcess(deliveries)
         );
-        world.Deploy(
-            world.Topology.AddNode("n2", place),
-            "speaker@n2",
-            () => new SendingProcess(target, connectionCount)
+        world.Deploy(world.Topology.AddNode("n2", place), "speaker@n2", () =>
+            new SendingProcess(target, connectionCount)
         );
         SimDuration batch = (experiment.Samples(MessageCount) / RatePerSecond / BatchCount).Seconds;
         List<double> shares = [];

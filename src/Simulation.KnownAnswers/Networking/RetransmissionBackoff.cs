@@ -33,15 +33,11 @@ internal static class RetransmissionBackoff
         world.Topology.SetLinks((_, _) => true, new LinkProfile { Latency = Distribution.Constant(0) });
         var place = new Place("", "lab", "");
         var deliveries = new Deliveries();
-        ProcessRef target = world.Deploy(
-            world.Topology.AddNode("n1", place),
-            "listener@n1",
-            () => new ReceivingProcess(deliveries)
+        ProcessRef target = world.Deploy(world.Topology.AddNode("n1", place), "listener@n1", () =>
+            new ReceivingProcess(deliveries)
         );
-        world.Deploy(
-            world.Topology.AddNode("n2", place),
-            "speaker@n2",
-            () => new SendingProcess(target, experiment.Applies(Datagrams))
+        world.Deploy(world.Topology.AddNode("n2", place), "speaker@n2", () =>
+            new SendingProcess(target, experiment.Applies(Datagrams))
         );
         SimTime start = SimTime.Zero + 10.Seconds;
         world.RunUntil(start - 1.Nanoseconds);

@@ -80,14 +80,11 @@ internal static class CheckpointIntervals
             at += new SimDuration(gap.Draw(random))
         )
         {
-            world.At(
-                at,
-                () =>
-                {
-                    machine.Crash();
-                    machine.Restart();
-                }
-            );
+            world.At(at, () =>
+            {
+                machine.Crash();
+                machine.Restart();
+            });
         }
     }
 

@@ -93,17 +93,8 @@ internal sealed record QuorumTrial
         for (int probe = 0; probe < probes; probe++)
         {
             int number = probe;
-            world.Deploy(
-                client,
-                string.Create(CultureInfo.InvariantCulture, $"probe-{number}"),
-                () =>
-                    new QuorumProbe(
-                        number,
-                        keys[number],
-                        trial,
-                        findings,
-                        (replicas[ReplicaCount], replicas[^1])
-                    )
+            world.Deploy(client, string.Create(CultureInfo.InvariantCulture, $"probe-{number}"), () =>
+                new QuorumProbe(number, keys[number], trial, findings, (replicas[ReplicaCount], replicas[^1]))
             );
         }
 

@@ -59,11 +59,9 @@ public sealed record AvailabilityOptions : IValidatedOptions
         {
             if (!name.Contains(':', StringComparison.Ordinal) || name.Contains('*', StringComparison.Ordinal))
             {
-                string? meant =
-                    Array.Find(
-                        kinds,
-                        kind => name.Length > 3 && kind.EndsWith($"-{name}", StringComparison.Ordinal)
-                    ) ?? Suggestion.Nearest(name, kinds);
+                string? meant = Array.Find(kinds, kind =>
+                    name.Length > 3 && kind.EndsWith($"-{name}", StringComparison.Ordinal)
+                ) ?? Suggestion.Nearest(name, kinds);
                 yield return (
                     $"failures/{name}",
                     $"'{name}' is not a kind of failure: "

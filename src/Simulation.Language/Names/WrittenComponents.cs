@@ -23,19 +23,15 @@ internal static class WrittenComponents
 
     /// <summary>Returns the map with the keys of another that it does not set, also in nested maps.</summary>
     public static YamlMap WithDefaults(this YamlMap own, YamlMap defaults) =>
-        defaults.Entries.Aggregate(
-            own,
-            (map, entry) =>
-                (map.EntryOf(entry.Key.Text), entry.Value) switch
-                {
-                    (null, _) => map.With(entry.Key, entry.Value),
-                    ({ Value: YamlMap inner } existing, YamlMap more) => map.With(
-                        existing.Key,
-                        inner.WithDefaults(more)
-                    ),
-                    _ => map,
-                }
-        );
+        defaults.Entries.Aggregate(own, (map, entry) => (map.EntryOf(entry.Key.Text), entry.Value) switch
+            {
+                (null, _) => map.With(entry.Key, entry.Value),
+                ({ Value: YamlMap inner } existing, YamlMap more) => map.With(
+                    existing.Key,
+                    inner.WithDefaults(more)
+                ),
+                _ => map,
+            });
 
     /// <summary>Returns the component with a value at a path, unless it has one. New keys get its position.</summary>
     public static YamlMap WithDefault(this YamlMap component, string path, YamlNode value)

@@ -13,22 +13,16 @@ internal sealed class OptionMaps(KindCatalog kinds, Func<YamlMap, OptionScope, Y
 {
     /// <summary>Returns the rewritten scenario. Values of the wrong shape are left for the binder to report.</summary>
     public YamlMap Rewrite(YamlMap scenario) =>
-        WithValues(
-            RewriteRecord(scenario, new OptionScope(typeof(ScenarioOptions), null, "")),
-            entry =>
-                (entry.Key.Text, entry.Value) switch
-                {
-                    ("components", YamlMap map) => WithValues(
-                        map,
-                        component => RewriteComponent(component.Value)
-                    ),
-                    ("workload", YamlList list) => list with
-                    {
-                        Items = [.. list.Items.Select(RewriteWorkload)],
-                    },
-                    ("faults", YamlList list) => list with { Items = [.. list.Items.Select(RewriteFault)] },
-                    _ => entry.Value,
-                }
+        WithValues(RewriteRecord(scenario, new OptionScope(typeof(ScenarioOptions), null, "")), entry =>
+            (entry.Key.Text, entry.Value) switch
+            {
+                ("components", YamlMap map) => WithValues(map, component =>
+                    RewriteComponent(component.Value)
+                ),
+                ("workload", YamlList list) => list with { Items = [.. list.Items.Select(RewriteWorkload)] },
+                ("faults", YamlList list) => list with { Items = [.. list.Items.Select(RewriteFault)] },
+                _ => entry.Value,
+            }
         );
 
     private YamlNode RewriteComponent(YamlNode node) =>
@@ -50,21 +44,17 @@ internal sealed class OptionMaps(KindCatalog kinds, Func<YamlMap, OptionScope, Y
             : node;
 
     private YamlMap RewriteRecord(YamlMap map, OptionScope scope) =>
-        WithValues(
-            rewrite(map, scope),
-            entry =>
-                OptionProperty.Of(scope.Type).FirstOrDefault(option => option.Key == entry.Key.Text)
-                    is { } option
-                    ? RewriteValue(entry.Value, option.Type, scope.Owner, scope.Path + option.Key)
-                    : entry.Value
+        WithValues(rewrite(map, scope), entry =>
+            OptionProperty.Of(scope.Type).FirstOrDefault(option => option.Key == entry.Key.Text) is { } option
+                ? RewriteValue(entry.Value, option.Type, scope.Owner, scope.Path + option.Key)
+                : entry.Value
         );
 
     private YamlNode RewriteValue(YamlNode node, Type type, string? owner, string path) =>
         node switch
         {
-            YamlMap map when OptionProperty.MapValueOf(type) is { } valueType => WithValues(
-                map,
-                entry => RewriteValue(entry.Value, valueType, owner, path + ".NAME")
+            YamlMap map when OptionProperty.MapValueOf(type) is { } valueType => WithValues(map, entry =>
+                RewriteValue(entry.Value, valueType, owner, path + ".NAME")
             ),
             // A record may embed the options of a component, as a deployment embeds those of a service.
             YamlMap map when kinds.Components.FirstOrDefault(kind => kind.OptionsType == type) is { } kind =>

@@ -419,8 +419,7 @@ public sealed class OptionsBinder
         bool isTypo = known.Any(other => Suggestion.Distance(key.Text, other) <= 1);
         string owner = ownerName is null ? "here" : $"of {ownerName}";
         string? topic = ownerName?.StartsWith('\'') == true ? ownerName.Trim('\'') : _context.Topic;
-        string? suggestion =
-            (isTypo ? null : KeySuggestions.SuggestNestedKey(type, key.Text, entry.Value))
+        string? suggestion = (isTypo ? null : KeySuggestions.SuggestNestedKey(type, key.Text, entry.Value))
             ?? KeySuggestions.SuggestOtherKind(_context.Kinds, type, map, key.Text)
             ?? Suggestion.DidYouMean(key.Text, known)
             ?? (

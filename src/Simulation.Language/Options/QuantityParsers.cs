@@ -41,15 +41,12 @@ public sealed class QuantityParsers
     public QuantityParsers With<T>(QuantityParser<T> parser)
         where T : notnull
     {
-        _parsers.Add(
-            typeof(T),
-            (string text, out object value, out string problem) =>
-            {
-                bool isRead = parser(text, out T read, out problem);
-                value = read;
-                return isRead;
-            }
-        );
+        _parsers.Add(typeof(T), (string text, out object value, out string problem) =>
+        {
+            bool isRead = parser(text, out T read, out problem);
+            value = read;
+            return isRead;
+        });
         return this;
     }
 

@@ -54,25 +54,18 @@ internal sealed record NamedProduct(YamlEntry Entry, ProductModel Model, Compone
 
     /// <summary>Returns the values of a component whose settings are valid.</summary>
     public ProductValues ValuesOf(YamlMap component) =>
-        new(
-            Model,
-            path =>
-                (component[path] ?? component.At(path)) switch
-                {
-                    null => null,
-                    YamlScalar value => [value.Text],
-                    YamlList list => [.. list.Items.OfType<YamlScalar>().Select(item => item.Text)],
-                    var map =>
-                    [
-                        .. ((YamlMap)map).Entries.SelectMany(one =>
-                            (string[])[one.Key.Text, (one.Value as YamlScalar)?.Text ?? ""]
-                        ),
-                    ],
-                }
-        )
-        {
-            Nodes = Nodes,
-        };
+        new(Model, path => (component[path] ?? component.At(path)) switch
+            {
+                null => null,
+                YamlScalar value => [value.Text],
+                YamlList list => [.. list.Items.OfType<YamlScalar>().Select(item => item.Text)],
+                var map =>
+                [
+                    .. ((YamlMap)map).Entries.SelectMany(one =>
+                        (string[])[one.Key.Text, (one.Value as YamlScalar)?.Text ?? ""]
+                    ),
+                ],
+            }) { Nodes = Nodes };
 
     /// <summary>Returns the product's generic keys for a component whose settings are valid.</summary>
     public ProductExpansion ExpansionOf(YamlMap component) => Model.Expand(ValuesOf(component));

@@ -21,37 +21,28 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
     public IReadOnlyDictionary<YamlScalar, Problem?> WarningBySetting => _warningBySetting;
 
     /// <summary>Checks the vendor's settings and returns the scenario without them.</summary>
-    public YamlMap SetAsideSettings(YamlMap scenario) =>
-        RewriteComponents(
-            scenario,
-            (name, written) =>
+    public YamlMap SetAsideSettings(YamlMap scenario) => RewriteComponents(scenario, (name, written) =>
+        {
+            var failover = new FailoverShorthands(scenario, kinds, problems);
+            YamlMap rest = failover.SetAside(written, out YamlMap shorthands);
+            YamlMap component = failover.Expand(new ProductCheck(kinds, problems).Check(rest), shorthands);
+            if (NamedProduct.Of(component, kinds) is not { } product)
             {
-                var failover = new FailoverShorthands(scenario, kinds, problems);
-                YamlMap rest = failover.SetAside(written, out YamlMap shorthands);
-                YamlMap component = failover.Expand(
-                    new ProductCheck(kinds, problems).Check(rest),
-                    shorthands
-                );
-                if (NamedProduct.Of(component, kinds) is not { } product)
-                {
-                    return component;
-                }
-
-                _settingsByComponent[name] = [.. component.Entries.Where(product.IsSetting)];
-                CheckPrimaryRegion(component, product.Model, scenario);
-                return KeepOff(product.WithoutSettings(component), product);
+                return component;
             }
-        );
+
+            _settingsByComponent[name] = [.. component.Entries.Where(product.IsSetting)];
+            CheckPrimaryRegion(component, product.Model, scenario);
+            return KeepOff(product.WithoutSettings(component), product);
+        });
 
     /// <summary>Returns the scenario with the vendor's settings and the keys that it does not set itself.</summary>
     /// <param name="nodes">The topology's nodes. They are enumerated only if a default depends on them.</param>
     public YamlMap Expand(YamlMap scenario, IEnumerable<NodeSite> nodes) =>
-        RewriteComponents(
-            scenario,
-            (name, component) =>
-                NamedProduct.Of(component, kinds) is { } product
-                    ? Expand(component, product with { Nodes = nodes }, _settingsByComponent[name], nodes)
-                    : component
+        RewriteComponents(scenario, (name, component) =>
+            NamedProduct.Of(component, kinds) is { } product
+                ? Expand(component, product with { Nodes = nodes }, _settingsByComponent[name], nodes)
+                : component
         );
 
     private YamlMap Expand(
@@ -134,12 +125,10 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
         product
             .ExpansionOf(component)
             .Keys.Select(key => component.EntryOf(key.Path))
-            .Aggregate(
-                component,
-                (map, entry) =>
-                    entry?.Value is YamlScalar { Text: "off" } off
-                        ? map.With(entry.Key, off with { Text = "none" })
-                        : map
+            .Aggregate(component, (map, entry) =>
+                entry?.Value is YamlScalar { Text: "off" } off
+                    ? map.With(entry.Key, off with { Text = "none" })
+                    : map
             );
 
     private static IEnumerable<YamlNode> PlacesIn(YamlNode value, ModelSetting setting) =>

@@ -62,9 +62,8 @@ internal sealed class SwarmMutation(FaultDraw draw, RandomStream random)
                     ChangeRandomFault(drawn, Repeat);
                     break;
                 case 14:
-                    ChangeRandomFault(
-                        drawn,
-                        fault => With(fault, "id", UnusedId(ReadText(fault, "inject"), drawn))
+                    ChangeRandomFault(drawn, fault =>
+                        With(fault, "id", UnusedId(ReadText(fault, "inject"), drawn))
                     );
                     break;
                 default:

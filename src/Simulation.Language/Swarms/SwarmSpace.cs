@@ -149,8 +149,7 @@ internal sealed class SwarmSpace
         bool hasLocks = ((root["workload"] as YamlList)?.Items ?? []).Any(item =>
             (item as YamlMap)?["kind"] is YamlScalar { Text: LockWorkload.Name }
         );
-        IEnumerable<IEnumerable<string>> rolesByComponent =
-            Targets?.RolesByComponent
+        IEnumerable<IEnumerable<string>> rolesByComponent = Targets?.RolesByComponent
             ?? ((root["components"] as YamlMap)?.Entries ?? [])
                 .Select(entry => (entry.Value as YamlMap)?.KindIn(kinds))
                 .OfType<ComponentKind>()

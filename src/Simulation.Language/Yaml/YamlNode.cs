@@ -71,9 +71,8 @@ public sealed record YamlMap(SourceSpan Span, IReadOnlyList<YamlEntry> Entries) 
         Entries.Count < IndexedEntriesMin
             ? Entries.FirstOrDefault(entry => string.Equals(entry.Key.Text, key, StringComparison.Ordinal))
             : Indexes
-                .GetValue(
-                    Entries,
-                    static all => all.ToLookup(entry => entry.Key.Text, StringComparer.Ordinal)
+                .GetValue(Entries, static all =>
+                    all.ToLookup(entry => entry.Key.Text, StringComparer.Ordinal)
                 )[key]
                 .FirstOrDefault();
 

@@ -153,9 +153,8 @@ internal static class MetricCallParser
     )
     {
         IReadOnlyList<string> keys = vocabulary.Metric(metric.Text)?.FilterKeys ?? [];
-        string? key = Array.Find(
-            PositionalFilterKeys,
-            subject => keys.Contains(subject, StringComparer.Ordinal)
+        string? key = Array.Find(PositionalFilterKeys, subject =>
+            keys.Contains(subject, StringComparer.Ordinal)
         );
         if (!cursor.IsSingleArgumentNext || key is null)
         {

@@ -102,16 +102,8 @@ internal sealed class WriteAudit
     public WriteExplanation Explain(IEnumerable<WriteFinding> findings)
     {
         IEnumerable<string> parts = FindingLog
-            .Group(
-                findings,
-                finding =>
-                    (
-                        finding.Kind,
-                        finding.Component,
-                        finding.Other,
-                        finding.ExpiryCause,
-                        finding.IsOverwritten
-                    )
+            .Group(findings, finding =>
+                (finding.Kind, finding.Component, finding.Other, finding.ExpiryCause, finding.IsOverwritten)
             )
             .Values.Select(same => Describe([.. OnePerOrigin(same)]));
         WriteFinding first = findings.First();
@@ -144,9 +136,8 @@ internal sealed class WriteAudit
 
     private WritesOutcome ToOutcome(AuditedStore store, IEnumerable<WriteFinding> findings)
     {
-        OrderedDictionary<WriteAnomaly, FindingLog> byKind = FindingLog.Group(
-            findings,
-            finding => finding.Kind
+        OrderedDictionary<WriteAnomaly, FindingLog> byKind = FindingLog.Group(findings, finding =>
+            finding.Kind
         );
         int? Count(WriteAnomaly kind, bool applies) =>
             byKind.TryGetValue(kind, out FindingLog? same) ? OnePerOrigin(same).Count()
@@ -179,8 +170,7 @@ internal sealed class WriteAudit
         SimTime first = Rounded(same.Min(finding => finding.Origin.Invoked));
         SimTime last = Rounded(same.Max(finding => finding.Origin.Invoked));
         string count = same.Count.ToString("N0", CultureInfo.InvariantCulture);
-        string example =
-            DescribeScriptWrite(same[0])
+        string example = DescribeScriptWrite(same[0])
             ?? $"{DescribeOperation(same[0].Origin)}, workload {same[0].Workload}";
         string writes =
             (same.Count == 1 ? "write" : "writes")

@@ -93,8 +93,8 @@ internal static class AuditMeasurement
     private static string? DescribeEarlierMisses(RunEvidence run, MetricQuery question)
     {
         SimTime start = question.Window.Start;
-        SimTime since =
-            run.Facts.Faults.Where(fault => fault.End <= start && fault.Start < start).Max(fault => fault.End)
+        SimTime since = run.Facts.Faults.Where(fault => fault.End <= start && fault.Start < start)
+            .Max(fault => fault.End)
             ?? SimTime.Zero;
         return
             question.Window.Fault is { } id

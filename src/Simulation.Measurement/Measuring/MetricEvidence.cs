@@ -130,11 +130,8 @@ internal sealed class MetricEvidence(RunEvidence run, MetricQuery query)
             ? only
             : null;
         bool usesFinalWindow = !query.Has("alert") && SloMeasurement.IsWholeRun(run, Window);
-        SloOutcome? idle = Array.Find(
-            slos,
-            slo =>
-                !SloMeasurement.EventsOf(run, slo, Window).Any()
-                || (usesFinalWindow && slo.AllowedBadCount == 0)
+        SloOutcome? idle = Array.Find(slos, slo =>
+            !SloMeasurement.EventsOf(run, slo, Window).Any() || (usesFinalWindow && slo.AllowedBadCount == 0)
         );
         MetricEvidence counted = new(run, new(workload is null ? [] : [("workload", workload)], Window));
         return slos.Length == 0

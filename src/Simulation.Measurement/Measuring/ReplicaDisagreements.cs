@@ -99,9 +99,8 @@ internal static class ReplicaDisagreements
         [
             .. facts
                 .Faults.Where(fault => !fault.TouchedNothing)
-                .SelectMany(
-                    FaultTimeline.ActivationsOf,
-                    (fault, one) => (one.Start, End: one.End ?? facts.EndOf(fault))
+                .SelectMany(FaultTimeline.ActivationsOf, (fault, one) =>
+                    (one.Start, End: one.End ?? facts.EndOf(fault))
                 )
                 .OrderBy(one => one.Start),
         ];

@@ -174,9 +174,9 @@ internal sealed record FailureExample(string Description, SimTime? At)
             .MaxBy(count => count.Value)
             .Key;
         return failures
-                .Where(one => FaultsDuring(one).Contains(worst, StringComparer.Ordinal))
-                .GroupBy(one => string.Join('\n', FaultsDuring(one)), StringComparer.Ordinal)
-                .MaxBy(same => same.Count())
+            .Where(one => FaultsDuring(one).Contains(worst, StringComparer.Ordinal))
+            .GroupBy(one => string.Join('\n', FaultsDuring(one)), StringComparer.Ordinal)
+            .MaxBy(same => same.Count())
             ?? Enumerable.Empty<Operation>();
     }
 }

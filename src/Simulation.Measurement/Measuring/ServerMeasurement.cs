@@ -44,8 +44,7 @@ internal static class ServerMeasurement
         }
 
         var count = new Measurement.Total(RollbacksIn(run, question).Sum(one => (long)one.Writes));
-        string? reason =
-            servers.Select(one => one.UnknownBecause).OfType<string>().FirstOrDefault()
+        string? reason = servers.Select(one => one.UnknownBecause).OfType<string>().FirstOrDefault()
             ?? (servers.Any(one => one.HasCommits) ? null : "No commit was acknowledged to an application.");
         return reason is null ? count : new Measurement.AtLeast(count, reason);
     }

@@ -81,12 +81,10 @@ internal sealed class UnseenFaults(RunEvidence run, MetricQuery query)
 
     /// <summary>Returns the periods in which all clients of a workload were down, and no request was sent.</summary>
     private Window[] Silenced(FaultOutcome fault, Window[] periods) =>
-        Array.FindAll(
-            periods,
-            period =>
-                run.RecordsOf(query).Any(record => record.WereAllClientsDownAt(period.Start))
-                && WereClientsDown([period])
-                && !ExposedTo(fault, query, period).Any()
+        Array.FindAll(periods, period =>
+            run.RecordsOf(query).Any(record => record.WereAllClientsDownAt(period.Start))
+            && WereClientsDown([period])
+            && !ExposedTo(fault, query, period).Any()
         );
 
     private bool IsMet(MetricQuery senders, FaultOutcome fault, Window[] periods)

@@ -43,11 +43,8 @@ internal sealed class LossAttribution
     {
         (_record, _store, _timeline) = (record, store, timeline);
         _truth = record.ByOperation(store.Truth);
-        _disappearances = Disappearances.Of(
-            lost,
-            _truth,
-            record.Outages,
-            write => store.Truth.Conflicts is not null && isKept(write)
+        _disappearances = Disappearances.Of(lost, _truth, record.Outages, write =>
+            store.Truth.Conflicts is not null && isKept(write)
         );
         _overtakenTimes = FindOvertakenTimes(lost.Where(write => !_disappearances.ContainsKey(write.Index)));
         _copiesByWrite = FindCopies();
@@ -99,8 +96,7 @@ internal sealed class LossAttribution
         var other = new StoreRecord("", new GroundTruth(), []);
         if (record.Audit is not { } audit)
         {
-            StoreRecord target =
-                record.Stores.FirstOrDefault(store => store.Truth == record.Truth)
+            StoreRecord target = record.Stores.FirstOrDefault(store => store.Truth == record.Truth)
                 ?? other with
                 {
                     Truth = record.Truth ?? other.Truth,
@@ -163,9 +159,8 @@ internal sealed class LossAttribution
         if (failover is { } time && !fatal.Any(stop => stop.Start <= time))
         {
             // The write could no longer survive once a replica without it had taken over.
-            Incident[] stopped = Array.FindAll(
-                stops,
-                stop => stop.Node == holders[0] && stop.Overlaps(time, time)
+            Incident[] stopped = Array.FindAll(stops, stop =>
+                stop.Node == holders[0] && stop.Overlaps(time, time)
             );
             Incident[] cuts = paths.CutsAmong(
                 incidents.Where(one =>

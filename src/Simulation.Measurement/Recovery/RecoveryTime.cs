@@ -192,9 +192,9 @@ internal sealed class RecoveryTime(
     {
         SimTime earliest = new(Math.Max(0, fault.Nanoseconds - usualLatency.LimitAt(fault).Nanoseconds));
         return table
-                .InvokedIn(earliest, fault)
-                .Where(one => !one.IsAnswered && one.Ended >= fault)
-                .Min(one => (SimTime?)one.Invoked)
+            .InvokedIn(earliest, fault)
+            .Where(one => !one.IsAnswered && one.Ended >= fault)
+            .Min(one => (SimTime?)one.Invoked)
             ?? fault;
     }
 

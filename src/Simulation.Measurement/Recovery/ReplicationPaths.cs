@@ -19,9 +19,8 @@ internal sealed class ReplicationPaths(Node[] senders, Node[] receivers)
     {
         Incident[] cuts = [.. incidents.Where(incident => incident.Impact == FaultImpact.Disconnects)];
         bool isOutgoing = Array.Exists(cuts, cut => CountReceivers(cut, isOutgoing: true) > 0);
-        Incident[] sufficient = Array.FindAll(
-            cuts,
-            cut => 2 * CountReceivers(cut, isOutgoing) >= senders.Length + receivers.Length
+        Incident[] sufficient = Array.FindAll(cuts, cut =>
+            2 * CountReceivers(cut, isOutgoing) >= senders.Length + receivers.Length
         );
         return sufficient.Length > 0
             ? sufficient

@@ -98,8 +98,7 @@ internal sealed class GroupMember(int number, GroupConfig groupConfig) : Process
         var effects = new EffectLog(World, Address, groupConfig.Options.Of);
         _output = groupConfig.OutputLog is { } output ? CreateOutput(output, effects) : null;
         var calls = new CallContext((target, message) => Send(target, message), CreateTimer, Address);
-        _processor =
-            groupConfig.ProcessorFactory?.Invoke(Address, calls, Random, _pollLoop.OnProcessed)
+        _processor = groupConfig.ProcessorFactory?.Invoke(Address, calls, Random, _pollLoop.OnProcessed)
             ?? new MessageProcessor(
                 groupConfig.Options,
                 groupConfig.Effects!,

@@ -49,11 +49,7 @@ internal sealed class LagGrowth(World world, string component, int partitions)
         if (rise.IsIdle)
         {
             // A stalled broker releases many messages at once. The consumer was not slow while it waited for them.
-            rise = rise with
-            {
-                Since = now - rise.Since > IdleMax ? now : rise.Since,
-                IsIdle = false,
-            };
+            rise = rise with { Since = now - rise.Since > IdleMax ? now : rise.Since, IsIdle = false };
         }
 
         (long received, long growth) = (end - rise.End, lag - rise.Lag);

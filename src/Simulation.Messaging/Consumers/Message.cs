@@ -48,8 +48,8 @@ internal readonly record struct Message(
     public IdempotencyKey KeyOfEffect(int consumer)
     {
         // A payload is unique within its workload, but a dead-letter queue can serve several workloads.
-        IdempotencyKey own =
-            Identity ?? new(WorkloadClient, unchecked((long)KeyHash.Of($"{DeadLetteredBy}{Value}")));
+        IdempotencyKey own = Identity
+            ?? new(WorkloadClient, unchecked((long)KeyHash.Of($"{DeadLetteredBy}{Value}")));
         return own with { Step = unchecked((own.Step * 1_000_003) + consumer) };
     }
 }

@@ -111,10 +111,8 @@ internal sealed class EventStoreDefinition : ComponentDefinition<EventStoreOptio
             options.Disk.ApplyTo(home.Device);
             var truth = new EventTruth(world, deployment.Truth, home);
             layout.Replicas.Add(
-                world.Deploy(
-                    home,
-                    $"{deployment.Name}.log@{home.Name}",
-                    () => new EventReplica(place, layout, truth)
+                world.Deploy(home, $"{deployment.Name}.log@{home.Name}", () =>
+                    new EventReplica(place, layout, truth)
                 )
             );
         }
@@ -123,10 +121,8 @@ internal sealed class EventStoreDefinition : ComponentDefinition<EventStoreOptio
         [
             .. nodes.Select(
                 (node, place) =>
-                    world.Deploy(
-                        node,
-                        $"{deployment.Name}@{node.Name}",
-                        () => new CommandHandler(place, layout)
+                    world.Deploy(node, $"{deployment.Name}@{node.Name}", () =>
+                        new CommandHandler(place, layout)
                     )
             ),
         ];

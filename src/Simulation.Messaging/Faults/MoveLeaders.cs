@@ -86,10 +86,8 @@ public sealed class MoveLeaders(MoveLeadersOptions options) : Fault
         active.Tell(new ClusterCommand.MoveLeaders(), ActorRefs.NoSender);
         SimTime deadline = context.World.Loop.Now + PartitionMoveTimeMax;
         IReadOnlyList<ProcessRef> brokers = ComponentProcesses.Of(context.World, options.Component).All;
-        TrackMoves(
-            context,
-            context.Effect.Of("partition moved", "partitions moved"),
-            change => change.Time <= deadline && brokers.Contains(change.Process)
+        TrackMoves(context, context.Effect.Of("partition moved", "partitions moved"), change =>
+            change.Time <= deadline && brokers.Contains(change.Process)
         );
     }
 
@@ -131,13 +129,10 @@ public sealed class MoveLeaders(MoveLeadersOptions options) : Fault
         }
 
         context.Effect.Of("handover requested", "handovers requested").Add(leaders.Length);
-        TrackMoves(
-            context,
-            context.Effect.Of("leader moved", "leaders moved"),
-            change =>
-                LeaderMoves.IsHandover(change)
-                && leaders.Any(leader => leader.GroupName == change.Process.GroupName)
-                && (options.To.Count == 0 || options.To.Any(change.Process.Node.IsIn))
+        TrackMoves(context, context.Effect.Of("leader moved", "leaders moved"), change =>
+            LeaderMoves.IsHandover(change)
+            && leaders.Any(leader => leader.GroupName == change.Process.GroupName)
+            && (options.To.Count == 0 || options.To.Any(change.Process.Node.IsIn))
         );
     }
 

@@ -260,10 +260,8 @@ internal sealed class FetchHandler(LogBroker broker, ProcessTimer timer)
         RecordBatch[] read,
         bool onlyCommitted
     ) =>
-        Array.FindAll(
-            read,
-            batch =>
-                batch.Mark == TransactionMarker.None && !(onlyCommitted && replica.Producers.IsAborted(batch))
+        Array.FindAll(read, batch =>
+            batch.Mark == TransactionMarker.None && !(onlyCommitted && replica.Producers.IsAborted(batch))
         );
 
     /// <summary>

@@ -71,9 +71,8 @@ internal sealed record FetchReply(long Number, FetchedBatches[] Partitions) : IS
 {
     /// <inheritdoc/>
     public long PayloadBytes =>
-        Payload.Sum(
-            Partitions,
-            one => 2 * Payload.Mark + Payload.Sum(one.Batches, batch => batch.PayloadBytes)
+        Payload.Sum(Partitions, one =>
+            2 * Payload.Mark + Payload.Sum(one.Batches, batch => batch.PayloadBytes)
         );
 }
 
@@ -120,9 +119,8 @@ internal sealed record ReplicaFetched(ReplicaBatches[] Partitions) : ISized
 {
     /// <inheritdoc/>
     public long PayloadBytes =>
-        Payload.Sum(
-            Partitions,
-            one => 2 * Payload.Mark + Payload.Sum(one.Batches, batch => batch.PayloadBytes)
+        Payload.Sum(Partitions, one =>
+            2 * Payload.Mark + Payload.Sum(one.Batches, batch => batch.PayloadBytes)
         );
 }
 

@@ -51,9 +51,8 @@ internal sealed class PartitionRoles(LogBroker broker, ControllerLink link) : II
                     .OfType<PartitionReplica>(),
             ];
         link.WithdrawnPartitions.Clear();
-        Array.ForEach(
-            replicas,
-            replica => link.OnMetadata(replica.Partition, image.Partitions[replica.Partition])
+        Array.ForEach(replicas, replica =>
+            link.OnMetadata(replica.Partition, image.Partitions[replica.Partition])
         );
         Array.ForEach(replicas, replica => Apply(replica, before, image));
         return changed is null;

@@ -81,10 +81,8 @@ internal static class ChoreographedSaga
         for (int member = 0; member < nodes.Length; member++)
         {
             int number = member;
-            layout.World.Deploy(
-                nodes[member],
-                $"{name}@{nodes[member].Name}",
-                () => new GroupMember(number, setting)
+            layout.World.Deploy(nodes[member], $"{name}@{nodes[member].Name}", () =>
+                new GroupMember(number, setting)
             );
         }
     }

@@ -49,17 +49,11 @@ internal sealed class Participant
         _onAttemptEnded = ended;
         _callIds = CallIdAllocator.Of(layout.World);
         Component store = layout.Stores[place];
-        _caller = new ComponentCaller(
-            store,
-            callContext,
-            layout.Options.AttemptTimeout / 4,
-            random,
-            result =>
-            {
-                OnCallResult(result);
-                afterCall();
-            }
-        );
+        _caller = new ComponentCaller(store, callContext, layout.Options.AttemptTimeout / 4, random, result =>
+        {
+            OnCallResult(result);
+            afterCall();
+        });
         _publishes = layout.PublishingSteps.Contains(place);
         _executions = layout.RecorderFor(place, WriteKind.Effect);
         _compensations = layout.RecorderFor(place, WriteKind.Compensation);

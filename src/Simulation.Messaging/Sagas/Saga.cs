@@ -215,10 +215,8 @@ internal sealed class SagaDefinition : ComponentDefinition<SagaOptions>
             options.Disk.ApplyTo(home.Device);
             var truth = new SagaTruth(new EventTruth(world, deployment.Truth, home));
             layout.Orchestrators.Add(
-                world.Deploy(
-                    home,
-                    $"{deployment.Name}@{home.Name}",
-                    () => new Orchestrator(place, layout, truth)
+                world.Deploy(home, $"{deployment.Name}@{home.Name}", () =>
+                    new Orchestrator(place, layout, truth)
                 )
             );
         }

@@ -179,12 +179,8 @@ internal sealed class ClusterControl(
         );
         _podPlansByJob.Add(
             deployment,
-            new PodPlan(
-                own.Probe,
-                own.Pull,
-                own.StopGrace,
-                own.PreStop,
-                (address, version) => new ServiceReplica(address, pods.Name, OptionsOf(version), called)
+            new PodPlan(own.Probe, own.Pull, own.StopGrace, own.PreStop, (address, version) =>
+                new ServiceReplica(address, pods.Name, OptionsOf(version), called)
             )
             {
                 Liveness = own.Liveness,
@@ -232,10 +228,8 @@ internal sealed class ClusterControl(
         {
             int index = number;
             _servers.Add(
-                world.Deploy(
-                    controlNodes[index],
-                    $"{name}.api@{controlNodes[index].Name}",
-                    () => new ApiServer(index, _servers, options.Api, Api, snapshot, this)
+                world.Deploy(controlNodes[index], $"{name}.api@{controlNodes[index].Name}", () =>
+                    new ApiServer(index, _servers, options.Api, Api, snapshot, this)
                 )
             );
         }
@@ -265,10 +259,8 @@ internal sealed class ClusterControl(
             machine.OnStarted = pod => _checker.OnStarted(pod, machine, _machines);
             kubeletsByNode.Add(
                 machine.Node.Name,
-                world.Deploy(
-                    machine.Node,
-                    $"{name}.kubelet@{machine.Node.Name}",
-                    () => new Kubelet(machine, index, _servers, kubelets)
+                world.Deploy(machine.Node, $"{name}.kubelet@{machine.Node.Name}", () =>
+                    new Kubelet(machine, index, _servers, kubelets)
                 )
             );
         }

@@ -36,10 +36,8 @@ internal sealed class DeployedPods(World world, string name)
         {
             var podSlot = new PodSlot(_slots.Count);
             string suffix = number == 1 ? "" : $".{number}";
-            podSlot.Slot = world.AddSlot(
-                machine.Node,
-                $"{name}@{machine.Node.Name}{suffix}",
-                _ => machine.OnProcessExit?.Invoke()
+            podSlot.Slot = world.AddSlot(machine.Node, $"{name}@{machine.Node.Name}{suffix}", _ =>
+                machine.OnProcessExit?.Invoke()
             );
             machine.AddSlot(deployment, podSlot);
             _slots.Add(podSlot.Slot.Address);

@@ -45,8 +45,8 @@ internal static class DesiredState
         foreach ((string key, string value) in settings)
         {
             (string deployment, string field) = SplitKey(key);
-            DesiredDeployment before =
-                state.GetValueOrDefault(deployment) ?? new DesiredDeployment(null, null);
+            DesiredDeployment before = state.GetValueOrDefault(deployment)
+                ?? new DesiredDeployment(null, null);
             state[deployment] =
                 field == "version"
                     ? before with

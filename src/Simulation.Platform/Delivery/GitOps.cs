@@ -120,15 +120,11 @@ internal sealed class GitOpsDefinition : ComponentDefinition<GitOpsOptions>
 
         Node serverNode = FindOrAddNode(world, options.RunsOn, $"{name}-0");
         Node repositoryNode = FindOrAddNode(world, options.Repository, $"{name}-repository");
-        ProcessRef repository = world.Deploy(
-            repositoryNode,
-            $"{name}.repository@{repositoryNode.Name}",
-            () => new GitRepository(options.Commits)
+        ProcessRef repository = world.Deploy(repositoryNode, $"{name}.repository@{repositoryNode.Name}", () =>
+            new GitRepository(options.Commits)
         );
-        ProcessRef console = world.Deploy(
-            repositoryNode,
-            $"{name}.console@{repositoryNode.Name}",
-            () => new OperatorConsole(cluster.Servers)
+        ProcessRef console = world.Deploy(repositoryNode, $"{name}.console@{repositoryNode.Name}", () =>
+            new OperatorConsole(cluster.Servers)
         );
         world.Install(GitOps.ConsolePartName(name), console);
         Dictionary<string, ProcessRef> monitors = options
@@ -142,17 +138,11 @@ internal sealed class GitOpsDefinition : ComponentDefinition<GitOpsOptions>
 
         var initial = InitialManifests.Register(world, cluster, options);
         var meters = new DeliveryMeters(world, name);
-        ProcessRef server = world.Deploy(
-            serverNode,
-            $"{name}@{serverNode.Name}",
-            () => new DeliveryServer(name, options, cluster, initial, repository, monitors, meters)
+        ProcessRef server = world.Deploy(serverNode, $"{name}@{serverNode.Name}", () =>
+            new DeliveryServer(name, options, cluster, initial, repository, monitors, meters)
         );
-        var checker = new DeliveryChecker(
-            world,
-            name,
-            options,
-            meters,
-            (what, detail) => world.Happenings.Report(what, server, detail)
+        var checker = new DeliveryChecker(world, name, options, meters, (what, detail) =>
+            world.Happenings.Report(what, server, detail)
         );
         cluster.Observers.Add(checker.OnCommitted);
         cluster.EventSources.Add(server.Name);

@@ -35,19 +35,15 @@ internal sealed class OperatorConsole(IReadOnlyList<ProcessRef> servers) : ApiPr
         }
 
         _api.Watch([]);
-        _api.Write(
-            new ObjectWrite(WriteVerb.Read, CreateDeployment(edit.Deployment)),
-            read =>
+        _api.Write(new ObjectWrite(WriteVerb.Read, CreateDeployment(edit.Deployment)), read =>
+        {
+            if (read.Object is Deployment live)
             {
-                if (read.Object is Deployment live)
-                {
-                    _api.Write(
-                        new ObjectWrite(WriteVerb.Update, edit.Wanted.ApplyTo(live)),
-                        written => edit.Changed?.Add(written.Status == WriteStatus.Done ? 1 : 0)
-                    );
-                }
+                _api.Write(new ObjectWrite(WriteVerb.Update, edit.Wanted.ApplyTo(live)), written =>
+                    edit.Changed?.Add(written.Status == WriteStatus.Done ? 1 : 0)
+                );
             }
-        );
+        });
     }
 
     private static Deployment CreateDeployment(string name) =>

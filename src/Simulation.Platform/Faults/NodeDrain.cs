@@ -188,9 +188,12 @@ public sealed class NodeDrain : Fault
     }
 
     private static bool SetDraining(ClusterControl cluster, Node node, bool isLeaving) =>
-        cluster.Edit(
-            new ObjectKey(WorkerNode.KindName, node.Name),
-            known => ((WorkerNode)known) with { IsCordoned = isLeaving, IsDraining = isLeaving }
+        cluster.Edit(new ObjectKey(WorkerNode.KindName, node.Name), known =>
+            ((WorkerNode)known) with
+            {
+                IsCordoned = isLeaving,
+                IsDraining = isLeaving,
+            }
         );
 
     private sealed record Drain(string Node, SimTime Start)

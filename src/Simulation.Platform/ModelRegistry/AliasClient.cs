@@ -131,20 +131,17 @@ internal sealed class AliasClient
             argument,
             expected
         );
-        BeginCall(
-            request,
-            reply =>
+        BeginCall(request, reply =>
+        {
+            if (reply is not null)
             {
-                if (reply is not null)
-                {
-                    // Reuse the session only after a reply. An unanswered request may still be in flight and
-                    // look stale.
-                    _idleSessions.Push(session);
-                }
-
-                onEnd(reply);
+                // Reuse the session only after a reply. An unanswered request may still be in flight and
+                // look stale.
+                _idleSessions.Push(session);
             }
-        );
+
+            onEnd(reply);
+        });
     }
 
     private void BeginCall(KvRequest request, Action<KvReply?> onEnd)

@@ -139,10 +139,8 @@ internal sealed class RegistryDefinition : ComponentDefinition<RegistryOptions>
         Node node = world.Topology.ServersIn(options.RunsOn)[0];
         var data = new ModelEnvironment(world, name, options);
         var meters = new RegistryMeters(new MeterList(world.Metrics, name));
-        ProcessRef registry = world.Deploy(
-            node,
-            $"{name}@{node.Name}",
-            () => new RegistryServer(store, options, data, meters)
+        ProcessRef registry = world.Deploy(node, $"{name}@{node.Name}", () =>
+            new RegistryServer(store, options, data, meters)
         );
         bool isInCluster = ClusterControl.FindByDeployment(world, options.Serve) is not null;
         List<ProcessRef> loaders = [];
@@ -150,14 +148,8 @@ internal sealed class RegistryDefinition : ComponentDefinition<RegistryOptions>
         {
             var served = new ServedModel(data, options, meters, () => world.Loop.Now);
             served.Slot.InstallFor(world, replica);
-            ProcessRef loader = world.Deploy(
-                replica.Node,
-                $"{name}.loader@{replica.Name}",
-                () =>
-                    new ModelLoader(registry, replica, served, options, data, meters)
-                    {
-                        IsInPod = isInCluster,
-                    }
+            ProcessRef loader = world.Deploy(replica.Node, $"{name}.loader@{replica.Name}", () =>
+                new ModelLoader(registry, replica, served, options, data, meters) { IsInPod = isInCluster }
             );
             loaders.Add(loader);
         }

@@ -109,18 +109,13 @@ internal sealed class RegistryServer(
 
     /// <summary>Sets an alias to its initial version, unless it already has a value.</summary>
     private void InitializeAlias(string alias, string version) =>
-        _aliasClient.MoveAlias(
-            alias,
-            Value.Nil,
-            Value.Of(version),
-            reply =>
+        _aliasClient.MoveAlias(alias, Value.Nil, Value.Of(version), reply =>
+        {
+            if (reply is not { Status: KvStatus.Done or KvStatus.Mismatch })
             {
-                if (reply is not { Status: KvStatus.Done or KvStatus.Mismatch })
-                {
-                    CreateTimer("retry", () => InitializeAlias(alias, version)).Set(RetryPause);
-                }
+                CreateTimer("retry", () => InitializeAlias(alias, version)).Set(RetryPause);
             }
-        );
+        });
 
     /// <summary>
     /// Reads the challenger first. A promotion clears it last, so the promoted version is never missed.
@@ -134,21 +129,17 @@ internal sealed class RegistryServer(
             return;
         }
 
-        _aliasClient.Read(
-            RegistryOptions.Challenger,
-            reply =>
+        _aliasClient.Read(RegistryOptions.Challenger, reply =>
+        {
+            if (reply is { Status: KvStatus.Done })
             {
-                if (reply is { Status: KvStatus.Done })
-                {
-                    ReadChampion(reply.Result);
-                }
+                ReadChampion(reply.Result);
             }
-        );
+        });
 
         void ReadChampion(Value challenger) =>
-            _aliasClient.Read(
-                RegistryOptions.Champion,
-                reply => ReplyToPoll(server, reply, challenger, isCurrent: _replacements.Begun == ended)
+            _aliasClient.Read(RegistryOptions.Champion, reply =>
+                ReplyToPoll(server, reply, challenger, isCurrent: _replacements.Begun == ended)
             );
     }
 
@@ -365,28 +356,19 @@ internal sealed class RegistryServer(
     /// <summary>
     /// Performs a scheduled alias move by read and compare-and-set, retrying until it succeeds.
     /// </summary>
-    private void MoveAlias(AliasMove move) =>
-        _aliasClient.Read(
-            move.Alias,
-            found =>
+    private void MoveAlias(AliasMove move) => _aliasClient.Read(move.Alias, found =>
+        {
+            if (found is not { Status: KvStatus.Done })
             {
-                if (found is not { Status: KvStatus.Done })
-                {
-                    ScheduleNextMove(RetryPause);
-                    return;
-                }
-
-                _aliasClient.MoveAlias(
-                    move.Alias,
-                    found.Result,
-                    Value.Of(move.To),
-                    reply =>
-                    {
-                        data.AliasMoveCount += reply is { Status: KvStatus.Done } ? 1 : 0;
-                        OnAliasMoved(reply, move.Alias, Value.Of(move.To));
-                        ScheduleNextMove(RetryPause);
-                    }
-                );
+                ScheduleNextMove(RetryPause);
+                return;
             }
-        );
+
+            _aliasClient.MoveAlias(move.Alias, found.Result, Value.Of(move.To), reply =>
+            {
+                data.AliasMoveCount += reply is { Status: KvStatus.Done } ? 1 : 0;
+                OnAliasMoved(reply, move.Alias, Value.Of(move.To));
+                ScheduleNextMove(RetryPause);
+            });
+        });
 }

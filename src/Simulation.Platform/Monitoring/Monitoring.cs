@@ -115,10 +115,8 @@ internal sealed class MonitoringDefinition : ComponentDefinition<MonitoringOptio
         world.Install(HighCardinalityLabel.KeyOf(deployment.Name), labels);
         List<string> externalQueries = [];
         world.Install(Monitoring.ExternalQueriesKey(deployment.Name), externalQueries);
-        ProcessRef server = world.Deploy(
-            node,
-            $"{deployment.Name}@{node.Name}",
-            () => new MonitoringServer(deployment.Name, options, jobs, labels, externalQueries)
+        ProcessRef server = world.Deploy(node, $"{deployment.Name}@{node.Name}", () =>
+            new MonitoringServer(deployment.Name, options, jobs, labels, externalQueries)
         );
         return new Component(
             deployment.Name,

@@ -72,9 +72,8 @@ internal sealed class MonitoringServer(
         _reachMs = _queries
             .All.Select(one => one.Query)
             .Concat(externalQueries.Select(ParseCached))
-            .Aggregate(
-                Math.Max(lookback, ReachMinMs),
-                (reach, query) => Math.Max(reach, query.Reach(lookback))
+            .Aggregate(Math.Max(lookback, ReachMinMs), (reach, query) =>
+                Math.Max(reach, query.Reach(lookback))
             );
         _alertGroups = new AlertGroups(
             options.Notify.GroupBy,

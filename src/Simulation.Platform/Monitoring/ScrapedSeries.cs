@@ -57,12 +57,10 @@ internal static class ScrapedSeries
             .ToLookup(one => one.Deployment, one => one.Version);
         Shape[] versioned =
         [
-            .. options.Targets.Zip(
-                targets,
-                (job, shape) =>
-                    ClusterOf(job, scenario) is null
-                        ? shape
-                        : shape.Add(ScrapeMetrics.VersionLabel, [Cluster.FirstVersion, .. versions[job]])
+            .. options.Targets.Zip(targets, (job, shape) =>
+                ClusterOf(job, scenario) is null
+                    ? shape
+                    : shape.Add(ScrapeMetrics.VersionLabel, [Cluster.FirstVersion, .. versions[job]])
             ),
         ];
         Dictionary<string, Shape[]> scraped = ExposedByName.ToDictionary(

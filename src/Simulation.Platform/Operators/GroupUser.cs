@@ -87,34 +87,31 @@ internal sealed class GroupUser(IReadOnlyList<ProcessRef> servers, IReadOnlyList
     private void Apply(Queue<GroupChange> remaining, ProcessTimer timer)
     {
         (_, CustomObject group, bool isDeletion) = remaining.Peek();
-        _api.Write(
-            new ObjectWrite(WriteVerb.Read, group),
-            read =>
+        _api.Write(new ObjectWrite(WriteVerb.Read, group), read =>
+        {
+            ObjectWrite? write = read switch
             {
-                ObjectWrite? write = read switch
-                {
-                    { Object: { } found } when isDeletion => new(WriteVerb.Delete, found),
-                    { Object: CustomObject { IsLeaving: false } found } => new(
-                        WriteVerb.Update,
-                        found with
-                        {
-                            Members = group.Members,
-                            Version = group.Version,
-                        }
-                    ),
-                    { Status: WriteStatus.NotFound } when !isDeletion => new(WriteVerb.Create, group),
-                    _ => null,
-                };
-                if (write is null)
-                {
-                    Finish(isDone: read.Status == WriteStatus.NotFound);
-                }
-                else
-                {
-                    _api.Write(write, result => Finish(isDone: result.Status == WriteStatus.Done));
-                }
+                { Object: { } found } when isDeletion => new(WriteVerb.Delete, found),
+                { Object: CustomObject { IsLeaving: false } found } => new(
+                    WriteVerb.Update,
+                    found with
+                    {
+                        Members = group.Members,
+                        Version = group.Version,
+                    }
+                ),
+                { Status: WriteStatus.NotFound } when !isDeletion => new(WriteVerb.Create, group),
+                _ => null,
+            };
+            if (write is null)
+            {
+                Finish(isDone: read.Status == WriteStatus.NotFound);
             }
-        );
+            else
+            {
+                _api.Write(write, result => Finish(isDone: result.Status == WriteStatus.Done));
+            }
+        });
 
         void Finish(bool isDone)
         {

@@ -124,10 +124,8 @@ internal sealed class OperatorDefinition : ComponentDefinition<OperatorOptions>
             string suffix =
                 index < nodes.Length ? "" : FormattableString.Invariant($".{index / nodes.Length + 1}");
             processes.Add(
-                world.Deploy(
-                    node,
-                    $"{deployment.Name}@{node.Name}{suffix}",
-                    () => new OperatorHost(index, deployment.Name, cluster.Servers, options, control)
+                world.Deploy(node, $"{deployment.Name}@{node.Name}{suffix}", () =>
+                    new OperatorHost(index, deployment.Name, cluster.Servers, options, control)
                 )
             );
         }

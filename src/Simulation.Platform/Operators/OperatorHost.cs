@@ -178,15 +178,12 @@ internal sealed class OperatorHost(
                     _api.View.Revision,
                     [.. _watchedKinds.SelectMany(kind => _api.View.All(kind.Kind))]
                 );
-                CreateTimer(
-                        "stale-start",
-                        () =>
-                        {
-                            trigger.OnInjected();
-                            control.StaleList = stale;
-                            Abort(RestartTime);
-                        }
-                    )
+                CreateTimer("stale-start", () =>
+                    {
+                        trigger.OnInjected();
+                        control.StaleList = stale;
+                        Abort(RestartTime);
+                    })
                     .Set(trigger.Gap);
                 break;
             case OperatorFaultPattern.MissedEvents:

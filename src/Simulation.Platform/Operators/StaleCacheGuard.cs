@@ -91,20 +91,17 @@ internal sealed class StaleCacheGuard(IReconciler inner, ApiClient? api, bool is
 
         if (_pendingReads.Add(key))
         {
-            api.Write(
-                new ObjectWrite(WriteVerb.Read, cached with { Uid = 0 }),
-                result =>
+            api.Write(new ObjectWrite(WriteVerb.Read, cached with { Uid = 0 }), result =>
+            {
+                _pendingReads.Remove(key);
+                bool isRead = result.Status is WriteStatus.Done or WriteStatus.NotFound;
+                if (isRead)
                 {
-                    _pendingReads.Remove(key);
-                    bool isRead = result.Status is WriteStatus.Done or WriteStatus.NotFound;
-                    if (isRead)
-                    {
-                        _completedReads[key] = result.Object;
-                    }
-
-                    OnRead(key, isRead ? SimDuration.Zero : RetryDelay);
+                    _completedReads[key] = result.Object;
                 }
-            );
+
+                OnRead(key, isRead ? SimDuration.Zero : RetryDelay);
+            });
         }
 
         return false;

@@ -229,19 +229,15 @@ internal sealed class PipelineDefinition : ComponentDefinition<PipelineOptions>
             int round = worker / nodes.Length;
             string suffix = round == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $".{round + 1}");
             layout.Workers.Add(
-                world.Deploy(
-                    node,
-                    $"{deployment.Name}@{node.Name}{suffix}",
-                    () => new StreamWorker(worker, layout)
+                world.Deploy(node, $"{deployment.Name}@{node.Name}{suffix}", () =>
+                    new StreamWorker(worker, layout)
                 )
             );
         }
 
         Node master = FirstNodeIn(world, options.MasterOn) ?? nodes[0];
-        layout.Master = world.Deploy(
-            master,
-            $"{deployment.Name}.master@{master.Name}",
-            () => new StreamMaster(layout)
+        layout.Master = world.Deploy(master, $"{deployment.Name}.master@{master.Name}", () =>
+            new StreamMaster(layout)
         );
         Node sink = FirstNodeIn(world, options.SinkOn) ?? nodes[^1];
         layout.Sink = world.Deploy(sink, $"{deployment.Name}.sink@{sink.Name}", () => new StreamSink(layout));
@@ -281,10 +277,8 @@ internal sealed class PipelineDefinition : ComponentDefinition<PipelineOptions>
         }
 
         Node master = FirstNodeIn(world, options.MasterOn) ?? layout.Cluster?.Servers[0].Node ?? nodes[0];
-        layout.Master = world.Deploy(
-            master,
-            $"{deployment.Name}.master@{master.Name}",
-            () => new DagMaster(layout)
+        layout.Master = world.Deploy(master, $"{deployment.Name}.master@{master.Name}", () =>
+            new DagMaster(layout)
         );
         if (layout.IsTriggered)
         {

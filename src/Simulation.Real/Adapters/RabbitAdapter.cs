@@ -63,8 +63,8 @@ internal sealed class RabbitAdapter(AdapterSettings setting) : Adapter
     /// <inheritdoc/>
     public override async Task Prepare()
     {
-        QueueDeclaration shape =
-            setting.Queue ?? throw new InvariantViolation("RabbitMQ can only replace a queue");
+        QueueDeclaration shape = setting.Queue
+            ?? throw new InvariantViolation("RabbitMQ can only replace a queue");
         if (shape.DeadLetterQueue is { } deadLetter)
         {
             await RunAdmin(channel => DeclareQueue(channel, QueueNames.Aside, deadLetter));

@@ -45,16 +45,12 @@ internal sealed class ValuePadding(ByteSize? size)
     private static string GenerateRandomText(int length)
     {
         RandomStream random = new(1);
-        return string.Create(
-            length,
-            random,
-            (text, source) =>
+        return string.Create(length, random, (text, source) =>
+        {
+            for (int index = 0; index < text.Length; index++)
             {
-                for (int index = 0; index < text.Length; index++)
-                {
-                    text[index] = Alphabet[source.NextBelow(Alphabet.Length)];
-                }
+                text[index] = Alphabet[source.NextBelow(Alphabet.Length)];
             }
-        );
+        });
     }
 }

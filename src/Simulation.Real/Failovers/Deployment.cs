@@ -80,9 +80,8 @@ internal abstract class Deployment(IReadOnlyList<string> dataNodes, IReadOnlyLis
         switch (step.Action)
         {
             case FailoverAction.Crash or FailoverAction.Kill:
-                Array.ForEach(
-                    step.Nodes,
-                    node => PortOf(node)?.IsMachineDown = step.Action == FailoverAction.Crash
+                Array.ForEach(step.Nodes, node =>
+                    PortOf(node)?.IsMachineDown = step.Action == FailoverAction.Crash
                 );
                 await Task.WhenAll(step.Nodes.Select(node => Task.Run(_servers[node].Kill)));
                 break;
@@ -100,9 +99,8 @@ internal abstract class Deployment(IReadOnlyList<string> dataNodes, IReadOnlyLis
                 break;
             default:
                 // A port that is down forwards nothing between nodes, but simlab's own clients still reach the node.
-                Array.ForEach(
-                    step.Nodes,
-                    node => PortOf(node)?.IsMachineDown = step.Action == FailoverAction.Isolate
+                Array.ForEach(step.Nodes, node =>
+                    PortOf(node)?.IsMachineDown = step.Action == FailoverAction.Isolate
                 );
                 break;
         }

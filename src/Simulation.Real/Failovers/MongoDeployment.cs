@@ -66,13 +66,11 @@ internal sealed class MongoDeployment(IReadOnlyDictionary<string, string> settin
                 int.Parse(settings["electionTimeoutMillis"], CultureInfo.InvariantCulture)
             ),
         };
-        await AwaitCondition(
-            "form a replica set",
-            async () => await Administer(nodes[0], "replSetInitiate", configuration) is not null
+        await AwaitCondition("form a replica set", async () =>
+            await Administer(nodes[0], "replSetInitiate", configuration) is not null
         );
-        await AwaitCondition(
-            "elect the first member",
-            async () => await Administer(nodes[0], "replSetStepUp", 1) is not null
+        await AwaitCondition("elect the first member", async () =>
+            await Administer(nodes[0], "replSetStepUp", 1) is not null
         );
         foreach (string node in nodes)
         {
@@ -104,12 +102,9 @@ internal sealed class MongoDeployment(IReadOnlyDictionary<string, string> settin
         CancellationToken cancellation
     )
     {
-        MongoClient client = _clients.GetOrAdd(
-            node,
-            name => new MongoClient(
-                $"mongodb://{EndpointOf(name)}/?directConnection=true&retryWrites=false&retryReads=false"
-            )
-        );
+        MongoClient client = _clients.GetOrAdd(node, name => new MongoClient(
+            $"mongodb://{EndpointOf(name)}/?directConnection=true&retryWrites=false&retryReads=false"
+        ));
         try
         {
             return await client

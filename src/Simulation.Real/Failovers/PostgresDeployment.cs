@@ -16,21 +16,18 @@ internal abstract class PostgresDeployment(IReadOnlyList<string> arbiterNodes)
 
     /// <summary>Creates the table as soon as the primary accepts writes.</summary>
     protected Task CreateTable() =>
-        AwaitCondition(
-            "start a primary",
-            () => ReturnsRow("p", "create table if not exists writes (node text); select 1")
+        AwaitCondition("start a primary", () =>
+            ReturnsRow("p", "create table if not exists writes (node text); select 1")
         );
 
     /// <summary>Waits until the standby has caught up and has the given <c>sync_state</c>.</summary>
     protected Task AwaitStandby(string state) =>
-        AwaitCondition(
-            "start replicating",
-            () =>
-                ReturnsRow(
-                    "p",
-                    $"select 1 from pg_stat_replication where state = 'streaming' and sync_state = '{state}' "
-                        + "and replay_lsn = pg_current_wal_flush_lsn()"
-                )
+        AwaitCondition("start replicating", () =>
+            ReturnsRow(
+                "p",
+                $"select 1 from pg_stat_replication where state = 'streaming' and sync_state = '{state}' "
+                    + "and replay_lsn = pg_current_wal_flush_lsn()"
+            )
         );
 
     protected async Task<bool> ReturnsRow(string node, string statement) =>
@@ -46,13 +43,11 @@ internal abstract class PostgresDeployment(IReadOnlyList<string> arbiterNodes)
     /// </summary>
     protected async Task<object?> Query(string node, string statement)
     {
-        NpgsqlDataSource source = _sources.GetOrAdd(
-            node,
-            name =>
-                NpgsqlDataSource.Create(
-                    $"Host={EndpointOf(name)};Username=postgres;Command Timeout=0;"
-                        + "SSL Mode=Disable;GSS Encryption Mode=Disable"
-                )
+        NpgsqlDataSource source = _sources.GetOrAdd(node, name =>
+            NpgsqlDataSource.Create(
+                $"Host={EndpointOf(name)};Username=postgres;Command Timeout=0;"
+                    + "SSL Mode=Disable;GSS Encryption Mode=Disable"
+            )
         );
         try
         {
@@ -94,9 +89,8 @@ internal sealed class PlainPostgresDeployment() : PostgresDeployment([]), IOpera
     public async Task<int> CountOwnWrites()
     {
         object? count = null;
-        await AwaitCondition(
-            "count the writes",
-            async () => (count = await Query("p", "select count(*)::int from writes where node = 'p'")) is int
+        await AwaitCondition("count the writes", async () =>
+            (count = await Query("p", "select count(*)::int from writes where node = 'p'")) is int
         );
         return (int)count!;
     }

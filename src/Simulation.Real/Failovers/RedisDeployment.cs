@@ -46,13 +46,9 @@ internal abstract class RedisDeployment(IReadOnlyList<string> dataNodes, IReadOn
     {
         foreach (string node in nodes)
         {
-            await AwaitCondition(
-                $"report '{text}'",
-                async () =>
-                    (await TrySend(node, command, Cancellation))?.Text?.Contains(
-                        text,
-                        StringComparison.Ordinal
-                    ) == true
+            await AwaitCondition($"report '{text}'", async () =>
+                (await TrySend(node, command, Cancellation))?.Text?.Contains(text, StringComparison.Ordinal)
+                == true
             );
         }
     }
@@ -117,13 +113,11 @@ internal sealed class PlainRedisDeployment() : RedisDeployment(["p", "s"], []), 
     private async Task Follow(string node, string primary)
     {
         await Operate(node, "REPLICAOF", $"{AddressOf(primary).Host}", $"{AddressOf(primary).Port}");
-        await AwaitCondition(
-            "start replicating",
-            async () =>
-                (await Operate(node, "INFO", "replication")).Contains(
-                    "master_link_status:up",
-                    StringComparison.Ordinal
-                )
+        await AwaitCondition("start replicating", async () =>
+            (await Operate(node, "INFO", "replication")).Contains(
+                "master_link_status:up",
+                StringComparison.Ordinal
+            )
         );
     }
 

@@ -42,14 +42,12 @@ internal sealed class UserProgram : ServerProgram
 
     private static string ExpandPlaceholders(string argument, ServerLayout layout) =>
         layout
-            .Members.Aggregate(
-                argument,
-                (text, member) =>
-                    text.Replace(
-                        $"{{peer {member.Node}}}",
-                        $"{member.Host}:{member.PeerPort}",
-                        StringComparison.Ordinal
-                    )
+            .Members.Aggregate(argument, (text, member) =>
+                text.Replace(
+                    $"{{peer {member.Node}}}",
+                    $"{member.Host}:{member.PeerPort}",
+                    StringComparison.Ordinal
+                )
             )
             .Replace(
                 "{peer}",

@@ -24,9 +24,8 @@ public sealed record ProcessFigure(
             .With("command", Command)
             .With(
                 "measures",
-                RunJson.ToJsonList(
-                    Measures,
-                    one => new JsonMap().With("name", one.Name).With("value", one.Value)
+                RunJson.ToJsonList(Measures, one =>
+                    new JsonMap().With("name", one.Name).With("value", one.Value)
                 )
             )
             .With("part", Part)

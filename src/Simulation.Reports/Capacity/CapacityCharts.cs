@@ -46,22 +46,14 @@ internal static class CapacityCharts
             .DistinctBy(one => one.Name)
             .ToList();
         List<Series> Lines(Func<WorkloadLoad, double?> value) =>
-            workloads.ConvertAll(workload => new Series(
-                CapacityText.LabelOf(workload),
-                design,
-                point =>
-                    point
-                        .Outcome.Workloads.Where(one => one.Name == workload.Name)
-                        .Select(value)
-                        .FirstOrDefault()
+            workloads.ConvertAll(workload => new Series(CapacityText.LabelOf(workload), design, point =>
+                point.Outcome.Workloads.Where(one => one.Name == workload.Name).Select(value).FirstOrDefault()
             ));
         IEnumerable<Series> resources = (design.Limit ?? design.Points[^1])
             .Busiest.Take(ResourcesShown)
             .Select(CapacityText.GroupOf)
-            .Select(name => new Series(
-                name,
-                design,
-                point => point.Busiest.FirstOrDefault(one => CapacityText.GroupOf(one) == name)?.Utilization
+            .Select(name => new Series(name, design, point =>
+                point.Busiest.FirstOrDefault(one => CapacityText.GroupOf(one) == name)?.Utilization
             ));
         Write(html, Lines(one => one.P99?.TotalMilliseconds), Lines(one => one.ErrorRate), [.. resources]);
     }
@@ -82,12 +74,8 @@ internal static class CapacityCharts
         static IEnumerable<double> ValuesOf(List<Series> lines) =>
             lines.SelectMany(line => line.Values).Select(one => one.Value);
         html.Raw("<div class=\"loads\">\n");
-        Draw(
-            html,
-            "p99 latency",
-            latency,
-            LatencyScale(ValuesOf(latency).Cast<double?>()),
-            value => Figures.Length(new((long)(value * 1e6)))
+        Draw(html, "p99 latency", latency, LatencyScale(ValuesOf(latency).Cast<double?>()), value =>
+            Figures.Length(new((long)(value * 1e6)))
         );
         Scale errorAxis = Scale.Linear(ValuesOf(errors).Append(ErrorAxisMin).Max(), "");
         Draw(html, "Errors", errors, InPercent(errorAxis), CapacityText.Percent);

@@ -142,10 +142,11 @@ internal static class CapacityDocument
             .Append(CapacityCharts.ErrorAxisMin)
             .Max();
         Column Create(string heading, Func<LoadPoint, string> text, Func<LoadPoint, double?>? bar = null) =>
-            Column.Numbers(
-                heading,
-                points,
-                point => Cell.BadIf(!point.IsSustained, text(point)) with { Bar = bar?.Invoke(point) }
+            Column.Numbers(heading, points, point =>
+                Cell.BadIf(!point.IsSustained, text(point)) with
+                {
+                    Bar = bar?.Invoke(point),
+                }
             );
         Column Words(string heading, Formats formats, Func<LoadPoint, string> text) =>
             Create(heading, text) with
@@ -183,10 +184,8 @@ internal static class CapacityDocument
             {
                 In = withResources,
             },
-            Words(
-                "busiest resource",
-                withResources & Formats.Files,
-                point => point.Busiest.Select(CapacityText.NameOf).FirstOrDefault("")
+            Words("busiest resource", withResources & Formats.Files, point =>
+                point.Busiest.Select(CapacityText.NameOf).FirstOrDefault("")
             ),
             Words("sustained", Formats.Files, point => point.IsSustained ? "yes" : $"no: {point.Violation}"),
         ]);

@@ -100,24 +100,22 @@ internal static class CapacityJson
             .With("violation", point.Violation)
             .With(
                 "workloads",
-                RunJson.ToJsonList(
-                    point.Outcome.Workloads,
-                    workload =>
-                        new JsonMap()
-                            .With("aborted", workload.Aborted)
-                            .With("endpoint", workload.Endpoint)
-                            .With("errors", workload.Errors)
-                            .With("latency_p50_ns", workload.P50?.Nanoseconds)
-                            .With("latency_p99_ns", workload.P99?.Nanoseconds)
-                            .With("loss_rate", workload.Losses.Sum(loss => loss.Rate))
-                            .With("name", workload.Name)
-                            .With("rate", CapacityText.RateOf(point, workload))
-                            .With("requests", workload.Requests)
-                            .WithOnly(
-                                workload.Decided != (workload.Requests, workload.Errors),
-                                "runs",
-                                ScriptJson.Counts(workload.Decided)
-                            )
+                RunJson.ToJsonList(point.Outcome.Workloads, workload =>
+                    new JsonMap()
+                        .With("aborted", workload.Aborted)
+                        .With("endpoint", workload.Endpoint)
+                        .With("errors", workload.Errors)
+                        .With("latency_p50_ns", workload.P50?.Nanoseconds)
+                        .With("latency_p99_ns", workload.P99?.Nanoseconds)
+                        .With("loss_rate", workload.Losses.Sum(loss => loss.Rate))
+                        .With("name", workload.Name)
+                        .With("rate", CapacityText.RateOf(point, workload))
+                        .With("requests", workload.Requests)
+                        .WithOnly(
+                            workload.Decided != (workload.Requests, workload.Errors),
+                            "runs",
+                            ScriptJson.Counts(workload.Decided)
+                        )
                 )
             );
 

@@ -81,15 +81,12 @@ internal static class SizingDocument
                 .Select(one => one.Condition)
                 .Distinct(StringComparer.Ordinal)
                 .Select(condition => Column.Text(condition, rows, row => VerdictOf(row, condition))),
-            Column.Numbers(
-                "p99",
-                rows,
-                row =>
-                    Figures.Length(
-                        row.Worst.Verdict == Judgement.Failed
-                            ? row.Worst.Point?.P99
-                            : row.Cases.Max(one => one.Point?.P99)
-                    )
+            Column.Numbers("p99", rows, row =>
+                Figures.Length(
+                    row.Worst.Verdict == Judgement.Failed
+                        ? row.Worst.Point?.P99
+                        : row.Cases.Max(one => one.Point?.P99)
+                )
             ),
             Column.Text("bottleneck", rows, row => Describe(row.Worst.Bottleneck)),
         ]);

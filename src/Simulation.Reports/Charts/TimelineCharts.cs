@@ -22,9 +22,8 @@ internal static class TimelineCharts
     public static string DrawLatency(Report report, string workload)
     {
         IReadOnlyList<Timeline> timelines = Timeline.Of(report, workload);
-        List<IReadOnlyList<double?>> median = Series(
-            timelines,
-            second => second.LatencyP50?.TotalMilliseconds
+        List<IReadOnlyList<double?>> median = Series(timelines, second =>
+            second.LatencyP50?.TotalMilliseconds
         );
         List<IReadOnlyList<double?>> tail = Series(timelines, second => second.LatencyP99?.TotalMilliseconds);
         List<double> known =

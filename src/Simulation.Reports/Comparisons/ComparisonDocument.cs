@@ -181,14 +181,10 @@ internal static class ComparisonDocument
             new ReportTable([
                 Column.Names("design", designs, design => design),
                 .. results.Select(result =>
-                    Column.Text(
-                        result.Label,
-                        designs,
-                        design => new Cell(
-                            MeasuresOf(design, result.Label),
-                            ComparisonText.ToneOf(result.Kind)
-                        )
-                    )
+                    Column.Text(result.Label, designs, design => new Cell(
+                        MeasuresOf(design, result.Label),
+                        ComparisonText.ToneOf(result.Kind)
+                    ))
                 ),
             ])
             {
@@ -228,10 +224,9 @@ internal static class ComparisonDocument
 
         // Equal files can still resolve differently, if a stored result has older defaults.
         var settings = difference.WrittenSettings is [_, ..] written ? written : difference.Settings;
-        IEnumerable<string> lines =
-            settings
-                ?.Select(one => $"{one.Path}: {Show(one.Before)} -> {Show(one.After)}")
-                .DefaultIfEmpty("The settings are the same.")
+        IEnumerable<string> lines = settings
+            ?.Select(one => $"{one.Path}: {Show(one.Before)} -> {Show(one.After)}")
+            .DefaultIfEmpty("The settings are the same.")
             ?? ["The settings were not compared, which needs the scenarios of both sides."];
         return difference is { Settings: null, Failures: [], Command: null }
             ? null
@@ -270,10 +265,8 @@ internal static class ComparisonDocument
             + (namesWorkload && measure.Workload.Length > 0 ? $" ({measure.Workload})" : "");
         bool isLong = name.Length > HeadingLengthMax;
         Column OfContrast(string heading, Func<Contrast, string> text) =>
-            Column.Numbers(
-                heading,
-                rows,
-                row => row.Contrast is { } contrast ? text(contrast) : Figures.Nothing
+            Column.Numbers(heading, rows, row =>
+                row.Contrast is { } contrast ? text(contrast) : Figures.Nothing
             );
         Cell Result(ComparedValue row) =>
             new(
@@ -296,15 +289,12 @@ internal static class ComparisonDocument
                 ),
                 isLong ? new Caption(name) { In = Formats.Text } : null,
                 new ReportTable([
-                    Column.Text(
-                        isLong ? "" : name,
-                        rows,
-                        row => new Cell(row.Design, row.Design == baseline ? Tone.Strong : Tone.Plain)
-                    ),
-                    Column.Numbers(
-                        "mean",
-                        rows,
-                        row => row.Mean is { } mean ? measure.Measure.Show(mean) : Figures.Nothing
+                    Column.Text(isLong ? "" : name, rows, row => new Cell(
+                        row.Design,
+                        row.Design == baseline ? Tone.Strong : Tone.Plain
+                    )),
+                    Column.Numbers("mean", rows, row =>
+                        row.Mean is { } mean ? measure.Measure.Show(mean) : Figures.Nothing
                     ),
                     Column.Numbers("95% CI", rows, row => measure.Between(row)),
                     OfContrast("change", contrast => ComparisonText.Change(contrast.Change)),
@@ -325,14 +315,10 @@ internal static class ComparisonDocument
         return new ReportTable([
             Column.Names("fault", rows, row => row.Fault),
             Column.Text("design", rows, row => row.Touch.Design),
-            Column.Text(
-                "effect",
-                rows,
-                row => new Cell(
-                    row.Touch.Words,
-                    row.Touch.Touched < row.Touch.Runs ? Tone.Doubtful : Tone.Plain
-                )
-            ),
+            Column.Text("effect", rows, row => new Cell(
+                row.Touch.Words,
+                row.Touch.Touched < row.Touch.Runs ? Tone.Doubtful : Tone.Plain
+            )),
         ]);
     }
 
@@ -347,18 +333,15 @@ internal static class ComparisonDocument
             select (design.Label, run),
         ];
         Column Hashes(string heading, Func<MeasuredRun, string> hash) =>
-            Column.Text(
-                heading,
-                rows,
-                row =>
-                    Cell.Code(
-                        hash(row.Run),
-                        comparison
-                            .Designs[0]
-                            .Runs.Any(one => one.Seed == row.Run.Seed && hash(one) != hash(row.Run))
-                            ? Tone.Bad
-                            : Tone.Plain
-                    )
+            Column.Text(heading, rows, row =>
+                Cell.Code(
+                    hash(row.Run),
+                    comparison
+                        .Designs[0]
+                        .Runs.Any(one => one.Seed == row.Run.Seed && hash(one) != hash(row.Run))
+                        ? Tone.Bad
+                        : Tone.Plain
+                )
             );
         return new ReportTable([
             Column.Names("seed", rows, row => row.Run.Seed.ToString()),

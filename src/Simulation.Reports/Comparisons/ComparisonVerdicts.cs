@@ -27,10 +27,8 @@ internal static class ComparisonVerdicts
                     WrapWidth = TextWidthMin,
                 },
                 .. comparison.Designs.Select(design =>
-                    Column.Text(
-                        design.Label,
-                        rows,
-                        row => CellOf(row.FirstOrDefault(one => one.Design == design.Label))
+                    Column.Text(design.Label, rows, row =>
+                        CellOf(row.FirstOrDefault(one => one.Design == design.Label))
                     )
                 ),
             ]),

@@ -72,8 +72,9 @@ internal static class CausesView
             "; ",
             Inactions(inactions).Concat(ScaleUps(run, causes, first, last).Take(1))
         );
-        SimTime since =
-            fault?.Activations.Select(one => one.Start).LastOrDefault(start => start <= first, first)
+        SimTime since = fault
+            ?.Activations.Select(one => one.Start)
+            .LastOrDefault(start => start <= first, first)
             ?? first;
         CauseOutcome[] delays = OtherDelays(causes);
         SimTime lastFailure = causes.Max(one => one.Failures?.Last) ?? since;

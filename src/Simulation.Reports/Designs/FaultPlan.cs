@@ -45,9 +45,8 @@ public static class FaultPlan
         {
             if (line.Length > 0 && !char.IsWhiteSpace(line[0]))
             {
-                isInside = Array.Exists(
-                    FaultBlockKeys,
-                    block => line.StartsWith(block, StringComparison.Ordinal)
+                isInside = Array.Exists(FaultBlockKeys, block =>
+                    line.StartsWith(block, StringComparison.Ordinal)
                 );
             }
 

@@ -54,10 +54,7 @@ internal static partial class LoggedErrors
             if (isInner && errors is [.., var outer] && outer.Process == line.Process)
             {
                 // Only the outermost and the innermost exception are kept.
-                errors[^1] = outer with
-                {
-                    Text = $"{outer.Text.Split(" ---> ")[0]} ---> {match.Value}",
-                };
+                errors[^1] = outer with { Text = $"{outer.Text.Split(" ---> ")[0]} ---> {match.Value}" };
             }
             else
             {

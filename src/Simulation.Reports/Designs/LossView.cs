@@ -96,12 +96,10 @@ internal sealed record LossView(string Metric, string Label, string ShortLabel, 
             .DefaultIfEmpty((TotalLabel, cellOf));
 
     private static LossSplit? Sum(IEnumerable<LossSplit?> splits) =>
-        splits.Aggregate<LossSplit?, LossSplit?>(
-            new(0, 0),
-            (sum, next) =>
-                sum is null || next is null
-                    ? null
-                    : new(sum.Destroyed + next.Destroyed, sum.Overwritten + next.Overwritten)
+        splits.Aggregate<LossSplit?, LossSplit?>(new(0, 0), (sum, next) =>
+            sum is null || next is null
+                ? null
+                : new(sum.Destroyed + next.Destroyed, sum.Overwritten + next.Overwritten)
         );
 
     /// <summary>Derives this kind's headline from the total, or from the one that an expectation has added.</summary>

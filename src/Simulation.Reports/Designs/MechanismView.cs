@@ -203,12 +203,10 @@ internal static class MechanismView
             }
 
             if (
-                Array.Find(
-                    rest,
-                    one =>
-                        (one.Component, one.Shard) == (first.Component, first.Shard)
-                        && one.Clause is not null
-                        && MechanismOutcome.Suffices(first.Extent + one.Extent, length)
+                Array.Find(rest, one =>
+                    (one.Component, one.Shard) == (first.Component, first.Shard)
+                    && one.Clause is not null
+                    && MechanismOutcome.Suffices(first.Extent + one.Extent, length)
                 ) is
                 { } second
             )

@@ -138,10 +138,8 @@ internal static class MemberFacts
     private static FactPhrase WithAllAmounts(FactPhrase[] phrases)
     {
         FactPhrase plural = phrases.MaxBy(one => one.After.Length);
-        return Array.TrueForAll(
-            phrases,
-            one =>
-                one.Before == plural.Before && (one.After == plural.After || one.After + "s" == plural.After)
+        return Array.TrueForAll(phrases, one =>
+            one.Before == plural.Before && (one.After == plural.After || one.After + "s" == plural.After)
         )
             ? plural with
             {

@@ -84,10 +84,8 @@ internal sealed record MetricGrid(IReadOnlyList<Design> Designs, IReadOnlyList<M
         string others = merged.Length == Designs.Count ? "all designs" : $"{merged.Length} other designs";
         int[] shown = [.. Enumerable.Range(0, Designs.Count).Except(merged), .. merged.Take(1)];
         return new ReportTable([
-            Column.Names(
-                Designs[0].RowHeading,
-                shown,
-                index => merged.Contains(index) ? others : Designs[index].RowLabel
+            Column.Names(Designs[0].RowHeading, shown, index =>
+                merged.Contains(index) ? others : Designs[index].RowLabel
             ),
             .. Rows.Select(row =>
                 Column.Numbers(row.Label, shown, index => row.Cells[index]) with

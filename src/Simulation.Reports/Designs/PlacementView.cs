@@ -41,9 +41,8 @@ internal sealed record PlacementView(PlacementOutcome Placement, string Designs)
         report.Designs.SelectMany(PlacementsOf).Any(placement => WidestLevelDomains(placement).Length > 1)
             ?
             [
-                .. Merge(
-                        report,
-                        placement => [KeyOf(placement.Component, SizeOf(placement), SpreadOf(placement))]
+                .. Merge(report, placement =>
+                        [KeyOf(placement.Component, SizeOf(placement), SpreadOf(placement))]
                     )
                     .GroupBy(
                         row => KeyOf(row.Placement.Component, row.Placement.Unit),
@@ -55,17 +54,15 @@ internal sealed record PlacementView(PlacementOutcome Placement, string Designs)
 
     /// <summary>Returns the placements that differ in any domain or node, not only in their rows.</summary>
     public static IEnumerable<PlacementView> DetailViews(Report report) =>
-        Merge(
-                report,
-                placement =>
-                    [
-                        KeyOf(
-                            placement.Component,
-                            placement.Unit,
-                            string.Concat(placement.Domains),
-                            string.Join(' ', placement.Nodes.SelectMany(nodes => nodes))
-                        ),
-                    ]
+        Merge(report, placement =>
+                [
+                    KeyOf(
+                        placement.Component,
+                        placement.Unit,
+                        string.Concat(placement.Domains),
+                        string.Join(' ', placement.Nodes.SelectMany(nodes => nodes))
+                    ),
+                ]
             )
             .Select(row => new PlacementView(row.Placement, row.Designs));
 

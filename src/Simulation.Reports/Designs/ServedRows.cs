@@ -63,9 +63,8 @@ internal static class ServedRows
         bool hasLate = false;
         foreach (string label in LabelsOf(designs, division))
         {
-            Count[][] cells = Array.ConvertAll(
-                designs,
-                counts => Array.FindAll(counts, one => division(one) == label)
+            Count[][] cells = Array.ConvertAll(designs, counts =>
+                Array.FindAll(counts, one => division(one) == label)
             );
             hasLate |= Array.Exists(cells, IsOnlyLate);
             string? Only(Func<Count, string> nameOf) =>

@@ -56,20 +56,17 @@ internal static class StepLines
             return WithOmissions(steps, row => Wrap(layouts[^1], row, textWidth));
         }
 
-        string[][] layout =
-            Array.Find(layouts, one => Excess(one) <= 0)
+        string[][] layout = Array.Find(layouts, one => Excess(one) <= 0)
             ??
             [
                 .. start,
-                Column(
-                    "call",
-                    step => Shorten(step.Text, Math.Max(TextWidthMin, texts[0].Length - Excess(layouts[^1])))
+                Column("call", step =>
+                    Shorten(step.Text, Math.Max(TextWidthMin, texts[0].Length - Excess(layouts[^1])))
                 ),
                 positions,
             ];
-        return WithOmissions(
-            steps,
-            row => [string.Join(Gap, layout.Select(column => column[row])).TrimEnd()]
+        return WithOmissions(steps, row =>
+            [string.Join(Gap, layout.Select(column => column[row])).TrimEnd()]
         );
     }
 

@@ -109,14 +109,12 @@ public static class ComparisonTexts
         new JsonMap()
             .With(
                 "designs",
-                RunJson.ToJsonList(
-                    fault.Designs,
-                    touch =>
-                        new JsonMap()
-                            .With("design", touch.Design)
-                            .With("effect", touch.Effect)
-                            .With("runs", touch.Runs)
-                            .With("touched", touch.Touched)
+                RunJson.ToJsonList(fault.Designs, touch =>
+                    new JsonMap()
+                        .With("design", touch.Design)
+                        .With("effect", touch.Effect)
+                        .With("runs", touch.Runs)
+                        .With("touched", touch.Touched)
                 )
             )
             .With("fault", fault.Fault);

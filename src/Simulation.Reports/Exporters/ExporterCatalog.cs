@@ -20,19 +20,15 @@ public static class ExporterCatalog
     /// <summary>All formats.</summary>
     public static IReadOnlyList<Exporter> All { get; } =
     [
-        new Exporter(
-            "plain",
-            "plain text without colour",
-            (report, facts) => TerminalReport.Plain(TerminalReport.Compose(report, facts))
+        new Exporter("plain", "plain text without colour", (report, facts) =>
+            TerminalReport.Plain(TerminalReport.Compose(report, facts))
         ),
         new Exporter("json", "a single JSON document", (report, _) => JsonText.Write(ReportJson.Of(report))),
         new Exporter("md", "Markdown", (report, _) => SummaryMarkdown.Write(report, [])),
         new Exporter("html", "a self-contained HTML page", (report, _) => HtmlReport.Write(report)),
         new Exporter("junit", "JUnit XML for CI servers", (report, _) => JUnitXml.Write(report)),
-        new Exporter(
-            "github",
-            "GitHub Actions annotations on the lines of the scenario file",
-            (report, _) => GitHubAnnotations.Write(report)
+        new Exporter("github", "GitHub Actions annotations on the lines of the scenario file", (report, _) =>
+            GitHubAnnotations.Write(report)
         ),
     ];
 }

@@ -19,8 +19,8 @@ public static class GitHubAnnotations
         string instead = finding.Instead.Length == 0 ? "" : $" {finding.Instead}.";
         string see = Finding.Replay(report, finding.Run, expectation) is { } command ? $"\n{command}" : "";
         ScriptExplanation? explanation = expectation.Explanation;
-        (int line, int column) =
-            explanation?.Failure.Site ?? (expectation.File.Length == 0 ? 0 : expectation.Line, 0);
+        (int line, int column) = explanation?.Failure.Site
+            ?? (expectation.File.Length == 0 ? 0 : expectation.Line, 0);
         return new GitHubAnnotation(
             expectation.IsWarning,
             explanation?.File ?? expectation.File,

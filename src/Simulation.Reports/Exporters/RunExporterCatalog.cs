@@ -48,35 +48,23 @@ public static class RunExporterCatalog
     /// <summary>All formats.</summary>
     public static IReadOnlyList<RunExporter> All { get; } =
     [
-        new(
-            "shiviz",
-            "shiviz.log",
-            "a ShiViz log, for a space-time diagram of messages",
-            (_, trace) => ShiVizLog.Write(trace)
+        new("shiviz", "shiviz.log", "a ShiViz log, for a space-time diagram of messages", (_, trace) =>
+            ShiVizLog.Write(trace)
         )
         {
             Data = ExportedData.Events,
         },
-        new(
-            "jepsen",
-            "history.edn",
-            "an EDN history for Jepsen, Knossos and Elle",
-            (run, _) => JepsenEdn.Write(run)
+        new("jepsen", "history.edn", "an EDN history for Jepsen, Knossos and Elle", (run, _) =>
+            JepsenEdn.Write(run)
         )
         {
             Data = ExportedData.Histories,
         },
-        new(
-            "otlp",
-            "otlp.json",
-            "spans for the OpenTelemetry Collector's file receiver",
-            (run, _) => OtlpJson.Write(run)
+        new("otlp", "otlp.json", "spans for the OpenTelemetry Collector's file receiver", (run, _) =>
+            OtlpJson.Write(run)
         ),
-        new(
-            "otlp-request",
-            "otlp-request.json",
-            "spans as one request body for POST /v1/traces",
-            (run, _) => OtlpJson.WriteRequest(run)
+        new("otlp-request", "otlp-request.json", "spans as one request body for POST /v1/traces", (run, _) =>
+            OtlpJson.WriteRequest(run)
         ),
         new(
             "openmetrics",

@@ -18,17 +18,14 @@ internal sealed record FailureStates(
     /// </summary>
     public static FailureStates? Read(string folder) =>
         new FileInfo(Path.Combine(folder, Name)) is { Exists: true, LinkTarget: null, Length: > 0 } file
-            ? StoredJson.Read(
-                file.FullName,
-                root => new FailureStates(
-                    new SimTime(root.GetProperty("at_ns").GetInt64()),
-                    [
-                        .. root.GetProperty("nodes")
-                            .EnumerateArray()
-                            .Select(one => (one.Text("name"), one.Text("process"), one.Text("state"))),
-                    ]
-                )
-            )
+            ? StoredJson.Read(file.FullName, root => new FailureStates(
+                new SimTime(root.GetProperty("at_ns").GetInt64()),
+                [
+                    .. root.GetProperty("nodes")
+                        .EnumerateArray()
+                        .Select(one => (one.Text("name"), one.Text("process"), one.Text("state"))),
+                ]
+            ))
             : null;
 
     /// <summary>Returns the content of the file.</summary>

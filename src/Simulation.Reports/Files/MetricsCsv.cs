@@ -46,16 +46,12 @@ public static partial class MetricsCsv
     /// <summary>Returns a stored table of one run with another design name, and optionally only one workload.</summary>
     internal static string Select(string table, string design, string? workload) =>
         RowRegex()
-            .Replace(
-                table,
-                row =>
-                    row.Index == 0 ? row.Value
-                    : workload is null
-                    || row.Groups["workload"].Value is ""
-                    || row.Groups["workload"].Value == CsvText.Cell(workload)
-                        ? $"{row.Groups["run"].Value},{CsvText.Cell(design)},{row.Groups["rest"].Value}"
-                    : ""
-            );
+            .Replace(table, row => row.Index == 0 ? row.Value
+                : workload is null
+                || row.Groups["workload"].Value is ""
+                || row.Groups["workload"].Value == CsvText.Cell(workload)
+                    ? $"{row.Groups["run"].Value},{CsvText.Cell(design)},{row.Groups["rest"].Value}"
+                : "");
 
     [GeneratedRegex(
         """\G(?<run>\w+),(?:"[^"]*"|[^",])*,(?<rest>\w+,(?<workload>(?:"[^"]*"|[^",])*),(?:"[^"]*"|[^"\n])*\n)"""

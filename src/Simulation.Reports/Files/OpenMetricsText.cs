@@ -47,17 +47,11 @@ public static partial class OpenMetricsText
         AppendPerSecond(text, runs, "simlab_each_second_succeeded", second => second.Succeeded);
         AppendPerSecond(text, runs, "simlab_each_second_refused", second => second.Refused);
         AppendPerSecond(text, runs, "simlab_each_second_lost", second => second.Lost);
-        AppendPerSecond(
-            text,
-            runs,
-            "simlab_each_second_latency_p50_seconds",
-            second => second.LatencyP50?.TotalSeconds
+        AppendPerSecond(text, runs, "simlab_each_second_latency_p50_seconds", second =>
+            second.LatencyP50?.TotalSeconds
         );
-        AppendPerSecond(
-            text,
-            runs,
-            "simlab_each_second_latency_p99_seconds",
-            second => second.LatencyP99?.TotalSeconds
+        AppendPerSecond(text, runs, "simlab_each_second_latency_p99_seconds", second =>
+            second.LatencyP99?.TotalSeconds
         );
         return text.Append("# EOF\n").ToString();
     }

@@ -88,9 +88,8 @@ internal sealed class StagingFolder
         DateTime now = File.GetLastWriteTimeUtc(_lockFile.Name);
         foreach (string folder in Directory.GetDirectories(parent, Prefix + "*"))
         {
-            TryDelete(
-                folder,
-                one => !File.Exists(one + LockSuffix) && now - LastWriteTime(one) > AbandonedAfter
+            TryDelete(folder, one =>
+                !File.Exists(one + LockSuffix) && now - LastWriteTime(one) > AbandonedAfter
             );
         }
     }

@@ -67,13 +67,10 @@ internal sealed record StorageManifest(IReadOnlyList<HistoryEntry> Histories, bo
     /// Reads a run's manifest. Returns null if it is damaged, or if an earlier version stored the run.
     /// </summary>
     public static StorageManifest? Read(string folder) =>
-        StoredJson.Read(
-            Path.Combine(folder, Name),
-            root => new StorageManifest(
-                [.. root.GetProperty("histories").EnumerateArray().Select(ReadEntry)],
-                root.GetProperty("has_events").GetBoolean()
-            )
-        );
+        StoredJson.Read(Path.Combine(folder, Name), root => new StorageManifest(
+            [.. root.GetProperty("histories").EnumerateArray().Select(ReadEntry)],
+            root.GetProperty("has_events").GetBoolean()
+        ));
 
     /// <summary>Brings the manifests and summaries of a result up to date with the files that it has.</summary>
     /// <param name="result">The folder of a run or of a matrix.</param>

@@ -20,20 +20,17 @@ internal static class BuiltJson
         return new JsonMap()
             .With(
                 "components",
-                RunJson.ToJsonList(
-                    members[false],
-                    one =>
-                        Of(one.Item)
-                            .With("nodes", NodesOf(topology, one.Index))
-                            .With("assurance", Of(one.Item.Assurance))
+                RunJson.ToJsonList(members[false], one =>
+                    Of(one.Item)
+                        .With("nodes", NodesOf(topology, one.Index))
+                        .With("assurance", Of(one.Item.Assurance))
                 )
             )
             .With("workloads", RunJson.ToJsonList(members[true], one => Of(one.Item)))
             .With(
                 "faults",
-                RunJson.ToJsonList(
-                    topology.Faults.Where(one => one.Roles is not null),
-                    one => Of(one.Id, one.Roles!)
+                RunJson.ToJsonList(topology.Faults.Where(one => one.Roles is not null), one =>
+                    Of(one.Id, one.Roles!)
                 )
             )
             .With("busiest", topology.Busiest is { } busiest ? Of(busiest) : null);

@@ -28,9 +28,8 @@ public static class RunJson
             .With("fingerprint", Figures.Hash(run.Fingerprint))
             .With(
                 "happenings",
-                ToJsonList(
-                    run.Happenings,
-                    each => new JsonMap().With("count", each.Count).With("name", each.Name)
+                ToJsonList(run.Happenings, each =>
+                    new JsonMap().With("count", each.Count).With("name", each.Name)
                 )
             )
             .With("id", run.Id)
@@ -201,14 +200,12 @@ public static class RunJson
             .With("egress_bytes", cost.Egress.Bytes)
             .With(
                 "links",
-                ToJsonList(
-                    cost.Links,
-                    link =>
-                        new JsonMap()
-                            .With("egress_bytes", link.Egress.Bytes)
-                            .With("source", link.Source)
-                            .With("target", link.Target)
-                            .With("traffic_month_usd", FormatDollars(link.Traffic))
+                ToJsonList(cost.Links, link =>
+                    new JsonMap()
+                        .With("egress_bytes", link.Egress.Bytes)
+                        .With("source", link.Source)
+                        .With("target", link.Target)
+                        .With("traffic_month_usd", FormatDollars(link.Traffic))
                 )
             )
             .With("nodes_month_usd", FormatDollars(cost.Nodes))
@@ -225,10 +222,8 @@ public static class RunJson
             .WithLosses(recovery.AreAllLossesKnown ? recovery.LossSplit : null)
             .With(
                 "phases",
-                ToJsonList(
-                    recovery.Phases,
-                    phase =>
-                        new JsonMap().With("length_ns", phase.Length.Nanoseconds).With("name", phase.Name)
+                ToJsonList(recovery.Phases, phase =>
+                    new JsonMap().With("length_ns", phase.Length.Nanoseconds).With("name", phase.Name)
                 )
             )
             .With("rpo_ns", recovery.Point?.Nanoseconds)
@@ -243,21 +238,17 @@ public static class RunJson
         new JsonMap()
             .With(
                 "alerts",
-                ToJsonList(
-                    slo.Alerts,
-                    alert =>
-                        new JsonMap()
-                            .With(
-                                "fired",
-                                ToJsonList(
-                                    alert.Spans,
-                                    span =>
-                                        new JsonMap()
-                                            .With("from_ns", span.Fired.Nanoseconds)
-                                            .With("to_ns", span.Resolved?.Nanoseconds)
-                                )
+                ToJsonList(slo.Alerts, alert =>
+                    new JsonMap()
+                        .With(
+                            "fired",
+                            ToJsonList(alert.Spans, span =>
+                                new JsonMap()
+                                    .With("from_ns", span.Fired.Nanoseconds)
+                                    .With("to_ns", span.Resolved?.Nanoseconds)
                             )
-                            .With("name", alert.Name)
+                        )
+                        .With("name", alert.Name)
                 )
             )
             .With("bad", slo.BadCount)

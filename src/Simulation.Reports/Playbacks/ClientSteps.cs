@@ -53,9 +53,8 @@ internal sealed class ClientSteps(WorkloadOutcome workload, string region, Playb
             .With("stale", workload.AreReadsJudged || !workload.IsKept ? UnlessZero(_stale) : null)
             .With(
                 "latency",
-                _totalMilliseconds.Zip(
-                    Succeeded,
-                    (total, count) => (object?)CompactJson.Round(total / Math.Max(1, count), 2)
+                _totalMilliseconds.Zip(Succeeded, (total, count) =>
+                    (object?)CompactJson.Round(total / Math.Max(1, count), 2)
                 )
             )
             .With(

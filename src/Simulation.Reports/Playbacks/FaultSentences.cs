@@ -164,8 +164,8 @@ internal static partial class FaultSentences
         }
 
         (string start, string? end) = All.GetValueOrDefault(kind, ($"{kind} hits {{0}}", $"{kind} ends"));
-        NounPhrase target =
-            names?.Of(hit) ?? (described.Length > 0 ? new(described) { IsName = true } : new("the system"));
+        NounPhrase target = names?.Of(hit)
+            ?? (described.Length > 0 ? new(described) { IsName = true } : new("the system"));
         return (
             hit.Links is [{ IsCut: true } cut] && names is not null
                 ? Describe(cut, names)

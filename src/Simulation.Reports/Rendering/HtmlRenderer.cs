@@ -89,20 +89,17 @@ internal static class HtmlRenderer
             Paragraph paragraph => html.Element("p", paragraph.Text!, ClassOf(paragraph.Tone)),
             Caption caption => html.Element("p", caption.Text, "caption"),
             LabelledLines labelled => labelled
-                .Lines.Aggregate(
-                    html.Raw("<dl class=\"setup\">\n"),
-                    (list, line) =>
-                        (line.Label.Length > 0 ? list.Element("dt", line.Label) : list).Element(
-                            "dd",
-                            line.Text,
-                            line.IsNote ? "note" : ""
-                        )
+                .Lines.Aggregate(html.Raw("<dl class=\"setup\">\n"), (list, line) =>
+                    (line.Label.Length > 0 ? list.Element("dt", line.Label) : list).Element(
+                        "dd",
+                        line.Text,
+                        line.IsNote ? "note" : ""
+                    )
                 )
                 .Raw("</dl>\n"),
             BulletList list => list
-                .Items.Aggregate(
-                    html.Raw("<ul class=\"summaries\">\n"),
-                    (items, item) => items.Element("li", item.Text, ClassOf(item))
+                .Items.Aggregate(html.Raw("<ul class=\"summaries\">\n"), (items, item) =>
+                    items.Element("li", item.Text, ClassOf(item))
                 )
                 .Raw("</ul>\n"),
             CodeLine line => html.Raw("<p>")

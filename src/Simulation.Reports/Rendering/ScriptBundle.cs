@@ -26,10 +26,8 @@ internal static partial class ScriptBundle
             if (added.Add(path))
             {
                 string source = ImportRegex()
-                    .Replace(
-                        CommentRegex().Replace(HtmlPage.ReadAsset(path), ""),
-                        import =>
-                            $"const {import.Groups["names"].Value} = {Add(folder + import.Groups["file"].Value)};"
+                    .Replace(CommentRegex().Replace(HtmlPage.ReadAsset(path), ""), import =>
+                        $"const {import.Groups["names"].Value} = {Add(folder + import.Groups["file"].Value)};"
                     );
                 IEnumerable<string> exports = ExportRegex()
                     .Matches(source)

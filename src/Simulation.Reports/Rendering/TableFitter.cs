@@ -42,9 +42,8 @@ internal static class TableFitter
     /// <summary>Wraps long values of matrix keys after their hyphens. The lines of each key stay aligned.</summary>
     private static Column[] WithWrappedHeadings(Column[] columns)
     {
-        string[][][] headings = Array.ConvertAll(
-            columns,
-            column => Array.ConvertAll(column.Heading.Split('\n'), line => Wrap(line, HeadingWidthMin))
+        string[][][] headings = Array.ConvertAll(columns, column =>
+            Array.ConvertAll(column.Heading.Split('\n'), line => Wrap(line, HeadingWidthMin))
         );
         if (
             columns.Any(one => one.WrapWidth is null) || headings.Any(one => one.Length != headings[0].Length)
@@ -57,9 +56,11 @@ internal static class TableFitter
             lines.Concat(Enumerable.Repeat("", headings.Max(one => one[key].Length) - lines.Length));
         return
         [
-            .. columns.Zip(
-                headings,
-                (column, keys) => column with { Heading = string.Join('\n', keys.SelectMany(Padded)) }
+            .. columns.Zip(headings, (column, keys) =>
+                column with
+                {
+                    Heading = string.Join('\n', keys.SelectMany(Padded)),
+                }
             ),
         ];
     }

@@ -117,10 +117,8 @@ internal static class RunDocument
                     Column.Numbers("seed", report.Runs, run => $"{run.Seed}"),
                     Column.Numbers("events", report.Runs, run => Figures.Count(run.EventCount)),
                     Column.Text("fingerprint", report.Runs, run => Cell.Code(Figures.Hash(run.Fingerprint))),
-                    Column.Text(
-                        "load fingerprint",
-                        report.Runs,
-                        run => Cell.Code(Figures.Hash(run.LoadFingerprint))
+                    Column.Text("load fingerprint", report.Runs, run =>
+                        Cell.Code(Figures.Hash(run.LoadFingerprint))
                     ),
                 ]),
             ]

@@ -109,9 +109,8 @@ internal static class RunSetup
     private static string DescribeFault(Report report, (RunResult Run, FaultOutcome Fault)[] runs)
     {
         string id = runs[0].Fault.Id;
-        (RunResult Run, FaultOutcome Fault)[] applied = Array.FindAll(
-            runs,
-            one => one.Fault.Status != FaultStatus.NotApplied
+        (RunResult Run, FaultOutcome Fault)[] applied = Array.FindAll(runs, one =>
+            one.Fault.Status != FaultStatus.NotApplied
         );
         if (applied.Length == 0)
         {
@@ -124,8 +123,7 @@ internal static class RunSetup
         }
 
         (string When, string What)[] texts = [.. applied.Select(one => DescribeFault(one.Run, one.Fault))];
-        string when =
-            ByDesign(report, applied.Zip(texts, (one, text) => (one.Run, text.When)))
+        string when = ByDesign(report, applied.Zip(texts, (one, text) => (one.Run, text.When)))
             ?? "at times that vary by run";
         string? delay = ByDesign(
             report,
@@ -134,8 +132,7 @@ internal static class RunSetup
             where fault.Id == id && fault.Delay is not null
             select (one.Run, $"by {fault.Delay}")
         );
-        string what =
-            ByDesign(report, applied.Zip(texts, (one, text) => (one.Run, text.What)))
+        string what = ByDesign(report, applied.Zip(texts, (one, text) => (one.Run, text.What)))
             ?? $"{runs[0].Fault.Kind}, whose target varies by run";
         Design[] designs =
         [
@@ -188,8 +185,7 @@ internal static class RunSetup
 
     private static (string When, string What) DescribeFault(RunResult run, FaultOutcome fault)
     {
-        FaultPeriod first =
-            FaultPeriod.Of(run).FirstOrDefault(one => one.Fault.Id == fault.Id)
+        FaultPeriod first = FaultPeriod.Of(run).FirstOrDefault(one => one.Fault.Id == fault.Id)
             ?? new(fault, fault.Start, fault.End, new([], [], []));
         string when =
             fault.Activations.Count > 1

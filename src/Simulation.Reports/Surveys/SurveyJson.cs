@@ -59,13 +59,11 @@ internal static class SurveyJson
             )
             .With(
                 "metrics",
-                RunJson.ToJsonList(
-                    row.Metrics,
-                    one =>
-                        new JsonMap()
-                            .With("at_least", SurveyMetricValues.LowerBoundOf(one.Runs[0]))
-                            .With("name", one.Measure.Name)
-                            .With("value", one.Runs[0].Value)
+                RunJson.ToJsonList(row.Metrics, one =>
+                    new JsonMap()
+                        .With("at_least", SurveyMetricValues.LowerBoundOf(one.Runs[0]))
+                        .With("name", one.Measure.Name)
+                        .With("value", one.Runs[0].Value)
                 )
             )
             .With("notes", row.Notes)

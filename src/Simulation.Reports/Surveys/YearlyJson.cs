@@ -38,9 +38,8 @@ internal static class YearlyJson
             .With("name", figures.Workload)
             .With(
                 "unmeasured",
-                RunJson.ToJsonList(
-                    figures.Gaps,
-                    gap => new JsonMap().With("because", gap.Reason).With("failure", gap.Failure)
+                RunJson.ToJsonList(figures.Gaps, gap =>
+                    new JsonMap().With("because", gap.Reason).With("failure", gap.Failure)
                 )
             );
 

@@ -93,10 +93,8 @@ internal static class YearlySection
                 .If(rows.Any(row => row.HasSiblings || row.Design.Name.Length == 0)),
             Column.Text("on average", rows, Verdict),
             Column.Numbers("downtime\nper year", rows, row => YearlyText.Time(row.Figures.Downtime)),
-            Column.Numbers(
-                "chance of a\nmiss per year",
-                rows,
-                row => YearlyText.Probability(row.Figures.MissProbability)
+            Column.Numbers("chance of a\nmiss per year", rows, row =>
+                YearlyText.Probability(row.Figures.MissProbability)
             ),
             Column.Numbers("destroyed\nwrites per year", rows, row => YearlyText.Writes(row.Figures)),
             Column
@@ -218,10 +216,8 @@ internal static class YearlySection
             new ReportTable([
                 Column.Names("failure", rates, one => one.Rate.Failure),
                 Column.Numbers("rate", rates, one => RateText(one.Rate)),
-                Column.Numbers(
-                    "repair",
-                    rates,
-                    one => one.Rate.Repair is { } repair ? YearlyText.Exactly(repair) : ""
+                Column.Numbers("repair", rates, one =>
+                    one.Rate.Repair is { } repair ? YearlyText.Exactly(repair) : ""
                 ),
                 Column
                     .Text("only in", rates, one => one.Designs)
@@ -243,21 +239,15 @@ internal static class YearlySection
             [
                 new ReportTable([
                     Column.Names("fault", shown, one => one.Fault),
-                    Column.Numbers(
-                        "times\nper year",
-                        shown,
-                        one => one.PerYear > 0 ? YearlyText.Number(one.PerYear) : ""
+                    Column.Numbers("times\nper year", shown, one =>
+                        one.PerYear > 0 ? YearlyText.Number(one.PerYear) : ""
                     ),
-                    Column.Numbers(
-                        "downtime\neach",
-                        shown,
-                        one => one.PerYear > 0 ? YearlyText.Time(one.DowntimeSeconds / one.PerYear) : ""
+                    Column.Numbers("downtime\neach", shown, one =>
+                        one.PerYear > 0 ? YearlyText.Time(one.DowntimeSeconds / one.PerYear) : ""
                     ),
                     Column.Numbers("downtime\nper year", shown, one => YearlyText.Time(one.DowntimeSeconds)),
-                    Column.Numbers(
-                        "destroyed\nwrites per year",
-                        shown,
-                        one => YearlyText.Number(one.DestroyedWrites)
+                    Column.Numbers("destroyed\nwrites per year", shown, one =>
+                        YearlyText.Number(one.DestroyedWrites)
                     ),
                 ]),
             ]

@@ -82,10 +82,8 @@ internal static class LayoutTables
             Column.Names("if this is lost", losses, one => $"{one.Level} {one.Place}"),
             Column.Numbers("RTO", losses, one => ListedLayout.Format(one.Rto)),
             Column
-                .Numbers(
-                    "lost writes",
-                    losses,
-                    one => one.LostWrites is { } lost ? Figures.Count((long)lost) : Figures.Nothing
+                .Numbers("lost writes", losses, one =>
+                    one.LostWrites is { } lost ? Figures.Count((long)lost) : Figures.Nothing
                 )
                 .If(losses.Any(one => one.LostWrites is not null)),
             Column

@@ -198,9 +198,8 @@ internal sealed class SurvivalDocument(VariationReport report, SurvivalReport su
 
     private Section WhyNotSmaller(ListedLayout[] listed)
     {
-        ListedLayout[] sized = Array.FindAll(
-            listed,
-            one => one.Figures.Tiers.Any(tier => tier.Smaller is not null)
+        ListedLayout[] sized = Array.FindAll(listed, one =>
+            one.Figures.Tiers.Any(tier => tier.Smaller is not null)
         );
         IEnumerable<Block> entries =
             from layout in sized

@@ -54,13 +54,8 @@ internal static class VariationJson
             .With("layout", change.IsLayout)
             .With(
                 "price",
-                RunJson.ToJsonList(
-                    change.Prices,
-                    one =>
-                        new JsonMap()
-                            .With("after", one.After)
-                            .With("before", one.Before)
-                            .With("label", one.Label)
+                RunJson.ToJsonList(change.Prices, one =>
+                    new JsonMap().With("after", one.After).With("before", one.Before).With("label", one.Label)
                 )
             )
             .With("repeat", change.Repeat);

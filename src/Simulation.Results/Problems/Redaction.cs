@@ -63,9 +63,8 @@ internal static class Redaction
 
     /// <summary>Declares that the value after a label is no secret, even if it is registered again later.</summary>
     public static void Exempt(string label, string value) =>
-        ImmutableInterlocked.Update(
-            ref _exempt,
-            all => all.Contains((label, value)) ? all : all.Add((label, value))
+        ImmutableInterlocked.Update(ref _exempt, all =>
+            all.Contains((label, value)) ? all : all.Add((label, value))
         );
 
     /// <summary>Registers the secrets in a command line, such as the password of a URL.</summary>

@@ -30,10 +30,11 @@ internal sealed class RequestSelection(RequestTable table, (SimTime Start, SimTi
 
     /// <summary>The successes that count toward the throughput of each period.</summary>
     public IReadOnlyList<WindowThroughput> Throughput =>
-        field ??= Array.ConvertAll(
-            periods,
-            period => new WindowThroughput(RequestsIn(SimTime.Zero, period.End), period.Start, period.End)
-        );
+        field ??= Array.ConvertAll(periods, period => new WindowThroughput(
+            RequestsIn(SimTime.Zero, period.End),
+            period.Start,
+            period.End
+        ));
 
     /// <summary>The counts of each kind, by its number. All selections of the same periods share them.</summary>
     private KindCounts Counts => field ??= Unfiltered?.Counts ?? CountKinds();

@@ -106,9 +106,8 @@ internal static class SecretNames
                 .Append(char.IsAsciiLetter(name[index]) ? char.ToLowerInvariant(name[index]) : ' ');
         }
 
-        return Array.ConvertAll(
-            spaced.ToString().Split(' ', StringSplitOptions.RemoveEmptyEntries),
-            word => word is [_, _, .., not 's', 's'] ? word[..^1] : word
+        return Array.ConvertAll(spaced.ToString().Split(' ', StringSplitOptions.RemoveEmptyEntries), word =>
+            word is [_, _, .., not 's', 's'] ? word[..^1] : word
         );
     }
 }

@@ -133,8 +133,7 @@ internal sealed class WriteAuditor
                     ? ExplainLosses(store, scan, lineage, outages)
                     : null,
                 LostNumbers = LostNumbers.GetValueOrDefault(store) ?? [],
-                UnknownBecause =
-                    whyIncomplete
+                UnknownBecause = whyIncomplete
                     ?? WhyUnobserved(store, lineage, unobserved, check)
                     ?? WhyUntraced(store, scan),
                 WhyClassWritesMayBeLost = WhyClassWritesMayBeLost(store, scan),

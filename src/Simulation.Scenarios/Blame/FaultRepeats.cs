@@ -73,20 +73,17 @@ internal sealed class FaultRepeats(
             IsBlameRepeat = true,
             Seed = unchecked(cell.Seed + (ulong)(seedOffset ?? 0)),
             Options = cell.Options with { Duration = Run.Duration },
-            Faults =
-            [
-                .. cell.Faults.Zip(
-                    original.Choices,
-                    (fault, choices) =>
-                        fault.IsAutomation ? fault with { IsOptional = true }
-                        : faults.Contains(fault.Id, StringComparer.Ordinal)
-                            ? fault with
-                            {
-                                Repeats = seedOffset is null ? choices : null,
-                            }
-                        : fault with { Repeats = choices, IsDisabled = true, IsOptional = true }
-                ),
-            ],
+            Faults = [.. cell.Faults.Zip(original.Choices, (fault, choices) => fault.IsAutomation
+                        ? fault with
+                        {
+                            IsOptional = true,
+                        }
+                    : faults.Contains(fault.Id, StringComparer.Ordinal)
+                        ? fault with
+                        {
+                            Repeats = seedOffset is null ? choices : null,
+                        }
+                    : fault with { Repeats = choices, IsDisabled = true, IsOptional = true })],
         };
         try
         {

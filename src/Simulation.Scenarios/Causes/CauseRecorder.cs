@@ -39,10 +39,8 @@ internal sealed class CauseRecorder
     )
     {
         (_cell, _world) = (cell, world);
-        _groups = new ProcessGroups(
-            world,
-            cell.Components,
-            name => components.Any(component => component.Name == name && component.IsSharded)
+        _groups = new ProcessGroups(world, cell.Components, name =>
+            components.Any(component => component.Name == name && component.IsSharded)
         );
         _history = new RunHistory(world);
         _mechanisms = new MechanismLog(

@@ -189,9 +189,8 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
                 regions.Length > 1
                     ?
                     [
-                        .. regions.Zip(
-                            _countsByRegion,
-                            (region, counts) => new RegionCount(region, counts.Failed, counts.Slow)
+                        .. regions.Zip(_countsByRegion, (region, counts) =>
+                            new RegionCount(region, counts.Failed, counts.Slow)
                         ),
                     ]
                     : [],

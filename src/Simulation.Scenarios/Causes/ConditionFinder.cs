@@ -140,10 +140,8 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
     private FaultFootprint? FindSuspect(GroupCall call) =>
         faults.FindLikeliest(call.From, call.To, fault => Applies(fault, call))
         ?? faults.Find(call.From, call.To, fault => fault.Affects(call.Caller))
-        ?? faults.FindLikeliest(
-            call.From - Aftermath,
-            call.To,
-            fault => Applies(fault, call) || fault.Affects(call.Caller)
+        ?? faults.FindLikeliest(call.From - Aftermath, call.To, fault =>
+            Applies(fault, call) || fault.Affects(call.Caller)
         )
         ?? faults.Find(call.From, call.To, fault => fault.IsUpstreamOf(call.Group.Component));
 
@@ -173,8 +171,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
     {
         string word = LeaderWord(call);
         SimTime from = period.Start - Aftermath;
-        FaultFootprint? fault =
-            FindDeposing(call, period.Start, period.Start)
+        FaultFootprint? fault = FindDeposing(call, period.Start, period.Start)
             ?? faults.Find(period.Start, period.Start, one => one.Affects(call.Group.Component))
             ?? faults.Find(from, call.Middle, one => one.Affects(call.Group.Component))
             ?? FindDeposing(call, period.Start - StepDownDelayMax, period.Start);
@@ -200,20 +197,15 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         lostAt > SimTime.Zero
         && history.LeadershipOf(call.Group.Members[0], call.Partition, lostAt - new SimDuration(1))
             is { Leaders: [.., var former] }
-            ? faults.Find(
-                since,
-                lostAt,
-                fault =>
-                    call.Group.Members.Exists(member => fault.Cuts(former, member))
-                    || (
-                        history.OutageOf(former, lostAt, lostAt) is { } outage
-                        && fault.Affects(former)
-                        && (
-                            FindFault(outage, former) is not { } cause
-                            || !cause.Injects(outage)
-                            || cause == fault
-                        )
+            ? faults.Find(since, lostAt, fault =>
+                call.Group.Members.Exists(member => fault.Cuts(former, member))
+                || (
+                    history.OutageOf(former, lostAt, lostAt) is { } outage
+                    && fault.Affects(former)
+                    && (
+                        FindFault(outage, former) is not { } cause || !cause.Injects(outage) || cause == fault
                     )
+                )
             )
             : null;
 

@@ -368,8 +368,7 @@ internal sealed class Diagnoser(ProcessGroups groups, RunHistory history, FaultF
         }
 
         // A fault elsewhere can add load through retries, if the queue has formed just after its start.
-        FaultFootprint? load =
-            faults.FindLikeliest(first, last, one => AddsLoad(one, owner, diagnosis.Entry))
+        FaultFootprint? load = faults.FindLikeliest(first, last, one => AddsLoad(one, owner, diagnosis.Entry))
             ?? faults.FindOnly(first, since, one => one.Start >= first && one.AffectsUsersOf(owner.Component))
             ?? faults.Find(first, last, one => one.End <= last && IsOnPathTo(one, owner))
             ?? FindDuringBusyPeriod(diagnosis.Backlog);

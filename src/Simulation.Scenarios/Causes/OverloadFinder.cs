@@ -47,8 +47,7 @@ internal sealed class OverloadFinder(
         WorkloadCauses[] users = UsersOf(owner);
         LoadChanges load = new([.. users.Select(one => one.Options)]);
         OverloadOutcome? overload = full is null ? null : Describe(full, users);
-        ConditionOutcome? condition =
-            cause.Condition
+        ConditionOutcome? condition = cause.Condition
             ?? (
                 full is null
                     ? null
@@ -168,15 +167,12 @@ internal sealed class OverloadFinder(
     private static OverloadOutcome Measure(Saturation full, WorkloadCauses[] users)
     {
         // While a queue drains, the resource is still full but no longer overloaded.
-        int last = Array.FindLastIndex(
-            full.Intervals,
-            one => one.Offered > one.Started || one.OfferedSeconds > one.Seconds
+        int last = Array.FindLastIndex(full.Intervals, one =>
+            one.Offered > one.Started || one.OfferedSeconds > one.Seconds
         );
         double peak = full.Intervals.Max(one => one.After.Waiting);
-        last = Array.FindLastIndex(
-            full.Intervals,
-            last < 0 ? full.Intervals.Length - 1 : last,
-            one => Tolerance * one.After.Waiting >= peak
+        last = Array.FindLastIndex(full.Intervals, last < 0 ? full.Intervals.Length - 1 : last, one =>
+            Tolerance * one.After.Waiting >= peak
         );
         ResourceInterval[] rising = last < 0 ? full.Intervals : full.Intervals[..(last + 1)];
 

@@ -153,11 +153,10 @@ internal sealed class ResourceHistory(World world, FaultFootprints faults, SimTi
         // Idle standbys would make evenly loaded shards look uneven, so another shard counts by its busiest replica.
         static (int?, string?) ShardOf(Track one) =>
             (one.Resource.OwningShard ?? one.Resource.Process?.Shard, one.Resource.Shard?.Invoke());
-        double? mean =
-            peers
-                .GroupBy(ShardOf)
-                .Where(replicas => replicas.Key != default && replicas.Key != ShardOf(busiest))
-                .Average(replicas => (double?)replicas.Max(one => one.Utilization))
+        double? mean = peers
+            .GroupBy(ShardOf)
+            .Where(replicas => replicas.Key != default && replicas.Key != ShardOf(busiest))
+            .Average(replicas => (double?)replicas.Max(one => one.Utilization))
             ?? peers.Average(one => (double?)one.Utilization);
         return mean < UnevenBelow * Math.Min(busiest.Utilization, 1) ? mean : null;
     }

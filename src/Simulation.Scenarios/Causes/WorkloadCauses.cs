@@ -241,10 +241,8 @@ internal sealed class WorkloadCauses
         Diagnosis diagnosis = _diagnoser.Diagnose(timeline, _loop.Now, hasFailed);
         return
             diagnosis is { Fault: null, Condition: null, Backlog: null }
-            && _faults.FindOnly(
-                timeline.Start,
-                _loop.Now,
-                one => _options.Callees.Any(one.AffectsDependencyOf)
+            && _faults.FindOnly(timeline.Start, _loop.Now, one =>
+                _options.Callees.Any(one.AffectsDependencyOf)
             )
                 is { } fault
             ? diagnosis with

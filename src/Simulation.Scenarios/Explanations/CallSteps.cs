@@ -68,20 +68,18 @@ internal static class CallSteps
 
     /// <summary>Returns a read for each row of a scan, and nothing for another step.</summary>
     public static IEnumerable<ScriptStep> ReadsOfRows(ScriptStep scan, KvReply reply) =>
-        scan.Rows.Zip(
-            reply.Result.AsList ?? [],
-            (key, row) =>
-                scan with
-                {
-                    Kind = StepKind.Read,
-                    Key = scan.Key with { Name = key },
-                    Text =
-                        $"{scan.Key.Component}: scan finds {ScriptCallText.Quote(key)} = "
-                        + ScriptCallText.Describe(row.Items[1]),
-                    Seen = Identify(row.Items[1]),
-                    Rows = [key],
-                    LastKey = null,
-                }
+        scan.Rows.Zip(reply.Result.AsList ?? [], (key, row) =>
+            scan with
+            {
+                Kind = StepKind.Read,
+                Key = scan.Key with { Name = key },
+                Text =
+                    $"{scan.Key.Component}: scan finds {ScriptCallText.Quote(key)} = "
+                    + ScriptCallText.Describe(row.Items[1]),
+                Seen = Identify(row.Items[1]),
+                Rows = [key],
+                LastKey = null,
+            }
         );
 
     /// <summary>Returns a short text that is equal for equal values.</summary>

@@ -52,15 +52,13 @@ internal sealed class ExecutionAnomalies(VersionHistory history)
         [
             .. history.Around(second).Where(one => one.Kind == StepKind.Endpoint && one.Order < second.Order),
         ];
-        ScriptStep? retried = Array.Find(
-            calls,
-            call =>
-                call.Order < first.Order
-                && (
-                    call.Attempts.Count > 1
-                        ? call.End >= second.Start
-                        : call.Status != KvStatus.Done && call.End >= first.Start
-                )
+        ScriptStep? retried = Array.Find(calls, call =>
+            call.Order < first.Order
+            && (
+                call.Attempts.Count > 1
+                    ? call.End >= second.Start
+                    : call.Status != KvStatus.Done && call.End >= first.Start
+            )
         );
 
         // A gateway or a mesh retries within one attempt of the script.
@@ -96,15 +94,11 @@ internal sealed class ExecutionAnomalies(VersionHistory history)
                 && !Evidence.TookEffect(one)
             )
             is { } dropped
-            ? new(
-                AnomalyPattern.UnknownOutcome,
-                write,
-                [write, dropped],
-                () =>
-                    new(
-                        "Partial commit",
-                        $"{write.Request}'s transaction wrote {write.Key}, but not {dropped.Key}."
-                    )
+            ? new(AnomalyPattern.UnknownOutcome, write, [write, dropped], () =>
+                new(
+                    "Partial commit",
+                    $"{write.Request}'s transaction wrote {write.Key}, but not {dropped.Key}."
+                )
             )
         : Unknown(
             write,
@@ -165,17 +159,13 @@ internal sealed class ExecutionAnomalies(VersionHistory history)
 
         string handler = $"{end.Owner.Function}() of {end.Request}";
         string done = write.Kind == StepKind.Count ? $"had reached {write.Text}" : $"had changed {write.Key}";
-        return new(
-            AnomalyPattern.Interrupted,
-            end,
-            last is null ? [write, end] : [write, last, end],
-            () =>
-                end.Kind == StepKind.Stop
-                    ? new(
-                        "Interrupted handler",
-                        $"{end.Text} while code started by {handler} waited at line {end.Site.Line}. It {done}."
-                    )
-                    : new("Partial failure", $"{handler} {done}, and then ended with an error.")
+        return new(AnomalyPattern.Interrupted, end, last is null ? [write, end] : [write, last, end], () =>
+            end.Kind == StepKind.Stop
+                ? new(
+                    "Interrupted handler",
+                    $"{end.Text} while code started by {handler} waited at line {end.Site.Line}. It {done}."
+                )
+                : new("Partial failure", $"{handler} {done}, and then ended with an error.")
         )
         {
             Keys = [.. writes.Select(one => one.Key)],

@@ -57,8 +57,7 @@ internal sealed class FailureExplainer(StepLog log, WriteEvidence evidence, Scri
         if (main is not { IsOftenHarmless: false })
         {
             ScriptStep? read = own.LastOrDefault(step => step.Kind == StepKind.Read);
-            main =
-                new Phantoms(log, evidence, failure).Find(own, keys)
+            main = new Phantoms(log, evidence, failure).Find(own, keys)
                 ?? (read is null ? null : new StrandedWrites(log, evidence).Find(read))
                 ?? main;
         }

@@ -89,16 +89,12 @@ internal sealed class OrderAnomalies(VersionHistory history)
                 && one.Value != read.Seen
             )
             is { } failed
-            ? new(
-                AnomalyPattern.MissedWrite,
-                read,
-                [fill, failed, read],
-                () =>
-                    new(
-                        "Failed invalidation",
-                        $"{failed.Owner.Function}() of {failed.Request} got no reply when it changed {read.Key}, "
-                            + $"and {read.Request} still read the old entry."
-                    )
+            ? new(AnomalyPattern.MissedWrite, read, [fill, failed, read], () =>
+                new(
+                    "Failed invalidation",
+                    $"{failed.Owner.Function}() of {failed.Request} got no reply when it changed {read.Key}, "
+                        + $"and {read.Request} still read the old entry."
+                )
             )
             : null;
 
@@ -170,19 +166,17 @@ internal sealed class OrderAnomalies(VersionHistory history)
             update.Kind == StepKind.Overwrite
             && Array.Find(others, one => one.Span.To <= update.End && history.Precedes(basis, one))
                 is { } lost
-            ? Race(
-                [basis, lost, update],
-                () =>
-                    basis.Seen == ScriptStep.Absent && update.Value is not null && update.Value == lost.Value
-                        ? new(
-                            "Check-then-act race",
-                            $"{update.Request} saw that {update.Key} was absent, and wrote it after {lost.Request} had."
-                        )
-                        : new(
-                            "Lost update",
-                            $"{update.Request} read {update.Key}, and then overwrote "
-                                + $"a write by {lost.Request} that it had not seen."
-                        )
+            ? Race([basis, lost, update], () =>
+                basis.Seen == ScriptStep.Absent && update.Value is not null && update.Value == lost.Value
+                    ? new(
+                        "Check-then-act race",
+                        $"{update.Request} saw that {update.Key} was absent, and wrote it after {lost.Request} had."
+                    )
+                    : new(
+                        "Lost update",
+                        $"{update.Request} read {update.Key}, and then overwrote "
+                            + $"a write by {lost.Request} that it had not seen."
+                    )
             )
             : null;
 
@@ -257,16 +251,12 @@ internal sealed class OrderAnomalies(VersionHistory history)
                 .Where(one =>
                     one.Kind == StepKind.Transaction && one.Owner == write.Owner && one.End == write.Span.To
                 )
-            select new StepAnomaly(
-                AnomalyPattern.EarlyMessage,
-                read,
-                [write, publish, read, .. commit],
-                () =>
-                    new(
-                        "Message before commit",
-                        $"{read.Owner.Function}() got the message of {read.Request} and read {read.Key} "
-                            + $"before {write.Owner.Function}() had committed its write."
-                    )
+            select new StepAnomaly(AnomalyPattern.EarlyMessage, read, [write, publish, read, .. commit], () =>
+                new(
+                    "Message before commit",
+                    $"{read.Owner.Function}() got the message of {read.Request} and read {read.Key} "
+                        + $"before {write.Owner.Function}() had committed its write."
+                )
             )
         ).FirstOrDefault();
 
@@ -285,15 +275,11 @@ internal sealed class OrderAnomalies(VersionHistory history)
                 && unseen.IsUpdate
                 && history.Precedes(pair.Old, unseen)
                 && Evidence.TookEffect(unseen)
-            select new StepAnomaly(
-                AnomalyPattern.Skew,
-                read,
-                [seen, unseen, earlier, read],
-                () =>
-                    new(
-                        "Read skew",
-                        $"{read.Request} saw {seen.Request}'s write of {seen.Key}, but not its write of {unseen.Key}."
-                    )
+            select new StepAnomaly(AnomalyPattern.Skew, read, [seen, unseen, earlier, read], () =>
+                new(
+                    "Read skew",
+                    $"{read.Request} saw {seen.Request}'s write of {seen.Key}, but not its write of {unseen.Key}."
+                )
             )
             {
                 IsOftenHarmless = true,
@@ -314,17 +300,13 @@ internal sealed class OrderAnomalies(VersionHistory history)
                 && history.Precedes(read, write)
                 && Evidence.TookEffect(write)
             let action = invalidation.Value == ScriptStep.Absent ? "deleted" : "updated"
-            select new StepAnomaly(
-                AnomalyPattern.StaleFill,
-                fill,
-                [write, invalidation, read, fill],
-                () =>
-                    new(
-                        "Stale cache fill",
-                        $"{fill.Request} read an old version of {read.Key}, and filled {fill.Key.Component} "
-                            + $"at {Show(fill.End)}, after {invalidation.Owner.Function}() had last {action} "
-                            + $"the entry at {Show(invalidation.End)}."
-                    )
+            select new StepAnomaly(AnomalyPattern.StaleFill, fill, [write, invalidation, read, fill], () =>
+                new(
+                    "Stale cache fill",
+                    $"{fill.Request} read an old version of {read.Key}, and filled {fill.Key.Component} "
+                        + $"at {Show(fill.End)}, after {invalidation.Owner.Function}() had last {action} "
+                        + $"the entry at {Show(invalidation.End)}."
+                )
             )
         ).FirstOrDefault();
 

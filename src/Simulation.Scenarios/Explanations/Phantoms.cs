@@ -130,9 +130,8 @@ internal sealed class Phantoms(StepLog log, WriteEvidence evidence, ScriptStep f
             select write;
         return (
             from write in lacking.Take(NeighboursMax)
-            let scan = Array.FindLast(
-                Scans,
-                one => copiers.Contains(one.Owner.Id) && Finds(one, write.Key) is not null
+            let scan = Array.FindLast(Scans, one =>
+                copiers.Contains(one.Owner.Id) && Finds(one, write.Key) is not null
             )
             where scan is not null && Finds(scan, write.Key) == false
             let isLate = Misses(scan, write)

@@ -176,9 +176,8 @@ internal sealed class StepRecorder(World world) : ScriptObserver
         );
 
     private Activity ActivityOf(ScriptExecution execution) =>
-        _activities.GetValue(
-            execution,
-            _ => throw new InvariantViolation("an execution starts before it acts")
+        _activities.GetValue(execution, _ =>
+            throw new InvariantViolation("an execution starts before it acts")
         );
 
     private ScriptStep Begin(ScriptExecution execution, StepKind kind, ScriptSite site)
@@ -239,8 +238,7 @@ internal sealed class StepRecorder(World world) : ScriptObserver
     private void RecordStop(ProcessRef process, Activity activity)
     {
         ScriptStep last = activity.OpenSteps.Last();
-        SimTime? crash =
-            process.DownSince
+        SimTime? crash = process.DownSince
             ?? process.Node.Outages.Where(one => one.Start >= last.Start).Max(one => (SimTime?)one.Start);
         Abandon(activity, crash ?? Now);
         if (activity.IsHandler)

@@ -17,13 +17,8 @@ internal sealed class StrandedWrites(StepLog log, WriteEvidence evidence)
         [
             .. steps.Where(one => one.IsUpdate && one.Key == read.Key).Select(one => one.Request),
         ];
-        ScriptStep? write = Array.FindLast(
-            steps,
-            one =>
-                one.IsUpdate
-                && one.Key != read.Key
-                && evidence.TookEffect(one)
-                && !writers.Contains(one.Request)
+        ScriptStep? write = Array.FindLast(steps, one =>
+            one.IsUpdate && one.Key != read.Key && evidence.TookEffect(one) && !writers.Contains(one.Request)
         );
         if (
             write is null
@@ -34,9 +29,8 @@ internal sealed class StrandedWrites(StepLog log, WriteEvidence evidence)
             return null;
         }
 
-        ScriptStep? copy = Array.FindLast(
-            steps,
-            one => one.Kind == StepKind.Read && one.Key == write.Key && writers.Contains(one.Request)
+        ScriptStep? copy = Array.FindLast(steps, one =>
+            one.Kind == StepKind.Read && one.Key == write.Key && writers.Contains(one.Request)
         );
         if (copy is not null && (copy.Start >= write.Span.To || copy.Seen == write.Value))
         {
@@ -46,11 +40,8 @@ internal sealed class StrandedWrites(StepLog log, WriteEvidence evidence)
         string text =
             $"{write.Request} wrote {write.Key}{(copy is null ? "" : $" after {copy.Request} had read it")}, "
             + $"and no call copied that write to {read.Key.Component}, where {read.Request} read the key.";
-        return new(
-            AnomalyPattern.OtherStore,
-            read,
-            copy is null ? [write, read] : [copy, write, read],
-            () => new("Write to another store", text)
+        return new(AnomalyPattern.OtherStore, read, copy is null ? [write, read] : [copy, write, read], () =>
+            new("Write to another store", text)
         );
     }
 

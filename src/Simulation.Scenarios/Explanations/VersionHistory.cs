@@ -125,9 +125,8 @@ internal sealed class VersionHistory
         bool mayBeInitial = isAbsent || step.Seen == Preloaded;
 
         // An add keeps the expiry of its key.
-        Write? replacement = Array.Find(
-            earlier,
-            one => one.Step.Kind != StepKind.Add && one.WasAcknowledgedBefore(step)
+        Write? replacement = Array.Find(earlier, one =>
+            one.Step.Kind != StepKind.Add && one.WasAcknowledgedBefore(step)
         );
         bool isComplete = earlier.Length < NeighboursMax - 1;
         if (mayBeInitial && replacement is null && !isComplete)

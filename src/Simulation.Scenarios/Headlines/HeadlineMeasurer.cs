@@ -334,8 +334,7 @@ internal sealed class HeadlineMeasurer
         string label = wholeRun?.Label ?? LabelOf(expression);
         string? seriesKey = AddSeriesOf(expression, label);
         string key = expression.Text + part;
-        HeadlineOutcome outcome =
-            _values.GetValueOrDefault(key)
+        HeadlineOutcome outcome = _values.GetValueOrDefault(key)
             ?? Measure(
                 expression,
                 window,

@@ -331,15 +331,11 @@ public sealed class ScenarioLoader
         YamlMap root,
         Func<YamlMap, BindContext, ScenarioCell?> bind
     ) =>
-        DeployedNodes.Of(
-            root,
-            _context.Kinds,
-            assumed =>
-                bind(root, _context with { Problems = new ProblemList(), DeployedNodes = assumed })
-                    is { } cell
-                && _extensions.Gate.Assemblies.IsEmpty
-                    ? cell
-                    : null
+        DeployedNodes.Of(root, _context.Kinds, assumed =>
+            bind(root, _context with { Problems = new ProblemList(), DeployedNodes = assumed }) is { } cell
+            && _extensions.Gate.Assemblies.IsEmpty
+                ? cell
+                : null
         );
 
     private void CheckValidCell(ScenarioCell cell, YamlMap root, LoadedScript? script)

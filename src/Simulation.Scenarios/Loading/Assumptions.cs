@@ -28,13 +28,11 @@ internal static class Assumptions
     ) =>
         assumptions
             .Where(one => one.Alternative is not null)
-            .Aggregate(
-                scenario.Without(Key),
-                (changed, one) =>
-                    changed.With(
-                        one.Path!,
-                        NodeOf(one.Path!, new(changed.Root.Span, one.Alternative!, IsPlain: true))
-                    )
+            .Aggregate(scenario.Without(Key), (changed, one) =>
+                changed.With(
+                    one.Path!,
+                    NodeOf(one.Path!, new(changed.Root.Span, one.Alternative!, IsPlain: true))
+                )
             );
 
     /// <summary>Returns the assumptions of a scenario in the form that reports show.</summary>

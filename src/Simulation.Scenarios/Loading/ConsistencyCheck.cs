@@ -73,11 +73,8 @@ internal sealed class ConsistencyCheck(ScenarioCell cell, YamlMap root, ProblemL
         else if (call.Writes.IsSet)
         {
             PlannedComponent[] stores = [.. StoresReachedBy(call, keys, isWrite: true)];
-            CheckStores(
-                "writes",
-                stores,
-                written,
-                offer => offer.FindProblem(new ReadOptions(), call.Writes)
+            CheckStores("writes", stores, written, offer =>
+                offer.FindProblem(new ReadOptions(), call.Writes)
             );
         }
     }

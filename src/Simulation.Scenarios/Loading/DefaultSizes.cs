@@ -37,8 +37,10 @@ internal static class DefaultSizes
             return root;
         }
 
-        IReadOnlyList<KeyValuePair<string, string>> options =
-            component.KindIn(kinds)?.OptionsByValueSize(component.Options(), value.Text) ?? [];
+        IReadOnlyList<KeyValuePair<string, string>> options = component
+            .KindIn(kinds)
+            ?.OptionsByValueSize(component.Options(), value.Text)
+            ?? [];
         return root.With(all.Key, components.With(one.Key, component.WithDefaults(options)));
     }
 }

@@ -123,10 +123,9 @@ internal static class DefaultTopology
 
         ProductExpansion expansion = product.ExpansionOf(component);
         int smallest = expansion.Nodes;
-        int factor =
-            new WrittenOptions(path => expansion.Keys.FirstOrDefault(key => key.Path == path).Value).Count(
-                "replication.factor"
-            )
+        int factor = new WrittenOptions(path =>
+            expansion.Keys.FirstOrDefault(key => key.Path == path).Value
+        ).Count("replication.factor")
             ?? smallest;
         int nodes = Math.Max(
             Math.Max(smallest, NodesFor(factor)),

@@ -39,9 +39,8 @@ internal sealed class ReshardingCheck(ScenarioCell cell, YamlMap root, ProblemLi
 
     private void WarnAboutLimits(ShardRoster roster, string component, Change[] changes)
     {
-        Change? written = Array.Find(
-            changes,
-            one => !SwarmExpansion.IsDrawn(one.Fault.Id, one.Fault.Kind.Name)
+        Change? written = Array.Find(changes, one =>
+            !SwarmExpansion.IsDrawn(one.Fault.Id, one.Fault.Kind.Name)
         );
         if (written is not null && roster.Risk is { } risk)
         {

@@ -52,8 +52,7 @@ internal sealed class ScriptReader(
             written is YamlScalar name && IsFileName(name.Text)
                 ? new ParameterSubstitution(parameters, _problems).Apply(name)
                 : written;
-        LoadedScript? script = _scripts[value] =
-            _scripts.GetValueOrDefault(value)
+        LoadedScript? script = _scripts[value] = _scripts.GetValueOrDefault(value)
             ?? value switch
             {
                 YamlMap stored => ReadStored(stored),
@@ -106,11 +105,12 @@ internal sealed class ScriptReader(
         text = Normalize(text);
         return RawText.ReportInvalidCharacter(path, text, _problems)
             ? null
-            : Compile(
-                name,
-                new ScriptText(path, text),
-                site => new SourceSpan(path, site.Line, site.Column, 1)
-            );
+            : Compile(name, new ScriptText(path, text), site => new SourceSpan(
+                path,
+                site.Line,
+                site.Column,
+                1
+            ));
     }
 
     /// <summary>
@@ -122,17 +122,14 @@ internal sealed class ScriptReader(
         string text = Normalize(code.Text);
         var positions = new ScalarPositions(code with { Text = text }, Normalize(fileText ?? ""));
 
-        ScriptText source =
-            origin
+        ScriptText source = origin
             ?? (
                 positions.Shift is (int lines and >= 0, int columns and >= 0)
                     ? new ScriptText(code.Span.File, text, lines + 1, columns)
                     : new ScriptText(code.Span.File + FoldedSuffix, text)
             );
-        LoadedScript? script = Compile(
-            code,
-            source,
-            site => positions.SpanOf(site.Line - source.FirstLine + 1, site.Column - source.Indent)
+        LoadedScript? script = Compile(code, source, site =>
+            positions.SpanOf(site.Line - source.FirstLine + 1, site.Column - source.Indent)
         );
         return script is not null && positions.Shift is null
             ? FoldedComments.Check(script, positions, _problems)
@@ -217,10 +214,11 @@ internal sealed class ScriptReader(
                 .Skip(site.Column - source.Indent - 1)
                 .TakeWhile(letter => char.IsLetterOrDigit(letter) || letter == '_')
                 .Count();
-        return new LoadedScript(
-            ScriptCompiler.Compile(source),
-            value.Span,
-            site => spanOf(site) with { Length = Math.Max(1, WordLengthAt(site)) }
+        return new LoadedScript(ScriptCompiler.Compile(source), value.Span, site =>
+            spanOf(site) with
+            {
+                Length = Math.Max(1, WordLengthAt(site)),
+            }
         );
     }
 

@@ -18,15 +18,13 @@ internal sealed class ValueSpellings(YamlMap scenario, KindCatalog kinds, Proble
 
     /// <summary>Returns the scenario with standard choice names and with <c>off</c> resolved.</summary>
     public YamlMap Normalize() =>
-        new OptionMaps(
-            kinds,
-            (map, scope) =>
-                OptionProperty
-                    .Of(scope.Type)
-                    .Aggregate(
-                        scope.Type == typeof(RealRequestOptions) ? RequestBodies.Normalize(map) : map,
-                        Normalize
-                    )
+        new OptionMaps(kinds, (map, scope) =>
+            OptionProperty
+                .Of(scope.Type)
+                .Aggregate(
+                    scope.Type == typeof(RealRequestOptions) ? RequestBodies.Normalize(map) : map,
+                    Normalize
+                )
         ).Rewrite(scenario);
 
     private YamlMap Normalize(YamlMap map, OptionProperty option)

@@ -16,8 +16,8 @@ internal static class WorkloadPlanner
 {
     public static WorkloadPlan Plan(ScenarioCell cell, WorkloadOptions options)
     {
-        WorkloadKind kind =
-            cell.Kinds.FindWorkload(options.Kind) ?? throw new InvariantViolation("the kind was checked");
+        WorkloadKind kind = cell.Kinds.FindWorkload(options.Kind)
+            ?? throw new InvariantViolation("the kind was checked");
         SimTime stop = StopTimeOf(cell, options);
         WorkloadPlan plan = new()
         {

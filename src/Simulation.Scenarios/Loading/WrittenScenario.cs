@@ -38,12 +38,8 @@ internal sealed record WrittenScenario(
         IReadOnlyList<Parameter> parameters = cell.Stages!.Parameters;
         YamlMap source = cell.Stages.Source.Without("matrix").Without(OverrideFiles.RealKey);
         ParameterSubstitution substitution = new(parameters, new ProblemList());
-        YamlMap root = EmpiricalTables.Inline(
-            source,
-            path =>
-                readFile(
-                    ((YamlScalar)substitution.Apply(new YamlScalar(source.Span, path, IsPlain: false))).Text
-                )
+        YamlMap root = EmpiricalTables.Inline(source, path =>
+            readFile(((YamlScalar)substitution.Apply(new YamlScalar(source.Span, path, IsPlain: false))).Text)
         );
 
         // Parameters that are stored with the code would hide the scenario's.

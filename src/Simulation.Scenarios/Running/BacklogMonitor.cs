@@ -91,11 +91,9 @@ internal sealed class BacklogMonitor(World world, SimTime end, SimDuration timeo
         // the jobs of all replicas, because the busiest of many is above their mean.
         double jobs = loads.Sum(one => one.Work.Offered);
         return jobs > 0
-            && Array.Exists(
-                loads,
-                one =>
-                    one.HasQueued
-                    && one.Work.BusySeconds * (1 + (2 / Math.Sqrt(jobs))) >= one.Size * one.Work.Seconds
+            && Array.Exists(loads, one =>
+                one.HasQueued
+                && one.Work.BusySeconds * (1 + (2 / Math.Sqrt(jobs))) >= one.Size * one.Work.Seconds
             );
     }
 

@@ -38,8 +38,7 @@ internal static class DeliveryVerdicts
             return ofHistory;
         }
 
-        ModelOutcome ofAudit =
-            Violation(ofHistory, audit, findings)
+        ModelOutcome ofAudit = Violation(ofHistory, audit, findings)
             ?? Unknown(ofHistory, WhyUndecided(audit, ofHistory.Workload))
             ?? Pending(ofHistory, audit, findings)
             ?? ofHistory with

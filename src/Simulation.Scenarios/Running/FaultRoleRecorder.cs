@@ -125,12 +125,10 @@ internal sealed class FaultRoleRecorder
                 .OfType<ComponentRoles>()
                 .Select(one => one with { SynchronousStandbys = SynchronousStandbysOf(one.Name, before) }),
         ];
-        bool hitsData = Array.Exists(
-            components,
-            one =>
-                one.HitReplicas > 0
-                && ComponentGraph.Find(_cell.Components, one.Name)!.Kind
-                    is { HoldsData: true, Part: not ComponentPart.Cache }
+        bool hitsData = Array.Exists(components, one =>
+            one.HitReplicas > 0
+            && ComponentGraph.Find(_cell.Components, one.Name)!.Kind
+                is { HoldsData: true, Part: not ComponentPart.Cache }
         );
         WorkloadImpact clients = new(_cell, _live.World, _live.Components, impact, before);
         _rolesByFault[fault.Plan.Id] = new(

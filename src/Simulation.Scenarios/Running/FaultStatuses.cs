@@ -25,8 +25,7 @@ internal static class FaultStatuses
             ],
             Class = fault.Plan.Kind.Class,
             ExceededLimits = DesignLimitReader.ExceededOn(fault.Hits.SelectMany(hit => hit.Nodes)),
-            Direction =
-                (fault.Plan.Options as PartitionOptions)?.Direction
+            Direction = (fault.Plan.Options as PartitionOptions)?.Direction
                 ?? (fault.Plan.Options as NetworkTarget)?.Direction
                 ?? Direction.Both,
         };

@@ -44,8 +44,7 @@ internal sealed class FinalJudge(WorkloadRecord record, FinalKey[] keys, bool ma
                     + $"'history({record.History.Name}) is eventual' checks its bounds."
             : $"The final reads of {record.Class} cannot show a write that was lost and then overwritten. "
                 + "A workload of kind set shows every loss.";
-        Verdict? convergence =
-            _keys.Select(FindViolation).FirstOrDefault(one => one is not null)
+        Verdict? convergence = _keys.Select(FindViolation).FirstOrDefault(one => one is not null)
             ?? (
                 unanswered is not null ? new Verdict.Undecided(unanswered)
                 : hasCache || _keys.Length < keys.Length || _keys.Length == 0 ? null

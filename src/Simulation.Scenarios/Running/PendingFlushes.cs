@@ -112,8 +112,9 @@ internal static class PendingFlushes
         IReadOnlyList<WriteBuffer> buffers
     )
     {
-        SimTime replaced =
-            buffers.FirstOrDefault(next => next.Node == buffer.Node && next.Started > buffer.Started)?.Started
+        SimTime replaced = buffers
+            .FirstOrDefault(next => next.Node == buffer.Node && next.Started > buffer.Started)
+            ?.Started
             ?? SimTime.MaxValue;
         return outages.LastOrDefault(outage => outage.Node == buffer.Node && outage.Start <= replaced);
     }

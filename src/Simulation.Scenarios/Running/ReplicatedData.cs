@@ -29,8 +29,10 @@ internal sealed record ReplicatedData(
                 .GroupBy(shown => shown.Key, StringComparer.Ordinal)
         )
         {
-            IEnumerable<int> replicas =
-                Truth.HomesOf?.Invoke(Truth.StoreKeyOf(copies.Key)).Where(survivors.Contains) ?? survivors;
+            IEnumerable<int> replicas = Truth
+                .HomesOf?.Invoke(Truth.StoreKeyOf(copies.Key))
+                .Where(survivors.Contains)
+                ?? survivors;
             if (replicas.Select(home => VisibleWriteOn(home, copies)).Distinct().Skip(1).Any())
             {
                 yield return Truth.StoreKeyOf(copies.Key);

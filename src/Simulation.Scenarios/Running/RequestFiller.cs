@@ -82,7 +82,7 @@ internal sealed partial class RequestFiller(string key, Value value, Value expec
         try
         {
             return FillJson(JsonNode.Parse(text, documentOptions: new() { AllowDuplicateProperties = false }))
-                    ?.ToJsonString()
+                ?.ToJsonString()
                 ?? text;
         }
         catch (JsonException)
@@ -117,31 +117,28 @@ internal sealed partial class RequestFiller(string key, Value value, Value expec
     /// <param name="escape">Encodes a script's field. Null for free text, which may have other braces.</param>
     private string Expand(string text, Func<string, string>? escape = null) =>
         Placeholder()
-            .Replace(
-                text,
-                match =>
+            .Replace(text, match =>
+            {
+                if (TryGetField(match.Value, out JsonNode? field))
                 {
-                    if (TryGetField(match.Value, out JsonNode? field))
-                    {
-                        string plain =
-                            field?.GetValueKind() == JsonValueKind.String
-                                ? field.GetValue<string>()
-                                : field?.ToJsonString() ?? "null";
-                        return escape?.Invoke(plain) ?? plain;
-                    }
-
-                    string? known = match.Value switch
-                    {
-                        "{key}" => key,
-                        "{value}" => value.ToString(),
-                        "{expected}" => expected.ToString(),
-                        "{uuid}" => CreateUuid(),
-                        _ => null,
-                    };
-                    Missing ??= known is null && escape is not null ? match.Value : null;
-                    return known ?? match.Value;
+                    string plain =
+                        field?.GetValueKind() == JsonValueKind.String
+                            ? field.GetValue<string>()
+                            : field?.ToJsonString() ?? "null";
+                    return escape?.Invoke(plain) ?? plain;
                 }
-            );
+
+                string? known = match.Value switch
+                {
+                    "{key}" => key,
+                    "{value}" => value.ToString(),
+                    "{expected}" => expected.ToString(),
+                    "{uuid}" => CreateUuid(),
+                    _ => null,
+                };
+                Missing ??= known is null && escape is not null ? match.Value : null;
+                return known ?? match.Value;
+            });
 
     private bool TryGetField(string placeholder, out JsonNode? field)
     {

@@ -66,9 +66,8 @@ internal sealed class ResourceMonitor
         ResourceLoad[] loads = [.. _usages.Select(usage => usage.ToOutcome(OwnerOf(usage.Resource)))];
         (ResourceLoad Load, string? Shard, bool IsLive)[] all =
         [
-            .. loads.Zip(
-                _usages,
-                (load, usage) => (load, usage.Resource.Shard?.Invoke(), usage.WasLiveAtEnd)
+            .. loads.Zip(_usages, (load, usage) =>
+                (load, usage.Resource.Shard?.Invoke(), usage.WasLiveAtEnd)
             ),
         ];
         ILookup<(string?, string), double> shards = all.Where(one => one.Shard is not null)

@@ -124,9 +124,8 @@ internal static class ServerAudit
             record.Stored = problem is null
                 ? before with
                 {
-                    Lost = Union(
-                        before.Lost,
-                        (write, count) => count == 0 && write.Outcome == Outcome.Succeeded
+                    Lost = Union(before.Lost, (write, count) =>
+                        count == 0 && write.Outcome == Outcome.Succeeded
                     ),
                     Duplicated = Union(before.Duplicated, (_, count) => count > 1),
                 }

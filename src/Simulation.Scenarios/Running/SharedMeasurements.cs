@@ -25,10 +25,8 @@ internal sealed class SharedMeasurements
 
     /// <summary>Returns the time that a store's live replicas took to converge, or null if they did not.</summary>
     public SimDuration? ConvergenceOf(ShardRecord shard, SimTime from) =>
-        Once(
-            _convergence,
-            (shard.Truth, from, string.Join(',', shard.LiveReplicas)),
-            () => ConvergenceTime.Measure(shard.Truth, from, shard.LiveReplicas).Longest
+        Once(_convergence, (shard.Truth, from, string.Join(',', shard.LiveReplicas)), () =>
+            ConvergenceTime.Measure(shard.Truth, from, shard.LiveReplicas).Longest
         );
 
     /// <summary>Returns the fates of a store's writes. Their counts include those of earlier workloads.</summary>

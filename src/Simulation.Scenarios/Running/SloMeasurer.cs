@@ -58,11 +58,9 @@ internal static class SloMeasurer
     {
         GoodEvent good = GoodEvent.Parse(slo.Good, out _)!;
         bool isOwnName = records.Any(record => record.OperationName == good.Function);
-        return (
-            isOwnName ? good with { Function = null } : good,
-            record =>
-                (slo.Workload ?? record.History.Name) == record.History.Name
-                && (!isOwnName || record.OperationName == good.Function)
+        return (isOwnName ? good with { Function = null } : good, record =>
+            (slo.Workload ?? record.History.Name) == record.History.Name
+            && (!isOwnName || record.OperationName == good.Function)
         );
     }
 

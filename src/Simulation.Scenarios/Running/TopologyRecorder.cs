@@ -42,14 +42,11 @@ internal sealed class TopologyRecorder
         _described = _members.Describe(cell, ReadLayouts());
         _roles = new FaultRoleRecorder(cell, live, ReadLayouts);
         _activity = new ActivityRecorder(live.World, _members, cell.Options.Duration);
-        live.ObserveSteps(
-            _activity.Step,
-            () =>
-            {
-                _units.Sample();
-                _activity.EndStep();
-            }
-        );
+        live.ObserveSteps(_activity.Step, () =>
+        {
+            _units.Sample();
+            _activity.EndStep();
+        });
         live.World.Roles.LeaderChanged += change =>
         {
             if (change is { Leads: true, Partition: null } && _members.Of(change.Process) is { } member)
@@ -237,9 +234,8 @@ internal sealed class TopologyRecorder
         [
             .. from scheduled in _live.Faults
             where scheduled.Plan.Id == plan.Id
-            from activation in scheduled.Hits.Zip(
-                _linksByFault[plan.Id],
-                (hit, links) => (Hit: hit, Links: links)
+            from activation in scheduled.Hits.Zip(_linksByFault[plan.Id], (hit, links) =>
+                (Hit: hit, Links: links)
             )
             let member = _members.FindComponent(activation.Hit.Component ?? "")
                 ?? _members.FindWorkload(activation.Hit.Workload ?? "")

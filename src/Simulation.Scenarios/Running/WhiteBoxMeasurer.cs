@@ -63,13 +63,12 @@ internal static class WhiteBoxMeasurer
         JudgeNotes notes
     )
     {
-        IReadOnlyList<ModelVerdict> verdicts =
-            TransactionTruth.Judge(
-                run.Whole,
-                truth,
-                [.. models.Select(outcome => ConsistencyModels.Find(outcome.Model)!)],
-                new JudgeOptions { Notes = notes }
-            ) ?? [];
+        IReadOnlyList<ModelVerdict> verdicts = TransactionTruth.Judge(
+            run.Whole,
+            truth,
+            [.. models.Select(outcome => ConsistencyModels.Find(outcome.Model)!)],
+            new JudgeOptions { Notes = notes }
+        ) ?? [];
         foreach ((ConsistencyModel model, Verdict verdict) in verdicts)
         {
             Judgement clients = models.First(outcome => outcome.Model == model.Name).Judgement;

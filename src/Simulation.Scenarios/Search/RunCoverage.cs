@@ -97,14 +97,8 @@ public sealed class RunCoverage
         }
 
         // The eligible kinds depend on neither the seed nor the fault period.
-        var space = new SwarmSpace(
-            root,
-            swarm,
-            cell.Kinds,
-            new RandomStream(0),
-            SimTime.Zero,
-            cell.End,
-            () => new SwarmTargets(cell, root)
+        var space = new SwarmSpace(root, swarm, cell.Kinds, new RandomStream(0), SimTime.Zero, cell.End, () =>
+            new SwarmTargets(cell, root)
         );
         return listed.Concat(space.Kinds.Select(kind => kind.Name));
     }

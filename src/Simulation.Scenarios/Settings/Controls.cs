@@ -133,9 +133,8 @@ internal static class Controls
             return null;
         }
 
-        Setting[] uses = Array.FindAll(
-            settings,
-            one => one.Source == SettingSource.Parameter && Uses(one.Origin, parameter)
+        Setting[] uses = Array.FindAll(settings, one =>
+            one.Source == SettingSource.Parameter && Uses(one.Origin, parameter)
         );
         Setting? whole = Array.Find(uses, one => one.Origin == $"${{{parameter.Name}}}");
         ValueDomain untyped = bool.TryParse(value, out _)

@@ -33,8 +33,8 @@ internal static class HomeLeaders
     /// <summary>Returns the first leader of each shard or partition, unless a fault came before it.</summary>
     private static LeaderTerm[] FirstLeaders(string component, RunFacts run)
     {
-        SimTime firstFault =
-            run.Faults.SelectMany(one => one.Activations).Min(one => (SimTime?)one.Start) ?? SimTime.MaxValue;
+        SimTime firstFault = run.Faults.SelectMany(one => one.Activations).Min(one => (SimTime?)one.Start)
+            ?? SimTime.MaxValue;
         LeaderTerm[] first =
         [
             .. run

@@ -58,15 +58,13 @@ internal static class ReplicaLayout
         // The groups of a ring or a topic are key ranges and partitions, which have no units.
         PlacedReplicas? first = PlacedReplicas.In(world).FirstOrDefault(one => one.Component == component);
         ReplicaGroup[] placed = [.. first is null or { Unit: PlacedReplicas.KeyRange } ? [] : first.Groups];
-        return Array.ConvertAll(
-            shards,
-            shard =>
-                first?.Unit == PlacedReplicas.Partition
-                    ? shard with
-                    {
-                        Partitions = placed,
-                    }
-                    : WithVoters(shard, placed.ElementAtOrDefault(shard.Shard ?? 0) ?? Like(placed, shard))
+        return Array.ConvertAll(shards, shard =>
+            first?.Unit == PlacedReplicas.Partition
+                ? shard with
+                {
+                    Partitions = placed,
+                }
+                : WithVoters(shard, placed.ElementAtOrDefault(shard.Shard ?? 0) ?? Like(placed, shard))
         );
     }
 

@@ -42,9 +42,8 @@ internal sealed class WorkloadImpact(
             ProcessRef[] used = Array.FindAll(replicas.Of(number), IsChosenByChance);
             if (used.Length > 0 && !fault.Hits(client.Node))
             {
-                bool isLosing = Array.Exists(
-                    used,
-                    replica => fault.Separates(client.Node, replica.Node) || fault.Hits(replica)
+                bool isLosing = Array.Exists(used, replica =>
+                    fault.Separates(client.Node, replica.Node) || fault.Hits(replica)
                 );
                 losing = (losing ?? 0) + (isLosing ? 1 : 0);
             }
@@ -70,8 +69,7 @@ internal sealed class WorkloadImpact(
             return false;
         }
 
-        IReadOnlyList<Node> choices =
-            RoutersLike(replica)
+        IReadOnlyList<Node> choices = RoutersLike(replica)
             ?? (before.Layouts.GetValueOrDefault(name) is [var group] ? group.Replicas : []);
         bool IsHit(Node node) => fault.Hits(name, replica.Shard, node);
         return choices.Count > 1 && (fault.IsCut || (choices.Any(IsHit) && !choices.All(IsHit)));

@@ -28,11 +28,8 @@ internal sealed class LostWriteTracer
     {
         _store = store;
         HashSet<int> traced = [.. writes.Select(write => write.Index)];
-        _disappearances = Disappearances.Of(
-            writes,
-            store.Truth,
-            store.Record.Outages,
-            write => ResolvesConflicts && isKept(write)
+        _disappearances = Disappearances.Of(writes, store.Truth, store.Record.Outages, write =>
+            ResolvesConflicts && isKept(write)
         );
         _defeats = (store.Truth.Conflicts ?? [])
             .Where(one =>
@@ -200,9 +197,8 @@ internal sealed class LostWriteTracer
     {
         Applied first = copies[0];
         LeaderTerm[] terms = _store.TermsOf(first.Key);
-        LeaderTerm? term = Array.FindLast(
-            terms,
-            one => one.Node == first.Replica && one.Includes(first.Time)
+        LeaderTerm? term = Array.FindLast(terms, one =>
+            one.Node == first.Replica && one.Includes(first.Time)
         );
         LeaderTerm? next = term is null ? null : FindSuccessor(terms, term, copies, last);
         if (next is null && last is null)
@@ -262,12 +258,10 @@ internal sealed class LostWriteTracer
         SimTime limit = Array.Exists(terms, one => one.Start <= removed && removed < one.End)
             ? removed
             : Array.Find(terms, one => one.Start > removed)?.Start ?? removed;
-        return Array.Find(
-            terms,
-            one =>
-                one.Start > term.Start
-                && one.Start <= limit
-                && !Array.Exists(copies, copy => copy.Replica == one.Node)
+        return Array.Find(terms, one =>
+            one.Start > term.Start
+            && one.Start <= limit
+            && !Array.Exists(copies, copy => copy.Replica == one.Node)
         );
     }
 
@@ -345,13 +339,11 @@ internal sealed class LostWriteTracer
     {
         (Applied first, bool isReplicated) = (copies[0], copies.Length > 1);
         (string leader, string successor) = (_store.NameOf(former.Node), _store.NameOf(next.Node));
-        Happening change = Array.FindLast(
-            _syncChanges,
-            one =>
-                one.Process == $"{former.Group}@{leader}"
-                && former.Includes(one.Time)
-                && (one.Time <= first.Time || (one.Time <= next.Start && one.Name != IsrShrunk))
-                && (one.Detail == first.Key || one.Detail.EndsWith($" {successor}", StringComparison.Ordinal))
+        Happening change = Array.FindLast(_syncChanges, one =>
+            one.Process == $"{former.Group}@{leader}"
+            && former.Includes(one.Time)
+            && (one.Time <= first.Time || (one.Time <= next.Start && one.Name != IsrShrunk))
+            && (one.Detail == first.Key || one.Detail.EndsWith($" {successor}", StringComparison.Ordinal))
         );
         return change.Name == IsrShrunk
                 ? [$"that election was unclean: {leader} had shrunk the ISR {_store.At(change.Time)}"]

@@ -77,13 +77,11 @@ internal sealed class StaleReadTracer(
         string? fault = store.FaultBetween(first.Replica, node, first.Time, end);
         string? clock = store.ClockFaultOn(node, first.Time, end);
         LeaderTerm[] terms = store.TermsOf(first.Key);
-        LeaderTerm? own = Array.FindLast(
-            terms,
-            one => one.Node == node && one.Start <= end && one.End >= read.Invoked
+        LeaderTerm? own = Array.FindLast(terms, one =>
+            one.Node == node && one.Start <= end && one.End >= read.Invoked
         );
-        LeaderTerm? writer = Array.FindLast(
-            terms,
-            one => one.Node == first.Replica && one.Includes(first.Time)
+        LeaderTerm? writer = Array.FindLast(terms, one =>
+            one.Node == first.Replica && one.Includes(first.Time)
         );
         if (own is not null && writer?.Start > own.Start)
         {

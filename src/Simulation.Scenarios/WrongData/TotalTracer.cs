@@ -103,8 +103,7 @@ internal sealed class TotalTracer
         string half =
             $"{name} changed {Place(version.Key)} by {change.Amount:+0;-0} {_store.At(version.Time)}";
         bool wasApplied = _versions.TryGetValue((write.Index, missing), out Applied other);
-        NodeOutage? outage =
-            OutageOfLeader(missing, write, wasApplied ? read : write)
+        NodeOutage? outage = OutageOfLeader(missing, write, wasApplied ? read : write)
             ?? OutageOfLeader(version.Key, write, write);
         string[] stopped = outage is null
             ? []

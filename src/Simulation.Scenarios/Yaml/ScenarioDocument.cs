@@ -55,10 +55,8 @@ internal sealed record ScenarioDocument(YamlMap Root)
 
     /// <summary>Returns the scenario without the nodes at the paths. Missing paths are ignored.</summary>
     public ScenarioDocument Without(params string[] paths) =>
-        paths.Aggregate(
-            this,
-            (document, path) =>
-                document.Find(path) is null ? document : new((YamlMap)Replace(document.Root, path, null))
+        paths.Aggregate(this, (document, path) =>
+            document.Find(path) is null ? document : new((YamlMap)Replace(document.Root, path, null))
         );
 
     /// <summary>Returns the scenario with more faults after those that it has.</summary>

@@ -28,10 +28,8 @@ internal sealed class BuiltIns
         builtIns.RefuseTestsOfPromises();
         new StackGuard(interpreter).Install();
         JsValue exec = interpreter.PrototypeOf("RegExp").Get("exec");
-        interpreter.Define(
-            interpreter.PrototypeOf("RegExp"),
-            "exec",
-            (self, arguments) => RegexTimeouts.Match(self, () => exec.Call(self, arguments))
+        interpreter.Define(interpreter.PrototypeOf("RegExp"), "exec", (self, arguments) =>
+            RegexTimeouts.Match(self, () => exec.Call(self, arguments))
         );
 
         // Reading any property that promises lack, which includes every conversion, shows a missing await.
@@ -88,18 +86,13 @@ internal sealed class BuiltIns
         _interpreter.Define(math, "random", (_, _) => _interpreter.Host.NextRandom());
         _interpreter.Define(math, "log", (_, arguments) => ScriptMath.Log(Number(arguments, 0)));
         _interpreter.Define(math, "exp", (_, arguments) => ScriptMath.Exp(Number(arguments, 0)));
-        _interpreter.Define(
-            math,
-            "pow",
-            (_, arguments) => ScriptMath.Pow(Number(arguments, 0), Number(arguments, 1))
+        _interpreter.Define(math, "pow", (_, arguments) =>
+            ScriptMath.Pow(Number(arguments, 0), Number(arguments, 1))
         );
-        _interpreter.Define(
-            _interpreter.Engine.Global,
-            Hooks.Power,
-            (_, arguments) =>
-                arguments is [JsBigInt x, JsBigInt y]
-                    ? Power(x, y)
-                    : ScriptMath.Pow(Number(arguments, 0), Number(arguments, 1))
+        _interpreter.Define(_interpreter.Engine.Global, Hooks.Power, (_, arguments) =>
+            arguments is [JsBigInt x, JsBigInt y]
+                ? Power(x, y)
+                : ScriptMath.Pow(Number(arguments, 0), Number(arguments, 1))
         );
     }
 
@@ -117,19 +110,15 @@ internal sealed class BuiltIns
     {
         foreach (string method in (string[])["every", "some"])
         {
-            Guard(
-                _interpreter.PrototypeOf("Array"),
-                method,
-                (self, _) =>
+            Guard(_interpreter.PrototypeOf("Array"), method, (self, _) =>
+            {
+                if (self is JsArray { Length: > 0 } list && list[0].IsPromise())
                 {
-                    if (self is JsArray { Length: > 0 } list && list[0].IsPromise())
-                    {
-                        throw _interpreter.Stop(
-                            $"'{method}' tests promises: write (await Promise.all(list)).{method}"
-                        );
-                    }
+                    throw _interpreter.Stop(
+                        $"'{method}' tests promises: write (await Promise.all(list)).{method}"
+                    );
                 }
-            );
+            });
         }
     }
 
@@ -137,16 +126,12 @@ internal sealed class BuiltIns
     private void RepairShift()
     {
         JsValue shift = _interpreter.PrototypeOf("Array").Get("shift");
-        _interpreter.Define(
-            _interpreter.PrototypeOf("Array"),
-            "shift",
-            (self, arguments) =>
-            {
-                JsValue? first = self is JsArray { Length: > 0 } list ? list[0] : null;
-                JsValue result = shift.Call(self, arguments);
-                return first ?? result;
-            }
-        );
+        _interpreter.Define(_interpreter.PrototypeOf("Array"), "shift", (self, arguments) =>
+        {
+            JsValue? first = self is JsArray { Length: > 0 } list ? list[0] : null;
+            JsValue result = shift.Call(self, arguments);
+            return first ?? result;
+        });
     }
 
     private void RemoveLocales()
@@ -158,23 +143,18 @@ internal sealed class BuiltIns
                 string method in ScriptGlobals.LocaleMethods.Where(name => prototype.HasOwnProperty(name))
             )
             {
-                _interpreter.Define(
-                    prototype,
-                    method,
-                    (_, _) => throw _interpreter.Stop(ScriptGlobals.NoLocale(method).ToString())
+                _interpreter.Define(prototype, method, (_, _) =>
+                    throw _interpreter.Stop(ScriptGlobals.NoLocale(method).ToString())
                 );
             }
         }
 
-        _interpreter.Define(
-            _interpreter.PrototypeOf("String"),
-            "localeCompare",
-            (self, arguments) =>
-                arguments.Length > 1
-                    ? throw _interpreter.Stop(
-                        "'localeCompare' takes no locale or options in scripts: remove them"
-                    )
-                    : Collate(TypeConverter.ToString(self), TypeConverter.ToString(arguments.At(0)))
+        _interpreter.Define(_interpreter.PrototypeOf("String"), "localeCompare", (self, arguments) =>
+            arguments.Length > 1
+                ? throw _interpreter.Stop(
+                    "'localeCompare' takes no locale or options in scripts: remove them"
+                )
+                : Collate(TypeConverter.ToString(self), TypeConverter.ToString(arguments.At(0)))
         );
     }
 
@@ -182,50 +162,38 @@ internal sealed class BuiltIns
     private void LimitSizes()
     {
         ObjectInstance text = _interpreter.PrototypeOf("String");
-        Guard(
-            text,
-            "repeat",
-            (self, arguments) => CheckLength(TypeConverter.ToString(self).Length * Number(arguments, 0))
+        Guard(text, "repeat", (self, arguments) =>
+            CheckLength(TypeConverter.ToString(self).Length * Number(arguments, 0))
         );
         Guard(text, "padStart", (_, arguments) => CheckLength(Number(arguments, 0)));
         Guard(text, "padEnd", (_, arguments) => CheckLength(Number(arguments, 0)));
-        Guard(
-            _interpreter.PrototypeOf("Array"),
-            "join",
-            (self, arguments) => CheckLength(JoinedLength(self, arguments))
+        Guard(_interpreter.PrototypeOf("Array"), "join", (self, arguments) =>
+            CheckLength(JoinedLength(self, arguments))
         );
         Guard(_interpreter.Global("BigInt"), "asIntN", (_, arguments) => CheckBits(Number(arguments, 0)));
         Guard(_interpreter.Global("BigInt"), "asUintN", (_, arguments) => CheckBits(Number(arguments, 0)));
-        _interpreter.Define(
-            _interpreter.Engine.Global,
-            Hooks.Bounded,
-            (_, arguments) =>
-            {
-                CheckBits(
-                    arguments[0] switch
-                    {
-                        JsBigInt number => ((BigInteger)number.ToObject()).GetBitLength(),
-                        JsString digits => digits.Length,
-                        _ => 0,
-                    }
-                );
-                return arguments[0];
-            }
-        );
+        _interpreter.Define(_interpreter.Engine.Global, Hooks.Bounded, (_, arguments) =>
+        {
+            CheckBits(
+                arguments[0] switch
+                {
+                    JsBigInt number => ((BigInteger)number.ToObject()).GetBitLength(),
+                    JsString digits => digits.Length,
+                    _ => 0,
+                }
+            );
+            return arguments[0];
+        });
     }
 
     private void Guard(ObjectInstance owner, string method, Action<JsValue, JsValue[]> check)
     {
         JsValue original = owner.Get(method);
-        _interpreter.Define(
-            owner,
-            method,
-            (self, arguments) =>
-            {
-                check(self, arguments);
-                return original.Call(self, arguments);
-            }
-        );
+        _interpreter.Define(owner, method, (self, arguments) =>
+        {
+            check(self, arguments);
+            return original.Call(self, arguments);
+        });
     }
 
     private void CheckLength(double length)

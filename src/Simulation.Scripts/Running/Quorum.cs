@@ -50,10 +50,8 @@ internal sealed class Quorum
     }
 
     public static void Install(Interpreter interpreter) =>
-        interpreter.Define(
-            interpreter.Global("Promise"),
-            "quorum",
-            (_, given) => new Quorum(interpreter, given.At(0), given.At(1))._result.Promise
+        interpreter.Define(interpreter.Global("Promise"), "quorum", (_, given) =>
+            new Quorum(interpreter, given.At(0), given.At(1))._result.Promise
         );
 
     private void OnResult(JsValue value)

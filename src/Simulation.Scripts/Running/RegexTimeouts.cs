@@ -43,10 +43,11 @@ internal static class RegexTimeouts
         }
         else if (pattern.Value.MatchTimeout != ScriptLimits.RegexTimeout)
         {
-            pattern.Value = WithTimeout.GetValue(
-                pattern.Value,
-                regex => new Regex(regex.ToString(), regex.Options, ScriptLimits.RegexTimeout)
-            );
+            pattern.Value = WithTimeout.GetValue(pattern.Value, regex => new Regex(
+                regex.ToString(),
+                regex.Options,
+                ScriptLimits.RegexTimeout
+            ));
         }
     }
 }

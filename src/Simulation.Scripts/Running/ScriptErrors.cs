@@ -40,10 +40,8 @@ internal sealed class ScriptErrors
         ];
         ObjectInstance promise = interpreter.PrototypeOf("Promise");
         _then = promise.Get("then");
-        interpreter.Define(
-            promise,
-            "then",
-            (self, arguments) => _then.Call(self, [arguments.At(0), Inspecting(arguments.At(1))])
+        interpreter.Define(promise, "then", (self, arguments) =>
+            _then.Call(self, [arguments.At(0), Inspecting(arguments.At(1))])
         );
         interpreter.Engine.Advanced.PromiseRejectionTracker += (_, change) => Track(change);
     }
@@ -66,15 +64,11 @@ internal sealed class ScriptErrors
     public void InstallGlobals()
     {
         _interpreter.Engine.SetValue("CallError", (JsValue)_callError);
-        _interpreter.Define(
-            _interpreter.Engine.Global,
-            Hooks.Thrown,
-            (_, arguments) => Inspect(arguments[0])
+        _interpreter.Define(_interpreter.Engine.Global, Hooks.Thrown, (_, arguments) =>
+            Inspect(arguments[0])
         );
-        _interpreter.Define(
-            _interpreter.Engine.Global,
-            "fail",
-            (_, arguments) => throw new JavaScriptException(_callError.Construct(arguments, _callError))
+        _interpreter.Define(_interpreter.Engine.Global, "fail", (_, arguments) =>
+            throw new JavaScriptException(_callError.Construct(arguments, _callError))
         );
     }
 
@@ -141,8 +135,8 @@ internal sealed class ScriptErrors
 
     public ScriptException Uncaught(JsValue error)
     {
-        ScriptSite site =
-            OriginOf(error) ?? (ReferenceEquals(error, _latest.Value) ? _latest.Site : _interpreter.Site);
+        ScriptSite site = OriginOf(error)
+            ?? (ReferenceEquals(error, _latest.Value) ? _latest.Site : _interpreter.Site);
         string text = Mistake.Shorten(ScriptValues.Display(error));
         return _interpreter.Stop(
             site,

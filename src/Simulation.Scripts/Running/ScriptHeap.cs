@@ -20,50 +20,46 @@ internal sealed class ScriptHeap(ExecutableScript script, ScriptPlan plan, Func<
     private ScriptValues Values => _interpreter.Values;
 
     public void Start(IScriptHost host, string function, Value argument, string? key = null) =>
-        _interpreter.Run(
-            host,
-            () =>
+        _interpreter.Run(host, () =>
+        {
+            _exports ??= Initialize();
+            (JsValue body, ScriptSite site) = _exports.GetValueOrDefault(function)
+                ?? throw new InvariantViolation("a function that runs is exported");
+            if (host is ActorTask task)
             {
-                _exports ??= Initialize();
-                (JsValue body, ScriptSite site) =
-                    _exports.GetValueOrDefault(function)
-                    ?? throw new InvariantViolation("a function that runs is exported");
-                if (host is ActorTask task)
-                {
-                    (_actor ??= new(_interpreter, body)).Call(task, argument.Items);
-                    return;
-                }
+                (_actor ??= new(_interpreter, body)).Call(task, argument.Items);
+                return;
+            }
 
-                if (!body.IsCallable())
-                {
-                    throw Values.Refuse(
-                        body,
-                        site,
-                        $"'{function}' must be a function",
-                        $"write 'export async function {function}()'"
-                    );
-                }
-
-                _interpreter.Errors.Await(
+            if (!body.IsCallable())
+            {
+                throw Values.Refuse(
                     body,
-                    key is null ? [Values.Decode(argument)] : [Values.Decode(argument), key],
-                    result =>
-                        End(
-                            host,
-                            result is UnusableValue
-                                ? Value.Nil
-                                : Values.Encode(result, site, isForDisplay: key is null),
-                            null
-                        ),
-                    error =>
-                        End(
-                            host,
-                            Value.Nil,
-                            ScriptErrors.FailureOf(error) ?? throw _interpreter.Errors.Uncaught(error)
-                        )
+                    site,
+                    $"'{function}' must be a function",
+                    $"write 'export async function {function}()'"
                 );
             }
-        );
+
+            _interpreter.Errors.Await(
+                body,
+                key is null ? [Values.Decode(argument)] : [Values.Decode(argument), key],
+                result =>
+                    End(
+                        host,
+                        result is UnusableValue
+                            ? Value.Nil
+                            : Values.Encode(result, site, isForDisplay: key is null),
+                        null
+                    ),
+                error =>
+                    End(
+                        host,
+                        Value.Nil,
+                        ScriptErrors.FailureOf(error) ?? throw _interpreter.Errors.Uncaught(error)
+                    )
+            );
+        });
 
     public IReadOnlyList<string> DescribeFields(IScriptHost host)
     {
@@ -110,9 +106,8 @@ internal sealed class ScriptHeap(ExecutableScript script, ScriptPlan plan, Func<
 
         if (plan.Components.All(one => ScriptComponent.IdentifierOf(one.Name) != ScriptClass.Self))
         {
-            engine.Advanced.AddLazyGlobal(
-                ScriptClass.Self,
-                _ => new SelfBinding(_interpreter).CreateObject(bindings)
+            engine.Advanced.AddLazyGlobal(ScriptClass.Self, _ =>
+                new SelfBinding(_interpreter).CreateObject(bindings)
             );
         }
 
@@ -137,10 +132,8 @@ internal sealed class ScriptHeap(ExecutableScript script, ScriptPlan plan, Func<
         IScriptHost host = _interpreter.HostForEffect;
         _interpreter.Limits.Charge(ScriptLimits.CallCost);
         ManualPromise wake = _interpreter.Engine.Advanced.RegisterPromise();
-        host.Sleep(
-            Values.ReadDuration(arguments.At(0), site),
-            site,
-            () => _interpreter.Run(host, () => wake.Resolve(JsValue.Undefined))
+        host.Sleep(Values.ReadDuration(arguments.At(0), site), site, () =>
+            _interpreter.Run(host, () => wake.Resolve(JsValue.Undefined))
         );
         return wake.Promise;
     }

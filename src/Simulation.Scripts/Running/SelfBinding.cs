@@ -41,9 +41,8 @@ internal sealed class SelfBinding(Interpreter interpreter)
     private JavaScriptException Redirect(JsValue target, JsValue[] replicas)
     {
         ScriptSite site = interpreter.CallSite;
-        int index = Array.FindIndex(
-            replicas,
-            one => target is JsObject && one.Get("name") == target.Get("name")
+        int index = Array.FindIndex(replicas, one =>
+            target is JsObject && one.Get("name") == target.Get("name")
         );
         return index < 0 && target is not (JsNull or JsUndefined)
             ? throw interpreter.Values.Refuse(
@@ -85,19 +84,13 @@ internal sealed class SelfBinding(Interpreter interpreter)
                 ["get", "put", "delete", "keys", "sync"]
             ),
         };
-        interpreter.Define(
-            disk,
-            "get",
-            (_, given) =>
-                interpreter.Values.Decode((interpreter.Host as ActorTask)?.Read(KeyOf(given)) ?? default)
+        interpreter.Define(disk, "get", (_, given) =>
+            interpreter.Values.Decode((interpreter.Host as ActorTask)?.Read(KeyOf(given)) ?? default)
         );
-        interpreter.Define(
-            disk,
-            "put",
-            (_, given) =>
-                given.Length == 2
-                    ? Write(KeyOf(given), given[1])
-                    : throw interpreter.Stop("'put' takes two arguments: write disk.put(key, value)")
+        interpreter.Define(disk, "put", (_, given) =>
+            given.Length == 2
+                ? Write(KeyOf(given), given[1])
+                : throw interpreter.Stop("'put' takes two arguments: write disk.put(key, value)")
         );
         interpreter.Define(disk, "delete", (_, given) => Write(KeyOf(given), JsValue.Null));
         interpreter.Define(disk, "keys", (_, _) => new JsArray(Engine, [.. _replica?.Files.Keys ?? []]));

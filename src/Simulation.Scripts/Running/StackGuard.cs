@@ -34,13 +34,10 @@ internal sealed class StackGuard(Interpreter interpreter)
         Wrap(interpreter.Global("Array"), "from");
         Wrap(interpreter.Global("Object"), "groupBy");
         Wrap(interpreter.Global("Map"), "groupBy");
-        interpreter.Define(
-            interpreter.Engine.Global,
-            Hooks.Invoke,
-            (_, arguments) =>
-                arguments[1].IsCallable()
-                    ? Call(arguments[1], arguments[2], arguments[3..])
-                    : throw interpreter.Stop($"TypeError: {arguments[0]} is not a function")
+        interpreter.Define(interpreter.Engine.Global, Hooks.Invoke, (_, arguments) =>
+            arguments[1].IsCallable()
+                ? Call(arguments[1], arguments[2], arguments[3..])
+                : throw interpreter.Stop($"TypeError: {arguments[0]} is not a function")
         );
     }
 

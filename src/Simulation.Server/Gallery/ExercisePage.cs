@@ -34,10 +34,8 @@ internal static class ExercisePage
             WriteFolded(html, $"Hint {index + 1}", () => html.Element("p", hint));
         }
 
-        WriteFolded(
-            html,
-            "Solution",
-            () => html.Element("pre", exercise.Solution).Element("p", exercise.Explanation)
+        WriteFolded(html, "Solution", () =>
+            html.Element("pre", exercise.Solution).Element("p", exercise.Explanation)
         );
         if (next is not null)
         {

@@ -15,9 +15,8 @@ internal static class ScenarioTags
             .FirstOrDefault(file => file is not null);
         string? line = scenario is null
             ? null
-            : Array.Find(
-                ReadHead(scenario).Split('\n'),
-                one => one.StartsWith(TagsPrefix, StringComparison.Ordinal)
+            : Array.Find(ReadHead(scenario).Split('\n'), one =>
+                one.StartsWith(TagsPrefix, StringComparison.Ordinal)
             );
         return line is null
             ? []

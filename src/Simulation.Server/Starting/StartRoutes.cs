@@ -143,10 +143,8 @@ internal sealed class StartRoutes(IWorkbench workbench, StartedRuns started, Run
     /// Returns the scenario text of a request. If the request is invalid, sends an error and returns null.
     /// </summary>
     private static Task<string?> ReadScenarioAsync(HttpContext context) =>
-        JsonRequest.ReadAsync(
-            context,
-            "the scenario in its 'text' field",
-            body => body.GetProperty("text").GetString()
+        JsonRequest.ReadAsync(context, "the scenario in its 'text' field", body =>
+            body.GetProperty("text").GetString()
         );
 
     private static JsonMap ToJson(ScenarioProblem problem) =>

@@ -317,21 +317,17 @@ internal sealed class ServiceCalls
     }
 
     private void BeginAttemptIn(ConnectionPool pool, Call call) =>
-        pool.Acquire(
-            call.Job,
-            call.Request.Waits,
-            isGranted =>
+        pool.Acquire(call.Job, call.Request.Waits, isGranted =>
+        {
+            if (isGranted)
             {
-                if (isGranted)
-                {
-                    _dependencies[call.Dependency].Begin(call).ReleaseConnection = pool.UseFor(call);
-                }
-                else
-                {
-                    _onCallEnded(call, ConnectionPool.RefusalOf(call.Request, _context.ServiceName));
-                }
+                _dependencies[call.Dependency].Begin(call).ReleaseConnection = pool.UseFor(call);
             }
-        );
+            else
+            {
+                _onCallEnded(call, ConnectionPool.RefusalOf(call.Request, _context.ServiceName));
+            }
+        });
 
     /// <summary>Runs a call through the policy. An exception in the policy ends the run.</summary>
     private async Task RunPolicy(CallPolicy policy, Call call)

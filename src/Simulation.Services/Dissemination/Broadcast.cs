@@ -58,13 +58,10 @@ internal sealed class BroadcastDefinition : ComponentDefinition<BroadcastOptions
                 options.TreeDegree
             );
             peers.Add(
-                deployment.World.Deploy(
-                    nodes[nodeIndex],
-                    $"{deployment.Name}@{nodes[nodeIndex].Name}",
-                    () =>
-                        options.Spread == SpreadRule.Flood
-                            ? new Flooder(options, neighbours, peers, ledger)
-                            : new RumorMonger(options, nodeIndex, peers, ledger)
+                deployment.World.Deploy(nodes[nodeIndex], $"{deployment.Name}@{nodes[nodeIndex].Name}", () =>
+                    options.Spread == SpreadRule.Flood
+                        ? new Flooder(options, neighbours, peers, ledger)
+                        : new RumorMonger(options, nodeIndex, peers, ledger)
                 )
             );
         }

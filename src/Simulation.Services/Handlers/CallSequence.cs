@@ -127,8 +127,7 @@ internal sealed class CallSequence : RequestHandler
         Job job = call.Job;
         if (reply is null or { Status: KvStatus.Refused })
         {
-            job.FailureReason =
-                reply?.Reason
+            job.FailureReason = reply?.Reason
                 ?? call.ReasonForScript(reply)
                 ?? $"{_components[call.Dependency].Name} did not answer";
             job.FailedIn = reply?.FailedIn ?? _components[call.Dependency].StoreFor(call.Request.Key).Name;

@@ -56,8 +56,8 @@ internal sealed class EndpointHandler : RequestHandler
     {
         EndpointContext? context = job.Request.Endpoint;
         ServedEndpoint endpoint = _endpoints.GetValueOrDefault(context?.Name ?? "", _defaultEndpoint);
-        EntryRequest entry =
-            context?.Entry ?? new EntryRequest(job.Request, endpoint.Meters.ReachedCounterOf);
+        EntryRequest entry = context?.Entry
+            ?? new EntryRequest(job.Request, endpoint.Meters.ReachedCounterOf);
         entry.Reach(_service);
         endpoint.Meters.Requests.Add();
         job.Owner = new EndpointRequest(job, endpoint, entry);

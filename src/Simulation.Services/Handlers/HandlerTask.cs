@@ -60,8 +60,7 @@ internal sealed class HandlerTask(ScriptHandlers handlers, EndpointRequest reque
 
     protected override void Transmit(OutgoingCall outgoing)
     {
-        int dependency =
-            handlers.Calls.FindDependency(outgoing.Target.Name)
+        int dependency = handlers.Calls.FindDependency(outgoing.Target.Name)
             ?? throw Run.MistakeAt(
                 outgoing.Call.Site,
                 $"the handler does not name '{outgoing.Target.Name}': use the component's global variable directly"
@@ -78,15 +77,12 @@ internal sealed class HandlerTask(ScriptHandlers handlers, EndpointRequest reque
         OpenWait wait = Waits.Begin(Process, "sleep()");
         _openCount++;
         Run.OnHandlerSleep(delay);
-        handlers.Calls.After(
-            delay,
-            () =>
-            {
-                wait.End();
-                _openCount--;
-                action();
-            }
-        );
+        handlers.Calls.After(delay, () =>
+        {
+            wait.End();
+            _openCount--;
+            action();
+        });
     }
 
     protected override void OnEnded(Value result, ScriptFailure? failure)

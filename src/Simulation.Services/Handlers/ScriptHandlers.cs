@@ -27,8 +27,7 @@ internal sealed class ScriptHandlers(ReplicaContext replica, StepCalls calls, Ac
     public void Start(EndpointRequest request)
     {
         KvRequest received = request.Job.Request;
-        string name =
-            received.Endpoint?.Origin
+        string name = received.Endpoint?.Origin
             ?? (
                 request.Entry.Workload is { } workload
                     ? $"{workload}#{request.Entry.Operation + 1}"

@@ -217,8 +217,8 @@ internal sealed class StepCalls
             Origin = received.Endpoint?.Origin,
         };
         RequestWaits waits = open.Scope.IsAsync ? default : received.Waits;
-        RequestConsistency? consistency =
-            open.Target.Consistency?.Over(received.Consistency) ?? received.Consistency;
+        RequestConsistency? consistency = open.Target.Consistency?.Over(received.Consistency)
+            ?? received.Consistency;
         if (open.IsForwarding)
         {
             bool isIdempotent = _options.Idempotent && !KvFunctions.IsRead(received.Function);

@@ -227,15 +227,11 @@ internal sealed class StepRunner(StepCalls calls, RandomStream random, AsyncStep
     }
 
     private void RunWithHitRatio(Ratio ratio, StepOptions step, StepScope scope, Action<string?> onEnded) =>
-        calls.Begin(
-            step,
-            scope,
-            failure =>
-            {
-                bool isHit = failure is null && Draw(step, scope, HitDraw) < ratio.Millionths;
-                RunGroup(isHit ? [] : step.OnMiss, concurrency: 1, scope, onEnded);
-            }
-        );
+        calls.Begin(step, scope, failure =>
+        {
+            bool isHit = failure is null && Draw(step, scope, HitDraw) < ratio.Millionths;
+            RunGroup(isHit ? [] : step.OnMiss, concurrency: 1, scope, onEnded);
+        });
 
     private void RunCacheAside(StepOptions step, StepScope scope, Action<string?> onEnded) =>
         new CacheAsideStep(

@@ -19,9 +19,8 @@ internal sealed class StoreWork(
     {
         SimDuration needed = new(time?.Draw(random) ?? 0);
         bool fails = random.NextBits() % (ulong)Ratio.One.Millionths < (ulong)errors.Millionths;
-        after(
-            needed < timeLeft ? needed : timeLeft,
-            () => onEnded(fails || needed > timeLeft ? null : reply)
+        after(needed < timeLeft ? needed : timeLeft, () =>
+            onEnded(fails || needed > timeLeft ? null : reply)
         );
     }
 }

@@ -29,9 +29,8 @@ internal sealed record CallSite(StepOptions Step, string[] Path, bool IsCertain,
     public static IReadOnlyList<EndpointOutline> OutlinesOf(ServiceOptions service) =>
         service.Endpoints.Count == 0
             ? []
-            : Outlines.GetValue(
-                service,
-                static options => [.. options.Endpoints.Select(one => OutlineOf(one.Key, one.Value))]
+            : Outlines.GetValue(service, static options =>
+                [.. options.Endpoints.Select(one => OutlineOf(one.Key, one.Value))]
             );
 
     private static EndpointOutline OutlineOf(string name, EndpointOptions endpoint)

@@ -225,11 +225,10 @@ public sealed record ServiceOptions : IValidatedOptions, IConditionalOptions, IR
 
     double IReplicaLimits.BusySecondsOf(RequestType request, Node node)
     {
-        Distribution time =
-            Endpoints
-                .Where(one => request.Endpoint is null || one.Key == request.Endpoint)
-                .Select(one => one.Value.ServiceTime)
-                .FirstOrDefault()
+        Distribution time = Endpoints
+            .Where(one => request.Endpoint is null || one.Key == request.Endpoint)
+            .Select(one => one.Value.ServiceTime)
+            .FirstOrDefault()
             ?? EffectiveServiceTime;
         (double seconds, int threads) = Batch is { } batch
             ? (batch.Time.Of(batch.Max).TotalSeconds / batch.Max, batch.Instances)

@@ -42,9 +42,8 @@ internal sealed class Endpoint(
     /// <summary>Returns whether the next checks from a name server will change the health of a replica.</summary>
     public bool IsChangingFor(ProcessRef server) =>
         replicas
-            .Zip(
-                _health,
-                (replica, tracker) => tracker.IsChanging || (tracker.IsHealthy && !server.Reaches(replica))
+            .Zip(_health, (replica, tracker) =>
+                tracker.IsChanging || (tracker.IsHealthy && !server.Reaches(replica))
             )
             .Any(isChanging => isChanging);
 

@@ -101,10 +101,8 @@ internal sealed class TrafficRouterDefinition : ComponentDefinition<TrafficRoute
         [
             .. nodes.Select(
                 (node, number) =>
-                    world.Deploy(
-                        node,
-                        $"{deployment.Name}@{node.Name}",
-                        () => new NameServer(number, deployment.Name, service, target)
+                    world.Deploy(node, $"{deployment.Name}@{node.Name}", () =>
+                        new NameServer(number, deployment.Name, service, target)
                     )
             ),
         ];

@@ -104,17 +104,15 @@ internal sealed class Autoscaler(string name, AutoscaleOptions options, ReplicaS
     {
         if (options.Target.Cpu != Ratio.Zero)
         {
-            yield return new(
-                new HorizontalScaler(options.GoalFor(options.Target.Cpu), "CPU usage"),
-                report => report.Load ?? 0
+            yield return new(new HorizontalScaler(options.GoalFor(options.Target.Cpu), "CPU usage"), report =>
+                report.Load ?? 0
             );
         }
 
         if (options.Target.Workers is { } workers)
         {
-            yield return new(
-                new HorizontalScaler(options.GoalFor(workers), "worker occupancy"),
-                report => report.Occupancy
+            yield return new(new HorizontalScaler(options.GoalFor(workers), "worker occupancy"), report =>
+                report.Occupancy
             );
         }
     }
@@ -163,9 +161,8 @@ internal sealed class Autoscaler(string name, AutoscaleOptions options, ReplicaS
         _replicaGauge.Set(set.DesiredCount);
         if (set.DesiredCount != from)
         {
-            Array.ForEach(
-                _metrics,
-                metric => metric.Scaler.RecordScaleEvent(Monotonic, from, set.DesiredCount)
+            Array.ForEach(_metrics, metric =>
+                metric.Scaler.RecordScaleEvent(Monotonic, from, set.DesiredCount)
             );
             Announce(ScaledEvent, $"{from} -> {set.DesiredCount} replicas");
         }

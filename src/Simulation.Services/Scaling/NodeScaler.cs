@@ -138,10 +138,8 @@ internal sealed record NodeUse(string Name, NodeResources Capacity, IReadOnlyLis
 
     /// <summary>The total resource requests of the pods.</summary>
     public NodeResources Used =>
-        Pods.Aggregate(
-            new NodeResources(0, 0, 0),
-            (sum, pod) =>
-                new NodeResources(sum.Processor + pod.Processor, sum.Memory + pod.Memory, sum.Pods + pod.Pods)
+        Pods.Aggregate(new NodeResources(0, 0, 0), (sum, pod) =>
+            new NodeResources(sum.Processor + pod.Processor, sum.Memory + pod.Memory, sum.Pods + pod.Pods)
         );
 }
 

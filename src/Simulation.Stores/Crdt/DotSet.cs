@@ -98,12 +98,8 @@ public sealed class DotSet : Lattice
 
     private static DottedValue[] Sort(DottedValue[] values)
     {
-        Array.Sort(
-            values,
-            static (left, right) =>
-                left.Actor != right.Actor
-                    ? left.Actor.CompareTo(right.Actor)
-                    : left.Count.CompareTo(right.Count)
+        Array.Sort(values, static (left, right) =>
+            left.Actor != right.Actor ? left.Actor.CompareTo(right.Actor) : left.Count.CompareTo(right.Count)
         );
         return values;
     }

@@ -79,9 +79,8 @@ public sealed record FailoverPreset(
     {
         ProductExpansion Expand(string? mode) =>
             model.Expand(
-                new ProductValues(
-                    model,
-                    path => path == "replication.mode" && mode is not null ? [mode] : null
+                new ProductValues(model, path =>
+                    path == "replication.mode" && mode is not null ? [mode] : null
                 )
             );
 
@@ -238,8 +237,8 @@ public sealed record FailoverPreset(
             FailBack = own.FailBack,
             Reads = own.Reads,
             LogKept = own.LogKept,
-            ChosenPersistence =
-                own.ChosenPersistence ?? (own.SyncInterval is null ? times.ChosenPersistence : null),
+            ChosenPersistence = own.ChosenPersistence
+                ?? (own.SyncInterval is null ? times.ChosenPersistence : null),
             SyncInterval = own.SyncInterval,
             SavePoints =
                 own.SavePoints.Count == 0 && times.SavePoints.Count > 0 ? times.SavePoints : own.SavePoints,

@@ -57,12 +57,8 @@ internal static class RegionalStore
 
     public static IReadOnlyList<ProcessRef> Deploy(StoreDeployment deployment, RegionalOptions options)
     {
-        WeakReads.Install(
-            deployment,
-            (read, _) =>
-                read.Consistency?.ReadLevel is { } level
-                    ? level.Kind == LevelKind.Count
-                    : !options.LeaderReads
+        WeakReads.Install(deployment, (read, _) =>
+            read.Consistency?.ReadLevel is { } level ? level.Kind == LevelKind.Count : !options.LeaderReads
         );
         RaftOptions common = deployment.KeyRules.SpreadsWeakReads
             ? RaftOf(options).BehindRouter()

@@ -33,10 +33,8 @@ internal sealed class ApplyWorkers
         (_self, _count, End) = (self, width.Workers, self.Journal.AppliedCount);
         _tokens = TokensMax;
         _backlogs = ApplyBacklogs.Of(self.Context.World);
-        _resource = new Resource(
-            "apply workers",
-            width.Setting,
-            () => new(BusyNanoseconds, _recordCount + Backlog, Backlog)
+        _resource = new Resource("apply workers", width.Setting, () =>
+            new(BusyNanoseconds, _recordCount + Backlog, Backlog)
         )
         {
             Process = self.Context.Address,

@@ -356,8 +356,7 @@ internal sealed class ArbiterElection : PrimaryElection
     private void Stand(ArbiterPoll poll, ReplicaStatus[] reached)
     {
         ReplicaStatus own = reached[0];
-        string? obstacle =
-            Rule.FindObstacle(own, reached, poll)
+        string? obstacle = Rule.FindObstacle(own, reached, poll)
             ?? Rule.FindPossibleWriter(reached)
             ?? Rule.FindAbortedAttempt(poll);
         if (obstacle is not null)

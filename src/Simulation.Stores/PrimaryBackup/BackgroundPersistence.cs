@@ -22,10 +22,8 @@ internal sealed class BackgroundPersistence
     public BackgroundPersistence(GroupMember self)
     {
         (_context, _options, _journal) = (self.Context, self.Options, self.Journal);
-        _file = _context.Disk.OpenCell(
-            "saved",
-            new SavedData(StateSnapshot.Empty, []),
-            saved => saved.State.SizeBytes
+        _file = _context.Disk.OpenCell("saved", new SavedData(StateSnapshot.Empty, []), saved =>
+            saved.State.SizeBytes
         );
         MarkSaved();
         if (!_options.WaitsForDisk)

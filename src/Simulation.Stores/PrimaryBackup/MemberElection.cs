@@ -357,10 +357,8 @@ internal sealed class MemberElection : PrimaryElection
     private bool MayLackWrites(Candidacy candidacy) =>
         Options.AckAcross is { } level
         && candidacy.Origin == TermOrigin.Failover
-        && !Rule.CoversDomains(
-            level,
-            candidacy.HasVoteOf,
-            index => index == Self.Index ? Self.Journal.End == 0 : candidacy.HasEmptyLog(index)
+        && !Rule.CoversDomains(level, candidacy.HasVoteOf, index =>
+            index == Self.Index ? Self.Journal.End == 0 : candidacy.HasEmptyLog(index)
         );
 
     private void ResetElectionTimer()

@@ -102,8 +102,7 @@ public static class PrimaryBackupStore
         Func<ShownWrites, IReplicatedState> createState
     )
     {
-        Arbiter? arbiter =
-            Arbiter.Of(deployment.World, deployment.Component ?? deployment.Name)
+        Arbiter? arbiter = Arbiter.Of(deployment.World, deployment.Component ?? deployment.Name)
             ?? Arbiter.Deploy(deployment, options);
         StoreDeployment dataNodes = deployment with { Nodes = options.DataNodes(deployment.Nodes) };
         StoreDeployment witnesses = deployment with
@@ -138,13 +137,8 @@ public static class PrimaryBackupStore
                     },
                     storage.Nodes[place]
                 );
-                return new StorageReplica(
-                    options,
-                    count + place,
-                    group,
-                    hidden,
-                    createState(hidden),
-                    () => hidden.SurviveIn(deployment.Truth)
+                return new StorageReplica(options, count + place, group, hidden, createState(hidden), () =>
+                    hidden.SurviveIn(deployment.Truth)
                 );
             }
         );

@@ -30,9 +30,8 @@ internal sealed class RelayLogRule(GroupMember self)
         // A candidate that has a backlog itself spends the same time after its promotion. It waits now only if a relay
         // log can still change which writes survive.
         LogPosition surviving = SourcesOf(reached).MaxBy(source => source.Position.Order)!.Position;
-        ReplicaStatus? awaited = Array.Find(
-            reached,
-            one => HasBacklog(one) && (!HasBacklog(reached[0]) || !surviving.Covers(one.Position))
+        ReplicaStatus? awaited = Array.Find(reached, one =>
+            HasBacklog(one) && (!HasBacklog(reached[0]) || !surviving.Covers(one.Position))
         );
         if (awaited is not null)
         {

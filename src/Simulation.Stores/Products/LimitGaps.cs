@@ -22,14 +22,10 @@ internal static class LimitGaps
     private const string BurstRemedy = "To model that, set 'capacity' to the rate of the burst";
 
     public static GapCondition DynamoBurst { get; } =
-        new(
-            $"{BurstRule} That would have covered this overload.",
-            BurstRemedy,
-            GapClaims.Outage,
-            run =>
-                HasUsedCredit(run) && !run.Met(Circumstance.BurstBeyondCredit)
-                    ? run.FirstTimeOf(Circumstance.BurstOnCredit)
-                    : null
+        new($"{BurstRule} That would have covered this overload.", BurstRemedy, GapClaims.Outage, run =>
+            HasUsedCredit(run) && !run.Met(Circumstance.BurstBeyondCredit)
+                ? run.FirstTimeOf(Circumstance.BurstOnCredit)
+                : null
         )
         {
             EndsAt = run => run.TimesOf(Circumstance.BurstBacklog)?.Last,

@@ -292,8 +292,7 @@ internal static class MongoDb
         string concern = WriteConcernOf(values);
         var options = new PrimaryBackupOptions
         {
-            Mode =
-                values.WrittenMode()
+            Mode = values.WrittenMode()
                 ?? concern switch
                 {
                     "majority" => ReplicationMode.Majority,

@@ -45,20 +45,15 @@ internal static class MongoReadGaps
                 Names = Staleness,
             },
             // If every member has each acknowledged write, no real read is stale.
-            new GapCondition(
-                LateSecondaries,
-                Remedy,
-                GapClaims.LowerBounds,
-                run => HasLateSecondaries(run) && WaitsForAllMembers(run) ? SimTime.Zero : null
+            new GapCondition(LateSecondaries, Remedy, GapClaims.LowerBounds, run =>
+                HasLateSecondaries(run) && WaitsForAllMembers(run) ? SimTime.Zero : null
             )
             {
                 Affects = HasDefaultReads,
                 Names = Staleness,
             },
-            GapCondition.Warning(
-                LateSecondaries,
-                Remedy,
-                run => HasLateSecondaries(run) && !WaitsForAllMembers(run)
+            GapCondition.Warning(LateSecondaries, Remedy, run =>
+                HasLateSecondaries(run) && !WaitsForAllMembers(run)
             ) with
             {
                 IsOfStaleness = true,

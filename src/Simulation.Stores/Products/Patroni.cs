@@ -218,8 +218,7 @@ internal static class Patroni
         bool isLeased = values.Written("primary-backup.step-down-after") is not ("off" or "none");
         var options = new PrimaryBackupOptions
         {
-            Mode =
-                values.WrittenMode()
+            Mode = values.WrittenMode()
                 ?? (
                     values.Choice("synchronous_mode") == "false"
                         ? ReplicationMode.Async

@@ -256,9 +256,8 @@ internal static class StoreGaps
     private static SimTime? CrashWithLog(ComponentRun run) =>
         SettingsOf(run).PrimaryBackup.Persistence == Persistence.None
             ? null
-            : PrimaryRestarts(
-                    run,
-                    cause => cause != Wipe.Kind && cause != Restart.Kind && cause != RollingRestart.Kind
+            : PrimaryRestarts(run, cause =>
+                    cause != Wipe.Kind && cause != Restart.Kind && cause != RollingRestart.Kind
                 )
                 .Min();
 

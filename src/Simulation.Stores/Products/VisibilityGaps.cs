@@ -108,22 +108,17 @@ internal static class VisibilityGaps
         );
 
     public static GapCondition AuroraReaderLag { get; } =
-        AssumedLag(
-            "5 to 20 ms. AWS says usually much less than 100 ms",
-            "replication.lag",
-            run =>
-                IsSame(OptionsOf(run).Lag, AmazonDatabases.ReaderLag)
-                && run.Met(Circumstance.StandbyRead)
-                && StaleAgesOf(run).Any(age => age <= LagMax)
+        AssumedLag("5 to 20 ms. AWS says usually much less than 100 ms", "replication.lag", run =>
+            IsSame(OptionsOf(run).Lag, AmazonDatabases.ReaderLag)
+            && run.Met(Circumstance.StandbyRead)
+            && StaleAgesOf(run).Any(age => age <= LagMax)
         );
 
     private static ModelGap AfterRestart(string reason) =>
         ModelGap.Conditional(
             "The time between a replica's restart, its first read and its catching up.",
-            Warning(
-                reason,
-                "Keep reads away from a restarted replica until it has caught up",
-                run => run.Met(Circumstance.StandbyRestarted) && run.Met(Circumstance.WeakStandbyRead)
+            Warning(reason, "Keep reads away from a restarted replica until it has caught up", run =>
+                run.Met(Circumstance.StandbyRestarted) && run.Met(Circumstance.WeakStandbyRead)
             )
         );
 

@@ -50,14 +50,11 @@ internal sealed class CounterWrites(QuorumCoordinator coordinator, VersionStore 
         ];
         int leader = candidates[Context.Random.NextBelow(candidates.Length)];
         long id = ++_lastId;
-        ProcessTimer timer = Context.CreateTimer(
-            "counter-timeout",
-            () =>
-            {
-                Peers.Suspect(leader);
-                End(id, KvReply.Unknown(request.Operation, QuorumCoordinator.TimedOut));
-            }
-        );
+        ProcessTimer timer = Context.CreateTimer("counter-timeout", () =>
+        {
+            Peers.Suspect(leader);
+            End(id, KvReply.Unknown(request.Operation, QuorumCoordinator.TimedOut));
+        });
         SimDuration timeout = coordinator.Rules.CounterTimeout!.Value;
         timer.Set(timeout);
         _forwarded.Add(id, (timer, reply));

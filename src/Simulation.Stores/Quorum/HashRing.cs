@@ -60,9 +60,8 @@ public sealed class HashRing
 
     /// <summary>Returns each token, with the fraction of the ring between the previous token and it.</summary>
     internal IEnumerable<(ulong Token, double Fraction)> Ranges() =>
-        _tokens.Zip(
-            _tokens.Prepend(_tokens[^1]),
-            (own, previous) => (own.Token, unchecked(own.Token - previous.Token) / (double)ulong.MaxValue)
+        _tokens.Zip(_tokens.Prepend(_tokens[^1]), (own, previous) =>
+            (own.Token, unchecked(own.Token - previous.Token) / (double)ulong.MaxValue)
         );
 
     /// <summary>Returns all nodes in ring order, starting at the token with index <paramref name="start"/>.</summary>

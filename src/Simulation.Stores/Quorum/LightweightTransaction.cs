@@ -117,22 +117,17 @@ internal sealed class LightweightTransaction(
     }
 
     /// <summary>Finishes another request's proposal, which may have been chosen, and then starts again.</summary>
-    private void Complete(PaxosProposal proposal) =>
-        Propose(
-            proposal,
-            failsFast: true,
-            poll =>
+    private void Complete(PaxosProposal proposal) => Propose(proposal, failsFast: true, poll =>
+        {
+            if (poll.IsGranted)
             {
-                if (poll.IsGranted)
-                {
-                    Commit(proposal, Prepare, RefuseAfterTimeout);
-                }
-                else
-                {
-                    BackOff(poll);
-                }
+                Commit(proposal, Prepare, RefuseAfterTimeout);
             }
-        );
+            else
+            {
+                BackOff(poll);
+            }
+        });
 
     private void OnRead(KeyVersion[] versions)
     {

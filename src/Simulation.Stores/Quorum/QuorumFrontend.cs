@@ -54,12 +54,8 @@ internal sealed class QuorumFrontend(
                     );
             }
 
-            new LightweightTransaction(
-                coordinator,
-                proposer,
-                request,
-                level,
-                reply => Reply(client, request, reply)
+            new LightweightTransaction(coordinator, proposer, request, level, reply =>
+                Reply(client, request, reply)
             ).Prepare();
         }
         else

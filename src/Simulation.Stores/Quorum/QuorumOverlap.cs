@@ -8,8 +8,9 @@ internal static class QuorumOverlap
 {
     public static ReadFreshness Of(QuorumOptions settings, RequestConsistency? requested)
     {
-        OperationLevel read =
-            requested?.ReadLevel ?? settings.Rules.SerialReadLevel ?? settings.DefaultReadLevel;
+        OperationLevel read = requested?.ReadLevel
+            ?? settings.Rules.SerialReadLevel
+            ?? settings.DefaultReadLevel;
         OperationLevel write = requested?.WriteLevel ?? settings.DefaultWriteLevel;
         bool exceedCopies =
             !settings.IsRegional

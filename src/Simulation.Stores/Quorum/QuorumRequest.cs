@@ -88,9 +88,8 @@ internal sealed class QuorumRequest(
     /// <summary>Merges the versions from all replies.</summary>
     public KeyVersion[] MergeReplies(Siblings siblings)
     {
-        KeyVersion[] all = Replies.Aggregate(
-            Array.Empty<KeyVersion>(),
-            (merged, answer) => siblings.Merge(merged, answer.Versions)
+        KeyVersion[] all = Replies.Aggregate(Array.Empty<KeyVersion>(), (merged, answer) =>
+            siblings.Merge(merged, answer.Versions)
         );
         return all is [.., { YieldsToPreloaded: true }] && Replies.Any(reply => reply.Versions.Length == 0)
             ? siblings.Merge(all, KeyVersion.Preloaded)

@@ -34,8 +34,7 @@ public static class QuorumStore
     public static IReadOnlyList<ProcessRef> Deploy(StoreDeployment deployment, QuorumOptions options)
     {
         var resharder = RingResharder.Of(deployment.World, deployment.Component ?? deployment.Name);
-        RingView ring =
-            resharder?.Ring
+        RingView ring = resharder?.Ring
             ?? new(PreferenceLists.CreateInitial(deployment.Nodes, options, deployment.Placement));
         deployment.Truth.HomesOf = key =>
             [

@@ -44,9 +44,8 @@ internal sealed class RangeStreamer(
                 break;
             case SliceData data:
                 // The sync pays for the listed rows.
-                AfterDisk(
-                    Math.Max(0, slice.Bytes - Payload.Sum(data.Rows, row => row.SizeBytes)),
-                    () => Store(source, data)
+                AfterDisk(Math.Max(0, slice.Bytes - Payload.Sum(data.Rows, row => row.SizeBytes)), () =>
+                    Store(source, data)
                 );
                 break;
             default:

@@ -47,9 +47,8 @@ public sealed class Siblings(VersionOrder order)
     internal static Value ValueOf(KeyVersion[] versions) =>
         Shown(versions) is { IsCounterShard: true }
             ? Value.Of(
-                versions.Aggregate(
-                    0L,
-                    (sum, shard) => shard.Value.IsNumber ? unchecked(sum + shard.Value.AsNumber) : sum
+                versions.Aggregate(0L, (sum, shard) =>
+                    shard.Value.IsNumber ? unchecked(sum + shard.Value.AsNumber) : sum
                 )
             )
             : Shown(versions)?.Value ?? Value.Nil;

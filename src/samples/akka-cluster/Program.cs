@@ -24,45 +24,39 @@ var clustering = new ClusterOptions
         string other => throw new InvalidOperationException($"Unknown split-brain resolver '{other}'."),
     },
 };
-builder.Services.AddAkka(
-    "registers",
-    akka =>
-        akka.ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory())
-            .AddHocon("akka.log-dead-letters = off", HoconAddMode.Prepend)
-            .WithRemoting(settings["Host"] ?? "localhost", settings.GetValue("RemotePort", 4053))
-            .WithClustering(clustering)
-            .WithSqlPersistence(
-                settings.GetConnectionString("Journal") ?? "Data Source=journal.db",
-                LinqToDB.ProviderName.SQLiteMS
-            )
-            .WithShardRegion<Register>(
-                "register",
-                key => Props.Create(() => new Register(key)),
-                HashCodeMessageExtractor.Create(20, message => (message as Request)?.Key),
-                new ShardOptions { StateStoreMode = StateStoreMode.DData }
-            )
+builder.Services.AddAkka("registers", akka =>
+    akka.ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory())
+        .AddHocon("akka.log-dead-letters = off", HoconAddMode.Prepend)
+        .WithRemoting(settings["Host"] ?? "localhost", settings.GetValue("RemotePort", 4053))
+        .WithClustering(clustering)
+        .WithSqlPersistence(
+            settings.GetConnectionString("Journal") ?? "Data Source=journal.db",
+            LinqToDB.ProviderName.SQLiteMS
+        )
+        .WithShardRegion<Register>(
+            "register",
+            key => Props.Create(() => new Register(key)),
+            HashCodeMessageExtractor.Create(20, message => (message as Request)?.Key),
+            new ShardOptions { StateStoreMode = StateStoreMode.DData }
+        )
 );
 
 var app = builder.Build();
 app.MapGet("/registers/{key}", (string key, IRequiredActor<Register> region) => Ask(region, new(key, null)));
-app.MapPut(
-    "/registers/{key}/{value:long}",
-    (string key, long value, IRequiredActor<Register> region) => Ask(region, new(key, value))
+app.MapPut("/registers/{key}/{value:long}", (string key, long value, IRequiredActor<Register> region) =>
+    Ask(region, new(key, value))
 );
-app.MapGet(
-    "/members",
-    (ActorSystem system) =>
+app.MapGet("/members", (ActorSystem system) =>
+{
+    var members = Cluster.Get(system).State.Members;
+    return new
     {
-        var members = Cluster.Get(system).State.Members;
-        return new
-        {
-            Up = members.Count(member => member.Status == MemberStatus.Up),
-            Changing = members
-                .Where(member => member.Status != MemberStatus.Up)
-                .Select(member => $"{member.Address.Host} is {member.Status}"),
-        };
-    }
-);
+        Up = members.Count(member => member.Status == MemberStatus.Up),
+        Changing = members
+            .Where(member => member.Status != MemberStatus.Up)
+            .Select(member => $"{member.Address.Host} is {member.Status}"),
+    };
+});
 app.MapGet("/version", () => settings.GetValue("Version", 1));
 app.Run();
 

@@ -20,16 +20,11 @@ public sealed class Register : ReceivePersistentActor
         PersistenceId = "register-" + key;
         Recover<Written>(written => _value = written.Value);
         Command<Request>(read => read.Value is null, _ => Sender.Tell(new Reply(_value)));
-        Command<Request>(write =>
-            Persist(
-                new Written(write.Value),
-                written =>
-                {
-                    _value = written.Value;
-                    Sender.Tell(new Reply(_value));
-                }
-            )
-        );
+        Command<Request>(write => Persist(new Written(write.Value), written =>
+            {
+                _value = written.Value;
+                Sender.Tell(new Reply(_value));
+            }));
     }
 
     public override string PersistenceId { get; }

@@ -12,38 +12,32 @@ using (IServiceScope scope = app.Services.CreateScope())
 }
 
 bool isAtomic = app.Configuration.GetValue<bool>("Atomic");
-app.MapPost(
-    "/deposits/{amount:long}",
-    async (long amount, Shop shop) =>
+app.MapPost("/deposits/{amount:long}", async (long amount, Shop shop) =>
+{
+    await using var transaction = await shop.Database.BeginTransactionAsync();
+    if (isAtomic)
     {
-        await using var transaction = await shop.Database.BeginTransactionAsync();
-        if (isAtomic)
-        {
-            await shop.Accounts.ExecuteUpdateAsync(set =>
-                set.SetProperty(one => one.Balance, one => one.Balance + amount)
-            );
-        }
-        else
-        {
-            // Under READ COMMITTED, another transaction can change the balance between this read and the write.
-            Account account = await shop.Accounts.SingleAsync();
-            account.Balance += amount;
-        }
+        await shop.Accounts.ExecuteUpdateAsync(set =>
+            set.SetProperty(one => one.Balance, one => one.Balance + amount)
+        );
+    }
+    else
+    {
+        // Under READ COMMITTED, another transaction can change the balance between this read and the write.
+        Account account = await shop.Accounts.SingleAsync();
+        account.Balance += amount;
+    }
 
-        shop.Deposits.Add(new Deposit(Id: 0, amount));
-        await shop.SaveChangesAsync();
-        await transaction.CommitAsync();
-    }
-);
+    shop.Deposits.Add(new Deposit(Id: 0, amount));
+    await shop.SaveChangesAsync();
+    await transaction.CommitAsync();
+});
 app.MapGet("/balance", async (Shop shop) => (await shop.Accounts.SingleAsync()).Balance);
-app.MapPost(
-    "/orders/{number:long}",
-    async (long number, Shop shop) =>
-    {
-        shop.Orders.Add(new Order(Id: 0, number));
-        await shop.SaveChangesAsync();
-    }
-);
+app.MapPost("/orders/{number:long}", async (long number, Shop shop) =>
+{
+    shop.Orders.Add(new Order(Id: 0, number));
+    await shop.SaveChangesAsync();
+});
 app.MapGet("/orders", (Shop shop) => shop.Orders.Select(order => order.Number).ToListAsync());
 app.Run();
 

@@ -62,14 +62,11 @@ internal static class Lifetime
     private static int StopGracefully()
     {
         using var terminated = new ManualResetEventSlim();
-        using var registration = PosixSignalRegistration.Create(
-            PosixSignal.SIGTERM,
-            context =>
-            {
-                context.Cancel = true;
-                terminated.Set();
-            }
-        );
+        using var registration = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context =>
+        {
+            context.Cancel = true;
+            terminated.Set();
+        });
         Console.WriteLine("started");
         terminated.Wait();
         Thread.Sleep(TimeSpan.FromSeconds(1));

@@ -272,10 +272,8 @@ internal static class SocketCases
         ).CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
         using var pair = new Pair();
         using var server = new SslStream(new NetworkStream(pair.Server));
-        using var client = new SslStream(
-            new NetworkStream(pair.Client),
-            false,
-            (_, seen, _, _) => certificate.Equals(seen)
+        using var client = new SslStream(new NetworkStream(pair.Client), false, (_, seen, _, _) =>
+            certificate.Equals(seen)
         );
         await Task.WhenAll(
             server.AuthenticateAsServerAsync(certificate),

@@ -14,21 +14,18 @@ internal static class ThreadCases
     public static string SleepInsideLocks()
     {
         (object monitor, Lock gate, int first, int second) = (new object(), new Lock(), 0, 0);
-        RunThreads(
-            4,
-            () =>
+        RunThreads(4, () =>
+        {
+            lock (monitor)
             {
-                lock (monitor)
-                {
-                    first = AfterSleep(first + 1);
-                }
-
-                lock (gate)
-                {
-                    second = AfterSleep(second + 1);
-                }
+                first = AfterSleep(first + 1);
             }
-        );
+
+            lock (gate)
+            {
+                second = AfterSleep(second + 1);
+            }
+        });
         return Join(first, second);
     }
 
@@ -215,15 +212,12 @@ internal static class ThreadCases
     private static int CountUnder(Action enter, Action exit)
     {
         int count = 0;
-        RunThreads(
-            3,
-            () =>
-            {
-                enter();
-                count = AfterSleep(count + 1);
-                exit();
-            }
-        );
+        RunThreads(3, () =>
+        {
+            enter();
+            count = AfterSleep(count + 1);
+            exit();
+        });
         return count;
     }
 

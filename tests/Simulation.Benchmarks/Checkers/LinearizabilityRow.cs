@@ -26,31 +26,17 @@ internal static class LinearizabilityRow
     ];
 
     private static CheckerRow Row(string name, string goal, int operations, int clients, int values) =>
-        new(
-            name,
-            goal,
-            () =>
-            {
-                History history = SimulatedRegister.Generate(operations, clients, values, seed: 1);
-                return () => Judge.Check(history, "linearizable", JudgeOptions.Default).ToString();
-            }
-        );
+        new(name, goal, () =>
+        {
+            History history = SimulatedRegister.Generate(operations, clients, values, seed: 1);
+            return () => Judge.Check(history, "linearizable", JudgeOptions.Default).ToString();
+        });
 
-    private static CheckerRow Container(string kind) =>
-        new(
-            $"{kind}-100k",
-            "near-linear",
-            () =>
-            {
-                History history = SimulatedContainer.Generate(
-                    kind,
-                    operations: 100_000,
-                    clients: 20,
-                    seed: 1
-                );
-                return () => Judge.Check(history, "linearizable", JudgeOptions.Default).ToString();
-            }
-        );
+    private static CheckerRow Container(string kind) => new($"{kind}-100k", "near-linear", () =>
+        {
+            History history = SimulatedContainer.Generate(kind, operations: 100_000, clients: 20, seed: 1);
+            return () => Judge.Check(history, "linearizable", JudgeOptions.Default).ToString();
+        });
 
     private static Func<string> Log(string file)
     {
@@ -69,10 +55,8 @@ internal static class LinearizabilityRow
     {
         History history = SimulatedRegister.Generate(operations: 1_000, clients: 20, values: 0, seed: 1);
         Operation[] operations = [.. history.Operations];
-        int stale = Array.FindIndex(
-            operations,
-            500,
-            operation => operation.Function == Functions.Read && operation.Outcome == Outcome.Succeeded
+        int stale = Array.FindIndex(operations, 500, operation =>
+            operation.Function == Functions.Read && operation.Outcome == Outcome.Succeeded
         );
         Operation old = operations.First(operation => operation.Function == Functions.Write);
         operations[stale] = operations[stale] with { Result = old.Argument };

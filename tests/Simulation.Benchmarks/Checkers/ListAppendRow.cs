@@ -20,10 +20,8 @@ internal static class ListAppendRow
 
     /// <summary>100,000 transactions with 1% stale reads, checked against every model.</summary>
     public static CheckerRow Broken { get; } =
-        new(
-            "list-append-100k-broken-all-models",
-            "twice the slowest model",
-            () => PrepareCheck(100_000, "all", staleOneIn: 100)
+        new("list-append-100k-broken-all-models", "twice the slowest model", () =>
+            PrepareCheck(100_000, "all", staleOneIn: 100)
         );
 
     private static Func<string> PrepareCheck(int transactions, string model, int staleOneIn = 0)

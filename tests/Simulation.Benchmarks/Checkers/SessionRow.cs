@@ -24,13 +24,9 @@ internal static class SessionRow
     ];
 
     private static CheckerRow Row(string name, string model, LaggingReplicas replicas) =>
-        new(
-            name,
-            "near-linear",
-            () =>
-            {
-                History history = replicas.Generate(seed: 1);
-                return () => Judge.Check(history, model, JudgeOptions.Default).ToString();
-            }
-        );
+        new(name, "near-linear", () =>
+        {
+            History history = replicas.Generate(seed: 1);
+            return () => Judge.Check(history, model, JudgeOptions.Default).ToString();
+        });
 }

@@ -51,9 +51,12 @@ public sealed class DefinitionTests
         Compare(
             count: TestScale.Iterations(700),
             seed =>
-                Rewrite(
-                    TinyOperations.Generate(kind, seed),
-                    one => one with { Process = 10 + one.Index, Session = one.Process }
+                Rewrite(TinyOperations.Generate(kind, seed), one =>
+                    one with
+                    {
+                        Process = 10 + one.Index,
+                        Session = one.Process,
+                    }
                 ),
             history =>
                 Expected(kind, Rewrite(history, one => one with { Process = one.Session }))

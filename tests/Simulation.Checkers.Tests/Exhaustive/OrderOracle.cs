@@ -47,10 +47,8 @@ internal sealed class OrderOracle
     /// Returns whether a total order that respects each client's order explains all results.
     /// </summary>
     public static bool IsSequential(string kind, History history) =>
-        new OrderOracle(
-            kind,
-            history,
-            (one, other) => one.Process == other.Process && one.CompletedOrder < other.InvokedOrder
+        new OrderOracle(kind, history, (one, other) =>
+            one.Process == other.Process && one.CompletedOrder < other.InvokedOrder
         ).Try(
             0,
             [

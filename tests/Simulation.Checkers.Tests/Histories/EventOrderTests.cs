@@ -46,17 +46,14 @@ public sealed class EventOrderTests
             HistoryReader.Read("case", $$"""{"id":"a","history":[{{text.Trim().Replace('\n', ',')}}]}"""),
         ];
 
-        Assert.All(
-            read,
-            file =>
-            {
-                Assert.Empty(file.Problems);
-                Assert.Equal(sorted.Operations, file.Histories[0].Operations);
-                Assert.IsType<Verdict.Violated>(
-                    Judge.Check(file.Histories[0], "linearizable", JudgeOptions.Default)
-                );
-            }
-        );
+        Assert.All(read, file =>
+        {
+            Assert.Empty(file.Problems);
+            Assert.Equal(sorted.Operations, file.Histories[0].Operations);
+            Assert.IsType<Verdict.Violated>(
+                Judge.Check(file.Histories[0], "linearizable", JudgeOptions.Default)
+            );
+        });
     }
 
     [Fact]

@@ -135,17 +135,13 @@ public sealed class LongHistoryTests
         (HistoryRecorder recorder, Operation[] expected) = Record();
         IReadOnlyList<Operation> operations = recorder.ToHistory().Operations;
 
-        Parallel.For(
-            0,
-            8,
-            thread =>
+        Parallel.For(0, 8, thread =>
+        {
+            for (int index = thread; index < Length; index += 97)
             {
-                for (int index = thread; index < Length; index += 97)
-                {
-                    Assert.Equal(expected[index], operations[index]);
-                }
+                Assert.Equal(expected[index], operations[index]);
             }
-        );
+        });
     }
 
     [Theory]

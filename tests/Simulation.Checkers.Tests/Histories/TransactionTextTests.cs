@@ -71,23 +71,20 @@ public sealed class TransactionTextTests
 
         HistoryFile[] files = [HistoryReader.Read("dbcop", text), HistoryReader.Read("dbcop", wrapped)];
 
-        Assert.All(
-            files,
-            file =>
-            {
-                Assert.Empty(file.Problems);
-                Assert.Equal(format, file.Format);
-                Assert.False(file.Histories[0].HasRealTime);
-                Assert.Equal(
-                    [
-                        (0, Outcome.Succeeded, "[[\"w\",\"x\",1],[\"w\",\"y\",2]]"),
-                        (0, Outcome.Succeeded, "[[\"r\",\"y\",2],[\"w\",\"x\",3]]"),
-                        (1, Outcome.Refused, "[[\"r\",\"x\",null],[\"r\",\"z\",null]]"),
-                    ],
-                    file.Histories[0].Operations.Select(Summarize)
-                );
-            }
-        );
+        Assert.All(files, file =>
+        {
+            Assert.Empty(file.Problems);
+            Assert.Equal(format, file.Format);
+            Assert.False(file.Histories[0].HasRealTime);
+            Assert.Equal(
+                [
+                    (0, Outcome.Succeeded, "[[\"w\",\"x\",1],[\"w\",\"y\",2]]"),
+                    (0, Outcome.Succeeded, "[[\"r\",\"y\",2],[\"w\",\"x\",3]]"),
+                    (1, Outcome.Refused, "[[\"r\",\"x\",null],[\"r\",\"z\",null]]"),
+                ],
+                file.Histories[0].Operations.Select(Summarize)
+            );
+        });
     }
 
     [Theory]

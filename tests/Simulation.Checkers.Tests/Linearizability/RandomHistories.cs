@@ -20,58 +20,38 @@ internal static class RandomHistories
     /// CAS register histories with repeated values, indeterminate operations and both meanings of a failed
     /// CAS.
     /// </summary>
-    public static readonly Gen<History> CasRegister = Gen.Select(
-        Op.Array[1, 9],
-        Gen.Bool,
-        (ops, observes) =>
-            Build(
-                ops,
-                observes ? FailedCas.ObservedDifference : FailedCas.DidNotHappen,
-                (i, kind, a, b) =>
-                    kind switch
-                    {
-                        < 4 => ("read", Value.Nil, a == 2 && i % 3 == 0 ? Value.Nil : Value.Of(a)),
-                        < 7 => ("write", Value.Of(a), Value.Nil),
-                        _ => ("cas", Value.Of(Value.Of(a), Value.Of(b)), Value.Nil),
-                    }
-            )
+    public static readonly Gen<History> CasRegister = Gen.Select(Op.Array[1, 9], Gen.Bool, (ops, observes) =>
+        Build(ops, observes ? FailedCas.ObservedDifference : FailedCas.DidNotHappen, (i, kind, a, b) =>
+            kind switch
+            {
+                < 4 => ("read", Value.Nil, a == 2 && i % 3 == 0 ? Value.Nil : Value.Of(a)),
+                < 7 => ("write", Value.Of(a), Value.Nil),
+                _ => ("cas", Value.Of(Value.Of(a), Value.Of(b)), Value.Nil),
+            }
+        )
     );
 
     /// <summary>Register histories in which every write and CAS writes a unique value.</summary>
     public static readonly Gen<History> UniqueRegister = Op.Array[1, 9]
-        .Select(ops =>
-            Build(
-                ops,
-                FailedCas.DidNotHappen,
-                (i, kind, a, b) =>
-                    kind switch
-                    {
-                        < 5 => ("read", Value.Nil, Pick(ops.Length, a, b)),
-                        < 8 => ("write", Value.Of(i + 1), Value.Nil),
-                        _ => ("cas", Value.Of(Pick(ops.Length, a, b), Value.Of(i + 1)), Value.Nil),
-                    }
-            )
-        );
+        .Select(ops => Build(ops, FailedCas.DidNotHappen, (i, kind, a, b) => kind switch
+                {
+                    < 5 => ("read", Value.Nil, Pick(ops.Length, a, b)),
+                    < 8 => ("write", Value.Of(i + 1), Value.Nil),
+                    _ => ("cas", Value.Of(Pick(ops.Length, a, b), Value.Of(i + 1)), Value.Nil),
+                }));
 
     /// <summary>String histories with get, put and append.</summary>
     public static readonly Gen<History> Text = Op.Array[1, 8]
-        .Select(ops =>
-            Build(
-                ops,
-                FailedCas.DidNotHappen,
-                (i, kind, a, b) =>
-                    kind switch
-                    {
-                        < 4 => (
-                            "get",
-                            Value.Nil,
-                            Value.Of(new string[] { "", "a", "ab", "b", "ba", "aa", "bb" }[(3 * a + b) % 7])
-                        ),
-                        < 6 => ("put", Value.Of(a == 0 ? "a" : "b"), Value.Nil),
-                        _ => ("append", Value.Of(b == 0 ? "a" : "b"), Value.Nil),
-                    }
-            )
-        );
+        .Select(ops => Build(ops, FailedCas.DidNotHappen, (i, kind, a, b) => kind switch
+                {
+                    < 4 => (
+                        "get",
+                        Value.Nil,
+                        Value.Of(new string[] { "", "a", "ab", "b", "ba", "aa", "bb" }[(3 * a + b) % 7])
+                    ),
+                    < 6 => ("put", Value.Of(a == 0 ? "a" : "b"), Value.Nil),
+                    _ => ("append", Value.Of(b == 0 ? "a" : "b"), Value.Nil),
+                }));
 
     private static Value Pick(int count, int a, int b)
     {

@@ -83,9 +83,8 @@ public sealed class HorizonTests
         int[] steps = [.. Enumerable.Range(0, log.Count)];
         var past = new UInt128[log.Count];
         UInt128 Through(int step) => step < 0 ? UInt128.Zero : past[step] | (UInt128.One << step);
-        Array.ForEach(
-            steps,
-            step => past[step] = Through(log.PreviousStep[step]) | Through(log.SourceWrites[step])
+        Array.ForEach(steps, step =>
+            past[step] = Through(log.PreviousStep[step]) | Through(log.SourceWrites[step])
         );
         bool Precedes(int before, int after) => (past[after] & (UInt128.One << before)) != UInt128.Zero;
         List<(int Write, int Source)> conflicts =

@@ -55,9 +55,8 @@ public sealed class LockCheckTests
         history = history with { Operations = [.. history.Operations.Select(WithResult)] };
         History exported = HistoryReader.Read("locks.jsonl", HistoryJsonl.ToText(history)).Histories[0];
 
-        Assert.All(
-            [history, exported],
-            one => Assert.Equal(expected, NameOf(Judge.Check(one, model, new JudgeOptions())))
+        Assert.All([history, exported], one =>
+            Assert.Equal(expected, NameOf(Judge.Check(one, model, new JudgeOptions())))
         );
     }
 

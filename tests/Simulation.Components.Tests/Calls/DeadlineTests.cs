@@ -150,35 +150,27 @@ public sealed class DeadlineTests
         var truth = new GroundTruth();
         var store = new Component("store", "silent", [silent], truth);
         Component front = Callers[kind](new ComponentDeployment(test.World, "front", truth, [store]));
-        ProcessRef client = test.Add(
-            "client",
-            self =>
-                self.RunAfter(
-                    RequestTime - SimTime.Zero,
-                    () =>
+        ProcessRef client = test.Add("client", self => self.RunAfter(RequestTime - SimTime.Zero, () =>
+                {
+                    for (int number = 0; number < 4; number++)
                     {
-                        for (int number = 0; number < 4; number++)
-                        {
-                            self.SendMessage(
-                                front.Replicas[0],
-                                new KvRequest(
-                                    number,
-                                    1,
-                                    number + 1,
-                                    KvFunction.Write,
-                                    $"k{number}",
-                                    Value.Of(number),
-                                    Value.Nil
-                                )
-                                {
-                                    TimeLeft = timeLeft,
-                                }
-                            );
-                        }
+                        self.SendMessage(
+                            front.Replicas[0],
+                            new KvRequest(
+                                number,
+                                1,
+                                number + 1,
+                                KvFunction.Write,
+                                $"k{number}",
+                                Value.Of(number),
+                                Value.Nil
+                            )
+                            {
+                                TimeLeft = timeLeft,
+                            }
+                        );
                     }
-                ),
-            (_, _, _) => { }
-        );
+                }), (_, _, _) => { });
         var watch = new LateRequestRecorder(test.World, client, silent);
         test.World.Network.AddRule(watch);
 

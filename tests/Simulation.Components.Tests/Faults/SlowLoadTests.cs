@@ -48,14 +48,12 @@ public sealed class SlowLoadTests
         );
 
         Assert.True(asked.Count > 60);
-        Assert.All(
-            asked,
-            operation =>
-                Assert.Equal(
-                    operation.Invoked >= SimTime.Zero + 10.Seconds
-                        && operation.Invoked < SimTime.Zero + 20.Seconds,
-                    operation.Key == "k7"
-                )
+        Assert.All(asked, operation =>
+            Assert.Equal(
+                operation.Invoked >= SimTime.Zero + 10.Seconds
+                    && operation.Invoked < SimTime.Zero + 20.Seconds,
+                operation.Key == "k7"
+            )
         );
     }
 
@@ -65,9 +63,8 @@ public sealed class SlowLoadTests
         string[] near = OperationsPerClient(latency: "1ms");
         string[] far = OperationsPerClient(latency: "400ms");
 
-        Assert.All(
-            near.Zip(far),
-            pair => Assert.StartsWith(pair.Second, pair.First, StringComparison.Ordinal)
+        Assert.All(near.Zip(far), pair =>
+            Assert.StartsWith(pair.Second, pair.First, StringComparison.Ordinal)
         );
     }
 

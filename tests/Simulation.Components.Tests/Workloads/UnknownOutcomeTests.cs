@@ -16,10 +16,8 @@ public sealed class UnknownOutcomeTests
                 [
                     .. deployment.Nodes.Select(
                         (node, index) =>
-                            deployment.World.Deploy(
-                                node,
-                                $"store@{node.Name}",
-                                () => new UnknownOutcomeReplica(() => requestCounts[index]++)
+                            deployment.World.Deploy(node, $"store@{node.Name}", () =>
+                                new UnknownOutcomeReplica(() => requestCounts[index]++)
                             )
                     ),
                 ],
@@ -31,9 +29,8 @@ public sealed class UnknownOutcomeTests
 
         Assert.NotEmpty(world.Operations);
         Assert.All(world.Operations, operation => Assert.Equal(Outcome.Lost, operation.Outcome));
-        Assert.All(
-            world.Operations,
-            operation => Assert.True(operation.Completed - operation.Invoked < 50.Milliseconds)
+        Assert.All(world.Operations, operation =>
+            Assert.True(operation.Completed - operation.Invoked < 50.Milliseconds)
         );
         Assert.Equal([world.Operations.Count, 0], requestCounts);
     }

@@ -52,15 +52,12 @@ public sealed class WorkloadKindTests
         IEnumerable<Operation> committed = history.Operations.Where(operation =>
             operation.Outcome == Outcome.Succeeded
         );
-        Assert.All(
-            committed,
-            operation =>
-            {
-                Assert.Equal(Functions.Transaction, operation.Function);
-                Assert.NotEmpty(operation.Result.AsList!);
-                Assert.All(operation.Result.AsList!, step => Assert.Equal(3, step.AsList!.Count));
-            }
-        );
+        Assert.All(committed, operation =>
+        {
+            Assert.Equal(Functions.Transaction, operation.Function);
+            Assert.NotEmpty(operation.Result.AsList!);
+            Assert.All(operation.Result.AsList!, step => Assert.Equal(3, step.AsList!.Count));
+        });
     }
 
     [Fact]

@@ -63,9 +63,8 @@ public sealed class WorkloadTests
         );
 
         Assert.All(operations, operation => Assert.Equal(Outcome.Succeeded, operation.Outcome));
-        Assert.All(
-            operations,
-            operation => Assert.True(operation.Completed - operation.Invoked > 250.Milliseconds)
+        Assert.All(operations, operation =>
+            Assert.True(operation.Completed - operation.Invoked > 250.Milliseconds)
         );
     }
 

@@ -26,9 +26,8 @@ public sealed class StorePlanTests
         LoadResult loaded = Load(component, workload: "rate: 1/s");
 
         AssertWarns(loaded, message);
-        Assert.Contains(
-            TestScenario.RunWithNamedModels(loaded.Cells[0]).Notes,
-            note => note.Contains(message, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.RunWithNamedModels(loaded.Cells[0]).Notes, note =>
+            note.Contains(message, StringComparison.Ordinal)
         );
     }
 

@@ -27,9 +27,8 @@ public sealed class CacheGrowthTests
             Load = "rate: 500/s, keys: {count: 500, pick: uniform, preload: true}, mix: {read: 100%}",
         }.Expect("{that: it.misses == 0, during: 0s..1s}", "availability == 100%");
 
-        Assert.All(
-            ["it.keys-moved", "it.misses", "it.loads"],
-            metric => Assert.Equal(fraction, Total(run, metric) / 500, 0.07)
+        Assert.All(["it.keys-moved", "it.misses", "it.loads"], metric =>
+            Assert.Equal(fraction, Total(run, metric) / 500, 0.07)
         );
     }
 

@@ -33,8 +33,7 @@ public sealed class RingGrowthTests
     )
     {
         var ring = new HashRing(["n1", "n2", "n3", "n4", .. adds ? ["it-shard-4"] : Array.Empty<string>()]);
-        double bytes =
-            share
+        double bytes = share
             ?? 1000
                 * Enumerable
                     .Range(0, 10_000)

@@ -68,14 +68,11 @@ public sealed class ShardedQueryTests
         Assert.Equal("linearizable", result.Workloads[0].Observed);
         Assert.Empty(result.Workloads[0].LostWrites);
         Assert.NotEmpty(result.Workloads[0].StaleQueries);
-        Assert.All(
-            result.Workloads[0].StaleQueries,
-            stale =>
-            {
-                Assert.Equal("query", stale.Read.Function);
-                Assert.InRange(stale.Age.Nanoseconds, 0, 2_000_000_000);
-            }
-        );
+        Assert.All(result.Workloads[0].StaleQueries, stale =>
+        {
+            Assert.Equal("query", stale.Read.Function);
+            Assert.InRange(stale.Age.Nanoseconds, 0, 2_000_000_000);
+        });
         Assert.True(Total(result, "index-writes") > 500);
     }
 

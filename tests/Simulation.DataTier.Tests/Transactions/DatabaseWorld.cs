@@ -50,10 +50,8 @@ internal sealed class DatabaseWorld : IDisposable
         int number = ++_clients;
         Node node = World.Topology.AddNode($"client-{number}", Here);
         TestSession session = null!;
-        World.Deploy(
-            node,
-            $"client@{number}",
-            () => session = new TestSession(number, Database.Replicas[coordinator], () => _operations++)
+        World.Deploy(node, $"client@{number}", () =>
+            session = new TestSession(number, Database.Replicas[coordinator], () => _operations++)
         );
         World.Boot();
         RunFor(number == 1 ? 2_000 : 0);

@@ -26,8 +26,7 @@ public sealed class DuplicateStepTests
 
     [SlowFact]
     public void Rejected_duplicate_does_not_release_the_locks() =>
-        Assert.All(
-            TestScenario.Load(Scenario),
-            cell => TestScenario.AssertHeld(TestScenario.RunWithNamedModels(cell))
+        Assert.All(TestScenario.Load(Scenario), cell =>
+            TestScenario.AssertHeld(TestScenario.RunWithNamedModels(cell))
         );
 }

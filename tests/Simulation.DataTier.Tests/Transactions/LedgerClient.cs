@@ -160,8 +160,7 @@ internal sealed class Ledger(SimTime stop)
         for (int place = 0; place < Lists.Count; place++)
         {
             int[] list = [.. (final[place].AsList ?? []).Select(item => (int)item.AsNumber)];
-            string? fault =
-                CheckElements(Lists[place], list)
+            string? fault = CheckElements(Lists[place], list)
                 ?? (readsArePrefixes ? CheckPrefixReads(Lists[place], list) : null)
                 ?? (keepsRealTime ? CheckRealTimeOrder(Lists[place], list) : null);
             if (fault is not null)

@@ -67,9 +67,8 @@ public sealed class ShardedTransactionTests
         RunResult result = Run("rw-register", "capacity: 30/s\n    queue: {limit: 3}", "range");
 
         Assert.True(Total(result, "rejected") > 10);
-        Assert.Contains(
-            result.Workloads[0].History.Operations,
-            operation => operation is { Error: "aborted: shard-overloaded", IsAnswered: false }
+        Assert.Contains(result.Workloads[0].History.Operations, operation =>
+            operation is { Error: "aborted: shard-overloaded", IsAnswered: false }
         );
         Assert.NotEqual(Judgement.Failed, Assert.Single(result.Models).Judgement);
     }

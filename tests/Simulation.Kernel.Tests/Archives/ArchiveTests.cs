@@ -17,15 +17,13 @@ public sealed class ArchiveTests
     public void Bytes_round_trip_through_memory_and_the_spill_file(int memoryMax)
     {
         string path = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
-        var archive = new Archive(
-            memoryMax,
-            () =>
-                File.OpenHandle(
-                    path,
-                    FileMode.CreateNew,
-                    FileAccess.ReadWrite,
-                    options: FileOptions.DeleteOnClose
-                )
+        var archive = new Archive(memoryMax, () =>
+            File.OpenHandle(
+                path,
+                FileMode.CreateNew,
+                FileAccess.ReadWrite,
+                options: FileOptions.DeleteOnClose
+            )
         );
 
         Assert.Equal(Pieces, RoundTrip(archive));
@@ -37,14 +35,11 @@ public sealed class ArchiveTests
     public void Archive_stays_in_memory_if_the_spill_file_cannot_be_created()
     {
         int openAttempts = 0;
-        var archive = new Archive(
-            memoryMax: 0,
-            () =>
-            {
-                openAttempts++;
-                return File.OpenHandle("/no/such/folder/file", FileMode.CreateNew, FileAccess.ReadWrite);
-            }
-        );
+        var archive = new Archive(memoryMax: 0, () =>
+        {
+            openAttempts++;
+            return File.OpenHandle("/no/such/folder/file", FileMode.CreateNew, FileAccess.ReadWrite);
+        });
 
         Assert.Equal(Pieces, RoundTrip(archive));
         Assert.Equal(1, openAttempts);

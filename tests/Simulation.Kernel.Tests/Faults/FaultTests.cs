@@ -82,9 +82,8 @@ public sealed class FaultTests
 
         chatter.Test.RunTo(4.Seconds);
 
-        Assert.DoesNotContain(
-            chatter.ReceivedDuring(1, 2),
-            pair => pair.Contains('a', StringComparison.Ordinal)
+        Assert.DoesNotContain(chatter.ReceivedDuring(1, 2), pair =>
+            pair.Contains('a', StringComparison.Ordinal)
         );
         Assert.Equal(
             chatter.Test.World.Metrics.Counter("network.sent").Value - chatter.InFlight,

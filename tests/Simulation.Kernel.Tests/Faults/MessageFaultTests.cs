@@ -86,9 +86,8 @@ public sealed class MessageFaultTests
         chatter.Test.RunTo(2.Seconds);
 
         Assert.Equal("far", fault.Target);
-        Assert.DoesNotContain(
-            chatter.ReceivedDuring(1, 2),
-            pair => pair.Contains('c', StringComparison.Ordinal)
+        Assert.DoesNotContain(chatter.ReceivedDuring(1, 2), pair =>
+            pair.Contains('c', StringComparison.Ordinal)
         );
         Assert.Contains("a>b", chatter.ReceivedDuring(1, 2));
     }

@@ -100,19 +100,16 @@ public sealed class MetricSeriesTests
                     long expected = 0;
                     int at = 0;
                     int value = 0;
-                    test.Add(
-                        "a",
-                        process =>
+                    test.Add("a", process =>
+                    {
+                        foreach ((int pause, int next) in steps)
                         {
-                            foreach ((int pause, int next) in steps)
-                            {
-                                expected += (long)pause * value;
-                                at += pause;
-                                value = next;
-                                process.RunAfter(at.Milliseconds, () => level.Set(next));
-                            }
+                            expected += (long)pause * value;
+                            at += pause;
+                            value = next;
+                            process.RunAfter(at.Milliseconds, () => level.Set(next));
                         }
-                    );
+                    });
 
                     test.RunTo(20.Seconds);
                     test.World.Metrics.Settle();
@@ -129,9 +126,8 @@ public sealed class MetricSeriesTests
     {
         using var test = new TestWorld();
         SampleSeries latency = test.World.Metrics.Samples("api", "latency");
-        test.Add(
-            "a",
-            process => At(process, [10, 20, 30, 40], () => latency.Record(process.Now - Instant(0)))
+        test.Add("a", process =>
+            At(process, [10, 20, 30, 40], () => latency.Record(process.Now - Instant(0)))
         );
 
         test.RunTo(1.Seconds);

@@ -12,19 +12,15 @@ public sealed class MetricTests
     {
         using var test = new TestWorld();
         TimeSeries series = test.World.Metrics.PerBucket("rings", 1.Seconds);
-        test.Add(
-            "a",
-            process =>
+        test.Add("a", process =>
+        {
+            foreach (
+                SimDuration after in (SimDuration[])[100.Milliseconds, 900.Milliseconds, 2500.Milliseconds]
+            )
             {
-                foreach (
-                    SimDuration after in (SimDuration[])
-                        [100.Milliseconds, 900.Milliseconds, 2500.Milliseconds]
-                )
-                {
-                    process.RunAfter(after, () => series.Add());
-                }
+                process.RunAfter(after, () => series.Add());
             }
-        );
+        });
 
         test.RunTo(5.Seconds);
 

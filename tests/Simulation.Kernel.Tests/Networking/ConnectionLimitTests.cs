@@ -44,10 +44,8 @@ public sealed class ConnectionLimitTests
     {
         using TestWorld test = new();
         ConnectFiveClients(test, WhenFull.Refuse, holdFor: 100.Seconds);
-        ConnectionProcess.On(
-            test,
-            "late",
-            self => self.In(50.Seconds, () => self.Datagram(test.World.Processes[0], "is there room now?"))
+        ConnectionProcess.On(test, "late", self =>
+            self.In(50.Seconds, () => self.Datagram(test.World.Processes[0], "is there room now?"))
         );
 
         test.RunTo(60.Seconds);
@@ -66,15 +64,11 @@ public sealed class ConnectionLimitTests
         ProcessRef server = ConnectionProcess.On(test, "server");
         for (int client = 0; client < 5; client++)
         {
-            ConnectionProcess.On(
-                test,
-                $"c{client}",
-                self =>
-                {
-                    Connection connection = self.Call(server);
-                    self.Connected = _ => self.In(holdFor, connection.Close);
-                }
-            );
+            ConnectionProcess.On(test, $"c{client}", self =>
+            {
+                Connection connection = self.Call(server);
+                self.Connected = _ => self.In(holdFor, connection.Close);
+            });
         }
 
         ConnectionExhaustionOptions options = new()

@@ -17,10 +17,8 @@ public sealed class ConnectionTests
     {
         using TestWorld test = new();
         ProcessRef target = ConnectionProcess.On(test, "b");
-        ConnectionProcess.On(
-            test,
-            "a",
-            self => self.Call(target, new ConnectionOptions { Tls = isTls }).Send("hello")
+        ConnectionProcess.On(test, "a", self =>
+            self.Call(target, new ConnectionOptions { Tls = isTls }).Send("hello")
         );
 
         test.RunTo(1.Seconds);
@@ -32,10 +30,8 @@ public sealed class ConnectionTests
     public void Replies_arrive_on_the_same_connection()
     {
         using TestWorld test = new();
-        ProcessRef target = ConnectionProcess.On(
-            test,
-            "b",
-            self => self.Received = (connection, _) => connection.Send("pong")
+        ProcessRef target = ConnectionProcess.On(test, "b", self =>
+            self.Received = (connection, _) => connection.Send("pong")
         );
         ConnectionProcess.On(test, "a", self => self.Call(target).Send("ping"));
 
@@ -49,10 +45,8 @@ public sealed class ConnectionTests
     {
         using TestWorld test = new(link: new LinkProfile { Latency = new Uniform(0, 50_000_000) });
         ProcessRef target = ConnectionProcess.On(test, "b");
-        ConnectionProcess.On(
-            test,
-            "a",
-            self => SendEach(self, self.Call(target), 1.Milliseconds, count: 100)
+        ConnectionProcess.On(test, "a", self =>
+            SendEach(self, self.Call(target), 1.Milliseconds, count: 100)
         );
 
         test.RunTo(1.Seconds);
@@ -118,23 +112,16 @@ public sealed class ConnectionTests
     {
         using TestWorld test = new();
         ProcessRef target = ConnectionProcess.On(test, "b");
-        ConnectionProcess.On(
-            test,
-            "a",
-            self =>
+        ConnectionProcess.On(test, "a", self =>
+        {
+            Connection connection = self.Call(target);
+            self.In(1.Seconds, () =>
             {
-                Connection connection = self.Call(target);
-                self.In(
-                    1.Seconds,
-                    () =>
-                    {
-                        test.World.Network.AddRule(new DropRule(target, way));
-                        connection.Send("into the cut");
-                    }
-                );
-                self.In(2.Seconds, () => connection.Send("too late"));
-            }
-        );
+                test.World.Network.AddRule(new DropRule(target, way));
+                connection.Send("into the cut");
+            });
+            self.In(2.Seconds, () => connection.Send("too late"));
+        });
 
         test.RunTo(2_000.Seconds);
 
@@ -163,16 +150,12 @@ public sealed class ConnectionTests
         using TestWorld test = new();
         ProcessRef target = ConnectionProcess.On(test, "b");
         var cut = new DropRule(target, DropDirection.Both);
-        ConnectionProcess.On(
-            test,
-            "a",
-            self =>
-            {
-                SendEach(self, self.Call(target), 10.Milliseconds, count: 1_000);
-                self.In(5.Seconds, () => test.World.Network.AddRule(cut));
-                self.In(8.Seconds, () => test.World.Network.RemoveRule(cut));
-            }
-        );
+        ConnectionProcess.On(test, "a", self =>
+        {
+            SendEach(self, self.Call(target), 10.Milliseconds, count: 1_000);
+            self.In(5.Seconds, () => test.World.Network.AddRule(cut));
+            self.In(8.Seconds, () => test.World.Network.RemoveRule(cut));
+        });
 
         test.RunTo(60.Seconds);
 
@@ -184,16 +167,12 @@ public sealed class ConnectionTests
     {
         using TestWorld test = new();
         ProcessRef target = ConnectionProcess.On(test, "b");
-        ConnectionProcess.On(
-            test,
-            "a",
-            self =>
-            {
-                Connection connection = self.Call(target);
-                connection.Send("bye");
-                connection.Close();
-            }
-        );
+        ConnectionProcess.On(test, "a", self =>
+        {
+            Connection connection = self.Call(target);
+            connection.Send("bye");
+            connection.Close();
+        });
 
         test.RunTo(1.Seconds);
 
@@ -205,20 +184,14 @@ public sealed class ConnectionTests
     public void Process_exit_on_a_live_node_closes_its_connections_immediately()
     {
         using TestWorld test = new();
-        ProcessRef target = ConnectionProcess.On(
-            test,
-            "b",
-            self => self.In(1.Seconds, () => self.StopProcesses(5.Seconds))
+        ProcessRef target = ConnectionProcess.On(test, "b", self =>
+            self.In(1.Seconds, () => self.StopProcesses(5.Seconds))
         );
-        ConnectionProcess.On(
-            test,
-            "a",
-            self =>
-            {
-                self.Call(target);
-                self.In(2.Seconds, () => self.Call(target));
-            }
-        );
+        ConnectionProcess.On(test, "a", self =>
+        {
+            self.Call(target);
+            self.In(2.Seconds, () => self.Call(target));
+        });
 
         test.RunTo(4.Seconds);
 
@@ -244,16 +217,12 @@ public sealed class ConnectionTests
     {
         using TestWorld test = new();
         ProcessRef target = ConnectionProcess.On(test, "b");
-        ConnectionProcess.On(
-            test,
-            "a",
-            self =>
-            {
-                Connection connection = self.Call(target);
-                connection.Close();
-                connection.Send("too late");
-            }
-        );
+        ConnectionProcess.On(test, "a", self =>
+        {
+            Connection connection = self.Call(target);
+            connection.Close();
+            connection.Send("too late");
+        });
 
         test.RunTo(1.Seconds);
 
@@ -266,15 +235,11 @@ public sealed class ConnectionTests
     {
         using TestWorld test = new();
         ProcessRef target = ConnectionProcess.On(test, "b");
-        ConnectionProcess.On(
-            test,
-            "a",
-            self =>
-            {
-                Connection connection = self.Call(target);
-                self.In(2.Seconds, () => connection.Send("anybody?"));
-            }
-        );
+        ConnectionProcess.On(test, "a", self =>
+        {
+            Connection connection = self.Call(target);
+            self.In(2.Seconds, () => connection.Send("anybody?"));
+        });
         test.RunTo(1.Seconds);
 
         target.Node.Crash();
@@ -309,10 +274,8 @@ public sealed class ConnectionTests
         using TestWorld test = new();
         ProcessRef target = ConnectionProcess.On(test, "b");
         target.Node.LimitProcessor(5.Milliseconds);
-        ConnectionProcess.On(
-            test,
-            "a",
-            self => SendEach(self, self.Call(target), 1.Milliseconds, count: 100)
+        ConnectionProcess.On(test, "a", self =>
+            SendEach(self, self.Call(target), 1.Milliseconds, count: 100)
         );
         test.RunTo(50.Milliseconds);
 
@@ -353,15 +316,11 @@ public sealed class ConnectionTests
     {
         using TestWorld test = new();
         ProcessRef target = ConnectionProcess.On(test, "b");
-        ConnectionProcess.On(
-            test,
-            "a",
-            self =>
-            {
-                self.Call(target).Send("segment");
-                self.Datagram(target, "hello");
-            }
-        );
+        ConnectionProcess.On(test, "a", self =>
+        {
+            self.Call(target).Send("segment");
+            self.Datagram(target, "hello");
+        });
 
         test.RunTo(1.Seconds);
 
@@ -389,24 +348,17 @@ public sealed class ConnectionTests
     {
         using TestWorld test = new();
         ProcessRef target = ConnectionProcess.On(test, "b");
-        ConnectionProcess.On(
-            test,
-            "a",
-            self =>
+        ConnectionProcess.On(test, "a", self =>
+        {
+            Connection connection = self.Call(target);
+            self.In(10.Milliseconds, () =>
             {
-                Connection connection = self.Call(target);
-                self.In(
-                    10.Milliseconds,
-                    () =>
-                    {
-                        for (int number = 0; number < messages; number++)
-                        {
-                            connection.Send(number);
-                        }
-                    }
-                );
-            }
-        );
+                for (int number = 0; number < messages; number++)
+                {
+                    connection.Send(number);
+                }
+            });
+        });
         test.RunTo(1.Seconds);
         Assert.Equal(messages, ReceivedBy(test, "b").Count());
         return test.World.Loop.EventCount;
@@ -417,15 +369,11 @@ public sealed class ConnectionTests
     {
         using TestWorld test = new();
         ProcessRef target = ConnectionProcess.On(test, "b");
-        ConnectionProcess.On(
-            test,
-            "a",
-            self =>
-            {
-                Connection connection = self.Call(target, options);
-                self.In(990.Milliseconds, () => SendEach(self, connection, 10.Milliseconds, count: 6));
-            }
-        );
+        ConnectionProcess.On(test, "a", self =>
+        {
+            Connection connection = self.Call(target, options);
+            self.In(990.Milliseconds, () => SendEach(self, connection, 10.Milliseconds, count: 6));
+        });
         test.World.Network.AddRule(new DropOnceRule("2"));
         test.RunTo(10.Seconds);
         return [.. test.Lines.Skip(2)];

@@ -27,9 +27,8 @@ public sealed class NetworkTests
     public void Receiver_can_reply_to_the_sender_address()
     {
         using var test = new TestWorld();
-        ProcessRef target = test.Add(
-            "b",
-            message: (process, source, _) => process.SendMessage(source, "pong")
+        ProcessRef target = test.Add("b", message: (process, source, _) =>
+            process.SendMessage(source, "pong")
         );
         test.Add(
             "a",
@@ -79,16 +78,13 @@ public sealed class NetworkTests
         };
         using var test = new TestWorld(link: link);
         ProcessRef target = test.Add("b", message: (process, _, said) => process.Log(said.ToString()!));
-        test.Add(
-            "a",
-            process =>
+        test.Add("a", process =>
+        {
+            for (int number = 0; number < 20; number++)
             {
-                for (int number = 0; number < 20; number++)
-                {
-                    process.SendMessage(target, number);
-                }
+                process.SendMessage(target, number);
             }
-        );
+        });
 
         test.RunTo(1.Seconds);
 
@@ -103,14 +99,11 @@ public sealed class NetworkTests
         var link = new LinkProfile { Latency = OneMillisecond, Bandwidth = new Bandwidth(1_000_000) };
         using var test = new TestWorld(link: link);
         ProcessRef target = test.Add("b", message: (process, _, said) => process.Log(said.ToString()!));
-        test.Add(
-            "a",
-            process =>
-            {
-                process.SendMessage(target, "first", sizeBytes: 10_000);
-                process.SendMessage(target, "second", sizeBytes: 10_000);
-            }
-        );
+        test.Add("a", process =>
+        {
+            process.SendMessage(target, "first", sizeBytes: 10_000);
+            process.SendMessage(target, "second", sizeBytes: 10_000);
+        });
 
         test.RunTo(1.Seconds);
 
@@ -128,16 +121,13 @@ public sealed class NetworkTests
         };
         using var test = new TestWorld(link: link);
         ProcessRef target = test.Add("b", message: (process, _, said) => process.Log(said.ToString()!));
-        test.Add(
-            "a",
-            process =>
+        test.Add("a", process =>
+        {
+            for (int number = 1; number <= 4; number++)
             {
-                for (int number = 1; number <= 4; number++)
-                {
-                    process.SendMessage(target, number, sizeBytes: 10_000);
-                }
+                process.SendMessage(target, number, sizeBytes: 10_000);
             }
-        );
+        });
 
         test.RunTo(1.Seconds);
 
@@ -150,16 +140,13 @@ public sealed class NetworkTests
         using var test = new TestWorld(link: link);
         int arrived = 0;
         ProcessRef target = test.Add("b", message: (_, _, _) => arrived++);
-        test.Add(
-            "a",
-            process =>
+        test.Add("a", process =>
+        {
+            for (int number = 0; number < messages; number++)
             {
-                for (int number = 0; number < messages; number++)
-                {
-                    process.SendMessage(target, number);
-                }
+                process.SendMessage(target, number);
             }
-        );
+        });
         test.RunTo(1.Seconds);
         return arrived;
     }

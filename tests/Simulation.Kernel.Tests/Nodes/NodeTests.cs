@@ -10,14 +10,11 @@ public sealed class NodeTests
     public void Restarted_node_runs_a_new_incarnation_without_old_timers()
     {
         using var test = new TestWorld();
-        ProcessRef target = test.Add(
-            "b",
-            start: process =>
-            {
-                process.Log("starts");
-                process.RunAfter(10.Seconds, () => process.Log("rings"));
-            }
-        );
+        ProcessRef target = test.Add("b", start: process =>
+        {
+            process.Log("starts");
+            process.RunAfter(10.Seconds, () => process.Log("rings"));
+        });
 
         test.RunTo(5.Seconds);
         target.Node.Crash();
@@ -44,14 +41,11 @@ public sealed class NodeTests
     {
         using var test = new TestWorld();
         ProcessRef target = test.Add("b", message: (process, _, said) => process.Log(said.ToString()!));
-        test.Add(
-            "a",
-            process =>
-            {
-                process.RunAfter(1.Seconds, () => process.SendMessage(target, "while down"));
-                process.RunAfter(3.Seconds, () => process.SendMessage(target, "after"));
-            }
-        );
+        test.Add("a", process =>
+        {
+            process.RunAfter(1.Seconds, () => process.SendMessage(target, "while down"));
+            process.RunAfter(3.Seconds, () => process.SendMessage(target, "after"));
+        });
 
         test.RunTo(500.Milliseconds);
         target.Node.Crash();
@@ -79,15 +73,12 @@ public sealed class NodeTests
     {
         using var test = new TestWorld();
         ProcessRef target = test.Add("b", message: (process, _, said) => process.Log(said.ToString()!));
-        test.Add(
-            "a",
-            process =>
-            {
-                process.RunAfter(1.Seconds, () => process.SendMessage(target, "first"));
-                process.RunAfter(1.Seconds, () => process.SendMessage(target, "second"));
-                process.RunAfter(2.Seconds, () => process.SendMessage(target, "third"));
-            }
-        );
+        test.Add("a", process =>
+        {
+            process.RunAfter(1.Seconds, () => process.SendMessage(target, "first"));
+            process.RunAfter(1.Seconds, () => process.SendMessage(target, "second"));
+            process.RunAfter(2.Seconds, () => process.SendMessage(target, "third"));
+        });
         target.Node.LimitProcessor(100.Milliseconds);
 
         test.RunTo(4.Seconds);
@@ -121,14 +112,11 @@ public sealed class NodeTests
             start: process => process.RunAfter(1500.Milliseconds, () => process.Log("timer")),
             message: (process, _, said) => process.Log(said.ToString()!)
         );
-        test.Add(
-            "a",
-            process =>
-            {
-                process.RunAfter(1.Seconds, () => process.SendMessage(target, "first"));
-                process.RunAfter(2.Seconds, () => process.SendMessage(target, "second"));
-            }
-        );
+        test.Add("a", process =>
+        {
+            process.RunAfter(1.Seconds, () => process.SendMessage(target, "first"));
+            process.RunAfter(2.Seconds, () => process.SendMessage(target, "second"));
+        });
 
         test.RunTo(500.Milliseconds);
         target.Node.Pause();
@@ -161,14 +149,11 @@ public sealed class NodeTests
     public void Timer_reset_to_a_later_time_fires_once()
     {
         using var test = new TestWorld();
-        test.Add(
-            "a",
-            process =>
-            {
-                ProcessTimer timer = process.RunAfter(1.Seconds, () => process.Log("rings"));
-                process.RunAfter(500.Milliseconds, () => timer.Set(2.Seconds));
-            }
-        );
+        test.Add("a", process =>
+        {
+            ProcessTimer timer = process.RunAfter(1.Seconds, () => process.Log("rings"));
+            process.RunAfter(500.Milliseconds, () => timer.Set(2.Seconds));
+        });
 
         test.RunTo(10.Seconds);
 
@@ -179,14 +164,11 @@ public sealed class NodeTests
     public void Timer_reset_to_an_earlier_time_fires_once()
     {
         using var test = new TestWorld();
-        test.Add(
-            "a",
-            process =>
-            {
-                ProcessTimer timer = process.RunAfter(5.Seconds, () => process.Log("rings"));
-                timer.Set(1.Seconds);
-            }
-        );
+        test.Add("a", process =>
+        {
+            ProcessTimer timer = process.RunAfter(5.Seconds, () => process.Log("rings"));
+            timer.Set(1.Seconds);
+        });
 
         test.RunTo(10.Seconds);
 
@@ -197,16 +179,13 @@ public sealed class NodeTests
     public void Cancelled_timer_does_not_fire()
     {
         using var test = new TestWorld();
-        test.Add(
-            "a",
-            process =>
-            {
-                ProcessTimer timer = process.RunAfter(1.Seconds, () => process.Log("rings"));
-                process.RunAfter(1.Seconds, timer.Cancel);
-                timer.Set(1.Seconds);
-                timer.Cancel();
-            }
-        );
+        test.Add("a", process =>
+        {
+            ProcessTimer timer = process.RunAfter(1.Seconds, () => process.Log("rings"));
+            process.RunAfter(1.Seconds, timer.Cancel);
+            timer.Set(1.Seconds);
+            timer.Cancel();
+        });
 
         test.RunTo(10.Seconds);
 
@@ -217,9 +196,8 @@ public sealed class NodeTests
     public void Timer_fires_early_on_a_fast_clock()
     {
         using var test = new TestWorld();
-        ProcessRef process = test.Add(
-            "a",
-            self => self.RunAfter(10.Seconds, () => self.Log($"rings at {self.Now}"))
+        ProcessRef process = test.Add("a", self =>
+            self.RunAfter(10.Seconds, () => self.Log($"rings at {self.Now}"))
         );
         process.Node.Clock.SetDrift(250_000);
 
@@ -232,9 +210,8 @@ public sealed class NodeTests
     public void Clock_offset_changes_the_time_but_not_timer_durations()
     {
         using var test = new TestWorld();
-        ProcessRef process = test.Add(
-            "a",
-            self => self.RunAfter(10.Seconds, () => self.Log($"rings at {self.Now}"))
+        ProcessRef process = test.Add("a", self =>
+            self.RunAfter(10.Seconds, () => self.Log($"rings at {self.Now}"))
         );
         process.Node.Clock.Shift(3.Seconds);
 

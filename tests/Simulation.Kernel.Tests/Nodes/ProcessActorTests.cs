@@ -100,17 +100,14 @@ public sealed class ProcessActorTests
         using var test = new TestWorld();
         IActorRef other = test.World.Actors.ActorOf(Props.Create(() => new PlainActor(log)));
         ProcessRef target = Deploy(test, () => create(log, other));
-        test.Add(
-            "a",
-            start: process =>
+        test.Add("a", start: process =>
+        {
+            for (int index = 0; index < messages.Length; index++)
             {
-                for (int index = 0; index < messages.Length; index++)
-                {
-                    string word = messages[index];
-                    process.RunAfter((index + 1).Seconds, () => process.SendMessage(target, word));
-                }
+                string word = messages[index];
+                process.RunAfter((index + 1).Seconds, () => process.SendMessage(target, word));
             }
-        );
+        });
         test.RunTo(10.Seconds);
         return log;
     }

@@ -70,20 +70,17 @@ public sealed class DamageTests
     {
         using var test = new TestWorld();
         DiskLog<int>? log = null;
-        test.Add(
-            "a",
-            process =>
+        test.Add("a", process =>
+        {
+            log = process.Disk.OpenLog<int>("log", Corrupt);
+            process.Synced = _ => { };
+            if (log.CutDamaged() == 0)
             {
-                log = process.Disk.OpenLog<int>("log", Corrupt);
-                process.Synced = _ => { };
-                if (log.CutDamaged() == 0)
-                {
-                    log.Append(1);
-                }
-
-                process.Disk.Sync();
+                log.Append(1);
             }
-        );
+
+            process.Disk.Sync();
+        });
         Schedule(test, BitRot.Kind, new BitRotOptions { Share = Ratio.One }, at: 1.Seconds);
         Schedule(test, Crash.Kind, new CrashOptions(), at: 2.Seconds);
         Schedule(test, Crash.Kind, new CrashOptions(), at: 4.Seconds);
@@ -102,17 +99,14 @@ public sealed class DamageTests
             using var test = new TestWorld(seed);
             DiskLog<int>? log = null;
             bool isKnownAsTorn = true;
-            test.Add(
-                "a",
-                process =>
-                {
-                    log = process.Disk.OpenLog<int>("log", Corrupt);
-                    isKnownAsTorn &= log.FirstDamaged == log.End || log.IsOnlyTorn;
-                    process.Synced = _ => { };
-                    Write(process, log, 4);
-                    process.RunAfter(999.Milliseconds + 500.Microseconds, () => Write(process, log, 6));
-                }
-            );
+            test.Add("a", process =>
+            {
+                log = process.Disk.OpenLog<int>("log", Corrupt);
+                isKnownAsTorn &= log.FirstDamaged == log.End || log.IsOnlyTorn;
+                process.Synced = _ => { };
+                Write(process, log, 4);
+                process.RunAfter(999.Milliseconds + 500.Microseconds, () => Write(process, log, 6));
+            });
             Schedule(test, TornWrite.Kind, new TornWriteOptions(), at: 500.Milliseconds);
             Schedule(test, Crash.Kind, new CrashOptions { RestartAfter = 1.Milliseconds }, at: 1.Seconds);
 
@@ -128,21 +122,15 @@ public sealed class DamageTests
     public void Stalled_disk_completes_syncs_only_after_the_stall()
     {
         using var test = new TestWorld();
-        test.Add(
-            "a",
-            process =>
+        test.Add("a", process =>
+        {
+            process.Synced = _ => process.Log("synced");
+            process.RunAfter(1500.Milliseconds, () =>
             {
-                process.Synced = _ => process.Log("synced");
-                process.RunAfter(
-                    1500.Milliseconds,
-                    () =>
-                    {
-                        process.Disk.OpenLog<int>("log").Append(1);
-                        process.Disk.Sync();
-                    }
-                );
-            }
-        );
+                process.Disk.OpenLog<int>("log").Append(1);
+                process.Disk.Sync();
+            });
+        });
         Schedule(test, DiskStall.Kind, new DiskStallOptions(), at: 1.Seconds);
 
         test.RunTo(5.Seconds);
@@ -155,15 +143,12 @@ public sealed class DamageTests
     {
         using var test = new TestWorld();
         DiskLog<int>? log = null;
-        test.Add(
-            "a",
-            process =>
-            {
-                log = process.Disk.OpenLog<int>("log", Corrupt, isMirrored: true);
-                process.Synced = _ => { };
-                Write(process, log, 3);
-            }
-        );
+        test.Add("a", process =>
+        {
+            log = process.Disk.OpenLog<int>("log", Corrupt, isMirrored: true);
+            process.Synced = _ => { };
+            Write(process, log, 3);
+        });
         Schedule(test, BitRot.Kind, new BitRotOptions { Share = Ratio.One }, at: 1.Seconds);
         Schedule(test, Crash.Kind, new CrashOptions(), at: 2500.Milliseconds);
 
@@ -180,25 +165,19 @@ public sealed class DamageTests
         using var test = new TestWorld();
         string found = "";
         bool isFirst = true;
-        test.Add(
-            "a",
-            process =>
+        test.Add("a", process =>
+        {
+            DiskLog<int> log = process.Disk.OpenLog<int>("log", Corrupt);
+            DiskCell<long> image = process.Disk.OpenCell("image", 0L);
+            found = $"{log.First} to {log.End}, damaged from {log.FirstDamaged}, image {image.Value}";
+            process.Synced = _ => { };
+            if (isFirst)
             {
-                DiskLog<int> log = process.Disk.OpenLog<int>("log", Corrupt);
-                DiskCell<long> image = process.Disk.OpenCell("image", 0L);
-                found = $"{log.First} to {log.End}, damaged from {log.FirstDamaged}, image {image.Value}";
-                process.Synced = _ => { };
-                if (isFirst)
-                {
-                    isFirst = false;
-                    Write(process, log, 4);
-                    process.RunAfter(
-                        1999.Milliseconds + 500.Microseconds,
-                        () => Compact(process, log, image)
-                    );
-                }
+                isFirst = false;
+                Write(process, log, 4);
+                process.RunAfter(1999.Milliseconds + 500.Microseconds, () => Compact(process, log, image));
             }
-        );
+        });
         Schedule(
             test,
             isTorn ? TornWrite.Kind : FsyncErrorThenClean.Kind,
@@ -221,23 +200,20 @@ public sealed class DamageTests
         using var test = new TestWorld();
         string found = "";
         bool isFirst = true;
-        ProcessRef owner = test.Add(
-            "a",
-            process =>
+        ProcessRef owner = test.Add("a", process =>
+        {
+            DiskLog<int> log = process.Disk.OpenLog<int>("log", Corrupt);
+            DiskCell<long> image = process.Disk.OpenCell("image", 0L);
+            found = $"{log.First} to {log.End}, damaged from {log.FirstDamaged}, image {image.Value}";
+            process.Synced = _ => { };
+            if (isFirst)
             {
-                DiskLog<int> log = process.Disk.OpenLog<int>("log", Corrupt);
-                DiskCell<long> image = process.Disk.OpenCell("image", 0L);
-                found = $"{log.First} to {log.End}, damaged from {log.FirstDamaged}, image {image.Value}";
-                process.Synced = _ => { };
-                if (isFirst)
-                {
-                    isFirst = false;
-                    Write(process, log, 4);
-                    process.RunAfter(1600.Milliseconds, () => Compact(process, log, image));
-                    process.RunAfter(1600.Milliseconds + 200.Microseconds, () => Write(process, log, 2));
-                }
+                isFirst = false;
+                Write(process, log, 4);
+                process.RunAfter(1600.Milliseconds, () => Compact(process, log, image));
+                process.RunAfter(1600.Milliseconds + 200.Microseconds, () => Write(process, log, 2));
             }
-        );
+        });
         Schedule(test, FsyncErrorThenClean.Kind, new FsyncErrorThenCleanOptions(), at: 1500.Milliseconds);
 
         test.RunTo(1600.Milliseconds + 500.Microseconds);
@@ -254,22 +230,19 @@ public sealed class DamageTests
         using var test = new TestWorld();
         string found = "";
         bool isFirst = true;
-        test.Add(
-            "a",
-            process =>
+        test.Add("a", process =>
+        {
+            DiskLog<int> log = process.Disk.OpenLog<int>("log", Corrupt);
+            found = $"{log.First} to {log.End}, damaged from {log.FirstDamaged}";
+            process.Synced = _ => { };
+            if (isFirst)
             {
-                DiskLog<int> log = process.Disk.OpenLog<int>("log", Corrupt);
-                found = $"{log.First} to {log.End}, damaged from {log.FirstDamaged}";
-                process.Synced = _ => { };
-                if (isFirst)
-                {
-                    isFirst = false;
-                    Write(process, log, 2);
-                    process.RunAfter(999.Milliseconds + 500.Microseconds, () => Write(process, log, 4));
-                    process.RunAfter(999.Milliseconds + 700.Microseconds, () => log.TrimBefore(5));
-                }
+                isFirst = false;
+                Write(process, log, 2);
+                process.RunAfter(999.Milliseconds + 500.Microseconds, () => Write(process, log, 4));
+                process.RunAfter(999.Milliseconds + 700.Microseconds, () => log.TrimBefore(5));
             }
-        );
+        });
         Schedule(test, TornWrite.Kind, new TornWriteOptions(), at: 500.Milliseconds);
         Schedule(test, Crash.Kind, new CrashOptions { RestartAfter = 1.Milliseconds }, at: 1.Seconds);
 
@@ -291,20 +264,17 @@ public sealed class DamageTests
         using var test = new TestWorld();
         DiskLog<int>? log = null;
         bool isFirst = true;
-        test.Add(
-            "a",
-            process =>
+        test.Add("a", process =>
+        {
+            log = process.Disk.OpenLog<int>("log", Corrupt);
+            process.Synced = _ => { };
+            if (isFirst)
             {
-                log = process.Disk.OpenLog<int>("log", Corrupt);
-                process.Synced = _ => { };
-                if (isFirst)
-                {
-                    isFirst = false;
-                    SimDuration when = kind == BitRot.Kind ? 500.Milliseconds : 1500.Milliseconds;
-                    process.RunAfter(when, () => Write(process, log, written));
-                }
+                isFirst = false;
+                SimDuration when = kind == BitRot.Kind ? 500.Milliseconds : 1500.Milliseconds;
+                process.RunAfter(when, () => Write(process, log, written));
             }
-        );
+        });
         Schedule(test, kind, options, at: 1.Seconds);
         if (crashes)
         {

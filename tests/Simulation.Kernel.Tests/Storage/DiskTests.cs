@@ -11,17 +11,14 @@ public sealed class DiskTests
     public void Sync_takes_the_disk_latency_and_makes_writes_durable()
     {
         using var test = new TestWorld();
-        ProcessRef process = test.Add(
-            "a",
-            start: self =>
-            {
-                DiskCell<int> cell = self.Disk.OpenCell("cell", 0);
-                self.Log($"finds {cell.Value}");
-                self.Synced = ticket => self.Log($"synced {ticket}");
-                cell.Value++;
-                self.Disk.Sync();
-            }
-        );
+        ProcessRef process = test.Add("a", start: self =>
+        {
+            DiskCell<int> cell = self.Disk.OpenCell("cell", 0);
+            self.Log($"finds {cell.Value}");
+            self.Synced = ticket => self.Log($"synced {ticket}");
+            cell.Value++;
+            self.Disk.Sync();
+        });
 
         test.RunTo(10.Milliseconds);
         CrashAndRestart(test, process.Node);
@@ -33,16 +30,13 @@ public sealed class DiskTests
     public void Crash_before_a_sync_completes_loses_the_write()
     {
         using var test = new TestWorld();
-        ProcessRef process = test.Add(
-            "a",
-            start: self =>
-            {
-                DiskLog<string> log = self.Disk.OpenLog<string>("log");
-                self.Log($"finds {log.End}");
-                log.Append("record");
-                self.Disk.Sync();
-            }
-        );
+        ProcessRef process = test.Add("a", start: self =>
+        {
+            DiskLog<string> log = self.Disk.OpenLog<string>("log");
+            self.Log($"finds {log.End}");
+            log.Append("record");
+            self.Disk.Sync();
+        });
 
         test.RunTo(500.Microseconds);
         CrashAndRestart(test, process.Node);
@@ -57,15 +51,12 @@ public sealed class DiskTests
     public void Process_crash_keeps_unsynced_writes()
     {
         using var test = new TestWorld();
-        ProcessRef process = test.Add(
-            "a",
-            start: self =>
-            {
-                DiskLog<string> log = self.Disk.OpenLog<string>("log");
-                self.Log($"finds {log.End}");
-                log.Append("record");
-            }
-        );
+        ProcessRef process = test.Add("a", start: self =>
+        {
+            DiskLog<string> log = self.Disk.OpenLog<string>("log");
+            self.Log($"finds {log.End}");
+            log.Append("record");
+        });
 
         test.RunTo(1.Milliseconds);
         process.Node.Crash(losesUnsynced: false);
@@ -79,19 +70,16 @@ public sealed class DiskTests
     public void Writes_during_a_sync_are_batched_into_the_next_sync()
     {
         using var test = new TestWorld();
-        test.Add(
-            "a",
-            start: self =>
+        test.Add("a", start: self =>
+        {
+            DiskLog<int> log = self.Disk.OpenLog<int>("log");
+            self.Synced = ticket => self.Log($"synced {ticket}");
+            for (int number = 0; number < 3; number++)
             {
-                DiskLog<int> log = self.Disk.OpenLog<int>("log");
-                self.Synced = ticket => self.Log($"synced {ticket}");
-                for (int number = 0; number < 3; number++)
-                {
-                    log.Append(number);
-                    self.Disk.Sync();
-                }
+                log.Append(number);
+                self.Disk.Sync();
             }
-        );
+        });
 
         test.RunTo(10.Milliseconds);
 
@@ -103,28 +91,22 @@ public sealed class DiskTests
     {
         using var test = new TestWorld();
         string found = "";
-        ProcessRef process = test.Add(
-            "a",
-            start: self =>
+        ProcessRef process = test.Add("a", start: self =>
+        {
+            DiskLog<int> log = self.Disk.OpenLog<int>("log");
+            found = string.Join(",", Enumerable.Range(0, (int)log.End).Select(place => log[place]));
+            if (log.End == 0)
             {
-                DiskLog<int> log = self.Disk.OpenLog<int>("log");
-                found = string.Join(",", Enumerable.Range(0, (int)log.End).Select(place => log[place]));
-                if (log.End == 0)
+                log.Append(1);
+                log.Append(2);
+                self.Disk.Sync();
+                self.RunAfter(5.Milliseconds, () =>
                 {
-                    log.Append(1);
-                    log.Append(2);
-                    self.Disk.Sync();
-                    self.RunAfter(
-                        5.Milliseconds,
-                        () =>
-                        {
-                            log.CutFrom(1);
-                            log.Append(3);
-                        }
-                    );
-                }
+                    log.CutFrom(1);
+                    log.Append(3);
+                });
             }
-        );
+        });
 
         test.RunTo(6.Milliseconds);
         CrashAndRestart(test, process.Node);
@@ -137,40 +119,32 @@ public sealed class DiskTests
     {
         using var test = new TestWorld();
         string found = "";
-        ProcessRef process = test.Add(
-            "a",
-            start: self =>
+        ProcessRef process = test.Add("a", start: self =>
+        {
+            DiskLog<int> log = self.Disk.OpenLog<int>("log");
+            found =
+                $"{log.First}:"
+                + string.Join(
+                    ",",
+                    Enumerable.Range((int)log.First, (int)(log.End - log.First)).Select(place => log[place])
+                );
+            if (log.End == 0)
             {
-                DiskLog<int> log = self.Disk.OpenLog<int>("log");
-                found =
-                    $"{log.First}:"
-                    + string.Join(
-                        ",",
-                        Enumerable
-                            .Range((int)log.First, (int)(log.End - log.First))
-                            .Select(place => log[place])
-                    );
-                if (log.End == 0)
+                for (int number = 0; number < 5; number++)
                 {
-                    for (int number = 0; number < 5; number++)
-                    {
-                        log.Append(number);
-                    }
-
-                    self.Disk.Sync();
-                    self.RunAfter(
-                        5.Milliseconds,
-                        () =>
-                        {
-                            log.CutFrom(3);
-                            log.Append(30);
-                            log.TrimBefore(2);
-                            self.Disk.Sync();
-                        }
-                    );
+                    log.Append(number);
                 }
+
+                self.Disk.Sync();
+                self.RunAfter(5.Milliseconds, () =>
+                {
+                    log.CutFrom(3);
+                    log.Append(30);
+                    log.TrimBefore(2);
+                    self.Disk.Sync();
+                });
             }
-        );
+        });
 
         test.RunTo(20.Milliseconds);
         CrashAndRestart(test, process.Node);

@@ -228,9 +228,8 @@ public sealed class ConsumerTargetTests
             expect: [{that: max(latency) < 6s}]
             """;
 
-        Assert.All(
-            ["n1", "n2", "n3"],
-            node => TestScenario.AssertHeld(Run(text.Replace("NODE", node)), node)
+        Assert.All(["n1", "n2", "n3"], node =>
+            TestScenario.AssertHeld(Run(text.Replace("NODE", node)), node)
         );
     }
 

@@ -72,9 +72,8 @@ public sealed class EventStoreTests
         "has no effect with 'expect: any', because appends never conflict"
     )]
     public void Invalid_event_store_options_are_rejected(string options, string workload, string problem) =>
-        Assert.Contains(
-            TestScenario.Problems(Text(options, workload, "", "lost_writes == 0")),
-            found => found.EndsWith(problem, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(Text(options, workload, "", "lost_writes == 0")), found =>
+            found.EndsWith(problem, StringComparison.Ordinal)
         );
 
     [Fact]

@@ -29,9 +29,8 @@ public sealed class ProjectionTests
     [InlineData("source: accounts, by: events, upgrade-at: 1s", "set its 'schema', or remove 'upgrade-at'")]
     [InlineData("source: orders, by: outbox, upgrade-at: 1s", "set 'by: events', or remove 'upgrade-at'")]
     public void Invalid_projection_options_are_rejected(string options, string problem) =>
-        Assert.Contains(
-            TestScenario.Problems(Text(options)),
-            found => found.EndsWith(problem, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(Text(options)), found =>
+            found.EndsWith(problem, StringComparison.Ordinal)
         );
 
     [Theory]

@@ -67,9 +67,8 @@ public sealed class BrokerLifecycleTests
                 + "{id: turn, inject: move-leaders, component: log, at: 36s, for: 1s}"
         );
 
-        Assert.All(
-            run.Faults,
-            fault => Assert.DoesNotContain("two leaders", fault.Effect, StringComparison.Ordinal)
+        Assert.All(run.Faults, fault =>
+            Assert.DoesNotContain("two leaders", fault.Effect, StringComparison.Ordinal)
         );
     }
 
@@ -106,9 +105,8 @@ public sealed class BrokerLifecycleTests
     [InlineData("partitions: 4, add-partitions: {at: 1s, total: 4}", "Kafka cannot remove partitions")]
     [InlineData("message-ttl: 1s", "applies only to queues")]
     public void Options_without_effect_are_rejected(string options, string problem) =>
-        Assert.Contains(
-            TestScenario.Problems(Text(options, "", "", "0s")),
-            found => found.Contains(problem, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(Text(options, "", "", "0s")), found =>
+            found.Contains(problem, StringComparison.Ordinal)
         );
 
     [Fact]

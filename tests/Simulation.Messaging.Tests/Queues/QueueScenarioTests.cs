@@ -25,9 +25,8 @@ public sealed class QueueScenarioTests
         "'topic' is a log, but the dead-letter target must be a queue"
     )]
     public void Inapplicable_broker_options_are_rejected(string options, string problem) =>
-        Assert.Contains(
-            TestScenario.Problems(Text(options)),
-            found => found.EndsWith(problem, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(Text(options)), found =>
+            found.EndsWith(problem, StringComparison.Ordinal)
         );
 
     [Fact]

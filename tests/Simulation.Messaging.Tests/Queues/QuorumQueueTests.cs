@@ -70,9 +70,8 @@ public sealed class QuorumQueueTests
         // without creating duplicates.
         int twice = TotalQueueCheck.Measure(world.History).Duplicated.Count;
         Assert.InRange(twice, 0, 5);
-        Assert.Contains(
-            world.Sent,
-            sent => sent.Outcome == Outcome.Succeeded && sent.Completed - sent.Invoked > 4.Seconds
+        Assert.Contains(world.Sent, sent =>
+            sent.Outcome == Outcome.Succeeded && sent.Completed - sent.Invoked > 4.Seconds
         );
     }
 

@@ -99,9 +99,8 @@ public sealed class ChoreographyTests
             + "in one transaction; use a database"
     )]
     public void Invalid_choreography_options_are_rejected(string options, string problem) =>
-        Assert.Contains(
-            TestScenario.Problems(Text(options)),
-            found => found.EndsWith(problem, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(Text(options)), found =>
+            found.EndsWith(problem, StringComparison.Ordinal)
         );
 
     [Theory]

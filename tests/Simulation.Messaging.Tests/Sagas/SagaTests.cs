@@ -99,9 +99,8 @@ public sealed class SagaTests
         "a step updates its store with a compare-and-set, which 'views' does not support"
     )]
     public void Invalid_saga_steps_are_rejected(string options, string problem) =>
-        Assert.Contains(
-            TestScenario.Problems(Text(options, "")),
-            found => found.EndsWith(problem, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(Text(options, "")), found =>
+            found.EndsWith(problem, StringComparison.Ordinal)
         );
 
     [Fact]

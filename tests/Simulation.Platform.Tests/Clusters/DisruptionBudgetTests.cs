@@ -148,8 +148,7 @@ public sealed class DisruptionBudgetTests
     [InlineData("budget: {max-unavailable: 101%}", "must not exceed 100%")]
     [InlineData("replicas: 0, budget: {max-unavailable: 1}", "must be at least 1")]
     public void Invalid_budget_is_rejected(string web, string problem) =>
-        Assert.Contains(
-            TestScenario.Problems(new ClusterScenario(web).Text),
-            found => found.Contains(problem, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(new ClusterScenario(web).Text), found =>
+            found.Contains(problem, StringComparison.Ordinal)
         );
 }

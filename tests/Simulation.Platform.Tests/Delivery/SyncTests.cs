@@ -25,9 +25,8 @@ public sealed class SyncTests
             "cd.sync-retries == 0"
         );
 
-        Assert.Contains(
-            run.Metrics,
-            metric => metric is { Name: "cd.conflicts{controller=sync}", Value: > 0 }
+        Assert.Contains(run.Metrics, metric =>
+            metric is { Name: "cd.conflicts{controller=sync}", Value: > 0 }
         );
         Assert.Single(run.TimesOf("synced"));
     }

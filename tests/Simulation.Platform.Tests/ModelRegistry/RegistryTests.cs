@@ -146,26 +146,20 @@ public sealed class RegistryTests
             )
         );
 
-        Assert.Contains(
-            problems,
-            problem =>
-                problem.Contains("'champion' points to the unknown version 'v3'", StringComparison.Ordinal)
+        Assert.Contains(problems, problem =>
+            problem.Contains("'champion' points to the unknown version 'v3'", StringComparison.Ordinal)
         );
-        Assert.Contains(
-            problems,
-            problem => problem.Contains("unknown version 'v2'", StringComparison.Ordinal)
+        Assert.Contains(problems, problem =>
+            problem.Contains("unknown version 'v2'", StringComparison.Ordinal)
         );
-        Assert.Contains(
-            problems,
-            problem => problem.Contains("'flat' is not an input distribution", StringComparison.Ordinal)
+        Assert.Contains(problems, problem =>
+            problem.Contains("'flat' is not an input distribution", StringComparison.Ordinal)
         );
-        Assert.Contains(
-            problems,
-            problem => problem.Contains("must be listed in time order", StringComparison.Ordinal)
+        Assert.Contains(problems, problem =>
+            problem.Contains("must be listed in time order", StringComparison.Ordinal)
         );
-        Assert.Contains(
-            problems,
-            problem => problem.Contains("at least 100 inputs", StringComparison.Ordinal)
+        Assert.Contains(problems, problem =>
+            problem.Contains("at least 100 inputs", StringComparison.Ordinal)
         );
     }
 

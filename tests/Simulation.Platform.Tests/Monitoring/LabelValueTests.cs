@@ -49,13 +49,11 @@ public sealed class LabelValueTests
 
     [Fact]
     public void Negated_matcher_that_excludes_nothing_is_a_warning() =>
-        Assert.All(
-            Uses("requests{code!=200}"),
-            text =>
-                Assert.Equal(
-                    ProblemSeverity.Warning,
-                    Assert.Single(Load(text).Problems, problem => problem.Code == ProblemCode.Query).Severity
-                )
+        Assert.All(Uses("requests{code!=200}"), text =>
+            Assert.Equal(
+                ProblemSeverity.Warning,
+                Assert.Single(Load(text).Problems, problem => problem.Code == ProblemCode.Query).Severity
+            )
         );
 
     [Theory]

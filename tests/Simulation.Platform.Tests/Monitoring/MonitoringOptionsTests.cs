@@ -13,9 +13,8 @@ public sealed class MonitoringOptionsTests
     [InlineData("rules: [{record: queue, expr: sum(queue)}]", "'queue' is the name of a scraped series")]
     [InlineData("rules: [{record: up, expr: sum(queue)}]", "'up' is the name of a scraped series")]
     public void Invalid_monitoring_options_are_rejected(string options, string message) =>
-        Assert.Contains(
-            TestScenario.Problems(Text(options)),
-            problem => problem.Contains(message, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(Text(options)), problem =>
+            problem.Contains(message, StringComparison.Ordinal)
         );
 
     private static string Text(string options) =>

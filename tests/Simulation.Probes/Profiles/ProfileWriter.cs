@@ -29,12 +29,10 @@ internal static class ProfileWriter
         }
 
         MethodDefinition index = Add("AssemblyDictionary");
-        MethodBase[] listed = Array.FindAll(
-            methods,
-            method =>
-                !method.Module.Assembly.IsDynamic
-                && method.Module != typeof(ProfileWriter).Module
-                && !method.GetParameters().Any(one => one.ParameterType.IsFunctionPointer)
+        MethodBase[] listed = Array.FindAll(methods, method =>
+            !method.Module.Assembly.IsDynamic
+            && method.Module != typeof(ProfileWriter).Module
+            && !method.GetParameters().Any(one => one.ParameterType.IsFunctionPointer)
         );
         foreach (
             IGrouping<string, MethodBase> assembly in listed.GroupBy(

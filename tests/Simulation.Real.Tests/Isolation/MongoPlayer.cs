@@ -79,8 +79,8 @@ internal sealed class MongoPlayer : SchedulePlayer, IDisposable
             case "lock":
                 // MongoDB has no FOR UPDATE. Applications change another field instead.
                 return _items
-                        .FindOneAndUpdate<BsonDocument>(session, filter, "{$inc: {lock: 1}}")
-                        ?["v"].ToString()
+                    .FindOneAndUpdate<BsonDocument>(session, filter, "{$inc: {lock: 1}}")
+                    ?["v"].ToString()
                     ?? "none";
             case "write" or "add":
                 string change = $"{{{(step.Verb == "add" ? "$inc" : "$set")}: {{v: {step.Number}}}}}";

@@ -38,12 +38,10 @@ public sealed class MongoMoveTests : IAsyncDisposable
             "admin",
             "updateZoneKeyRange: 'shop.keys', min: {_id: MinKey}, max: {_id: MaxKey}, zone: 'new'"
         );
-        await LocalCluster.Await(
-            "clone the chunk",
-            async () =>
-                (await Run(target, "admin", "serverStatus: 1"))["shardingStatistics"]
-                    ["countDocsClonedOnRecipient"]
-                    .ToInt64() >= RecordedMoves.KeyCount
+        await LocalCluster.Await("clone the chunk", async () =>
+            (await Run(target, "admin", "serverStatus: 1"))["shardingStatistics"]
+                ["countDocsClonedOnRecipient"]
+                .ToInt64() >= RecordedMoves.KeyCount
         );
         Assert.Equal(
             RecordedMoves.KeyCount,
@@ -60,9 +58,8 @@ public sealed class MongoMoveTests : IAsyncDisposable
             await Run(target, "admin", $"{FailPoint}, mode: 'off'");
         }
 
-        await LocalCluster.Await(
-            "finish the move",
-            async () => await Count(router, "config", "chunks", "shard: 'target'") == 1
+        await LocalCluster.Await("finish the move", async () =>
+            await Count(router, "config", "chunks", "shard: 'target'") == 1
         );
         int starts = await Count(router, "config", "changelog", "what: 'moveChunk.start', ns: 'shop.keys'");
         string[] observed =
@@ -115,9 +112,8 @@ public sealed class MongoMoveTests : IAsyncDisposable
             $"replSetInitiate: {{_id: '{name}', members: [{string.Join(',', hosts)}]}}"
         );
         BsonValue? primary = null;
-        await LocalCluster.Await(
-            "elect a primary",
-            async () => (await Run(servers[0], "admin", "hello: 1")).TryGetValue("primary", out primary)
+        await LocalCluster.Await("elect a primary", async () =>
+            (await Run(servers[0], "admin", "hello: 1")).TryGetValue("primary", out primary)
         );
         return servers.Single(server => HostOf(server) == primary!.AsString);
     }

@@ -211,9 +211,8 @@ public sealed class RedisMoveTests : IAsyncDisposable
         Assert.Null((await Send(node, command)).Error);
 
     private Task AwaitReply(int node, string text, params string[] command) =>
-        LocalCluster.Await(
-            $"report '{text}'",
-            async () => (await Send(node, command)).Text?.Contains(text, StringComparison.Ordinal) == true
+        LocalCluster.Await($"report '{text}'", async () =>
+            (await Send(node, command)).Text?.Contains(text, StringComparison.Ordinal) == true
         );
 
     private async Task<RedisReply> Send(int node, params string[] command)

@@ -330,9 +330,8 @@ public sealed class ActorStoreTests
 
     [Fact]
     public void A_note_names_the_replicas_that_no_client_read_from() =>
-        Assert.Contains(
-            Run(Of(Local).MustReplace("clients: 3", "clients: 1")).Notes,
-            note => note.StartsWith("No client read from Mine on b, c,", StringComparison.Ordinal)
+        Assert.Contains(Run(Of(Local).MustReplace("clients: 3", "clients: 1")).Notes, note =>
+            note.StartsWith("No client read from Mine on b, c,", StringComparison.Ordinal)
         );
 
     [Theory]

@@ -93,11 +93,9 @@ public sealed class ProtocolTests
             .Explanation!;
 
         Assert.Equal("lost in a crash", found.Mechanism);
-        Assert.Contains(
-            found.Steps,
-            step =>
-                step.Role == StepRole.Evidence
-                && step.Source.EndsWith("disk.put(key, row);", StringComparison.Ordinal)
+        Assert.Contains(found.Steps, step =>
+            step.Role == StepRole.Evidence
+            && step.Source.EndsWith("disk.put(key, row);", StringComparison.Ordinal)
         );
         Assert.Equal("return row.value;", found.Failure.Source);
     }
@@ -135,9 +133,8 @@ public sealed class ProtocolTests
 
         ScriptExplanation found = Run(Of(Members, rest: Rest)).Expectations[0].Explanation!;
 
-        Assert.Contains(
-            found.Steps,
-            step => step.Request != "-" && step.Text.Contains("has lost", StringComparison.Ordinal)
+        Assert.Contains(found.Steps, step =>
+            step.Request != "-" && step.Text.Contains("has lost", StringComparison.Ordinal)
         );
         Assert.Empty(found.Anomalies);
     }

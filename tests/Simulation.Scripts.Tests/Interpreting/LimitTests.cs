@@ -51,18 +51,13 @@ public sealed class LimitTests
 
     [SlowFact]
     public Task A_runaway_script_ends_with_a_position_and_cannot_catch_that() =>
-        IsolateAsync(() =>
-            Assert.All(
-                Runaways,
-                runaway =>
-                {
-                    string code = FakeWorld.Script($"try {{ {runaway.Body} }} catch {{}}");
-                    ScriptException stop = Assert.Throws<ScriptException>(() => new FakeWorld(code).Run());
-                    Assert.Contains(runaway.Text, stop.Problem, StringComparison.Ordinal);
-                    Assert.Equal(2, stop.Site.Line);
-                }
-            )
-        );
+        IsolateAsync(() => Assert.All(Runaways, runaway =>
+            {
+                string code = FakeWorld.Script($"try {{ {runaway.Body} }} catch {{}}");
+                ScriptException stop = Assert.Throws<ScriptException>(() => new FakeWorld(code).Run());
+                Assert.Contains(runaway.Text, stop.Problem, StringComparison.Ordinal);
+                Assert.Equal(2, stop.Site.Line);
+            }));
 
     [SlowFact]
     public Task Memory_does_not_grow_with_the_number_of_requests() =>

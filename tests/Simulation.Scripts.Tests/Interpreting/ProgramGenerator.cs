@@ -176,9 +176,8 @@ internal sealed class ProgramGenerator(int seed)
 
         if (
             context.CanAwait
-            && Array.Exists(
-                ["finally {", "of steps", "feed(", "for await"],
-                cleanup => rule.Contains(cleanup, StringComparison.Ordinal)
+            && Array.Exists(["finally {", "of steps", "feed(", "for await"], cleanup =>
+                rule.Contains(cleanup, StringComparison.Ordinal)
             )
         )
         {

@@ -107,9 +107,8 @@ public sealed class PhantomTests
         ScriptExplanation explanation = Run(function, "read-committed").Explanation!;
 
         Assert.Equal(mechanism, explanation.Mechanism);
-        Assert.Contains(
-            explanation.Steps,
-            step => step.Role == StepRole.Evidence && step.Request == "users#2"
+        Assert.Contains(explanation.Steps, step =>
+            step.Role == StepRole.Evidence && step.Request == "users#2"
         );
     }
 

@@ -70,9 +70,8 @@ public sealed class ScanTests
         );
         if (Unordered.Any(name => store.Contains(name, StringComparison.Ordinal)))
         {
-            Assert.Contains(
-                TestScenario.Problems(text),
-                one => one.Contains("scan", StringComparison.Ordinal)
+            Assert.Contains(TestScenario.Problems(text), one =>
+                one.Contains("scan", StringComparison.Ordinal)
             );
         }
         else

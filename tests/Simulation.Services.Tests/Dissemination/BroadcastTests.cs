@@ -76,13 +76,11 @@ public sealed class BroadcastTests
     [Fact]
     public void Options_of_the_other_spread_mode_are_rejected()
     {
-        Assert.Contains(
-            TestScenario.Problems(With("spread: rumor, overlay: line")),
-            problem => problem.Contains("require 'spread: flood'", StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(With("spread: rumor, overlay: line")), problem =>
+            problem.Contains("require 'spread: flood'", StringComparison.Ordinal)
         );
-        Assert.Contains(
-            TestScenario.Problems(With("spread: flood, interval: 7ms")),
-            problem => problem.Contains("require 'spread: rumor'", StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(With("spread: flood, interval: 7ms")), problem =>
+            problem.Contains("require 'spread: rumor'", StringComparison.Ordinal)
         );
     }
 

@@ -29,9 +29,8 @@ public sealed class OverlayTests
                     .. Enumerable.Range(0, count).Select(place => Overlay.Neighbours(shape, count, place, 3)),
                 ];
 
-                Assert.All(
-                    Enumerable.Range(0, count),
-                    place => Assert.All(neighbours[place], other => Assert.Contains(place, neighbours[other]))
+                Assert.All(Enumerable.Range(0, count), place =>
+                    Assert.All(neighbours[place], other => Assert.Contains(place, neighbours[other]))
                 );
                 Assert.Equal(count, Reached(neighbours).Count);
             }

@@ -130,9 +130,8 @@ public sealed class MeshRetryTests
     [InlineData("retries: {retryOn: cancelled}", "no simulated failure meets")]
     [InlineData("retries: {attempts: 0, retryOn: 5xx}", "no effect without retries")]
     public void Invalid_retry_conditions_are_rejected(string mesh, string expected) =>
-        Assert.Contains(
-            TestScenario.Problems(Text("workers: 1", mesh)),
-            problem => problem.Contains(expected, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(Text("workers: 1", mesh)), problem =>
+            problem.Contains(expected, StringComparison.Ordinal)
         );
 
     private static void Expect(string text, params string[] expected) =>

@@ -57,21 +57,18 @@ public sealed class ChainDamageTests
     {
         using var test = new TestWorld();
         var isComplete = new List<bool>();
-        test.Add(
-            "a",
-            process =>
+        test.Add("a", process =>
+        {
+            var log = new ChainLog(process.Disk);
+            process.Synced = ticket =>
             {
-                var log = new ChainLog(process.Disk);
-                process.Synced = ticket =>
-                {
-                    log.OnSynced(ticket);
-                    isComplete.Add(log.IsComplete);
-                };
-                log.Install(RaftSnapshot.Empty, upTo: 2);
-                process.RunAfter(1.Seconds, () => log.Append(new ChainEntry(1, Write(1), process.Address)));
-                process.RunAfter(2.Seconds, () => log.Append(new ChainEntry(2, Write(2), process.Address)));
-            }
-        );
+                log.OnSynced(ticket);
+                isComplete.Add(log.IsComplete);
+            };
+            log.Install(RaftSnapshot.Empty, upTo: 2);
+            process.RunAfter(1.Seconds, () => log.Append(new ChainEntry(1, Write(1), process.Address)));
+            process.RunAfter(2.Seconds, () => log.Append(new ChainEntry(2, Write(2), process.Address)));
+        });
 
         test.RunTo(3.Seconds);
 

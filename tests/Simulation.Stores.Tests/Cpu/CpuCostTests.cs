@@ -25,10 +25,8 @@ public sealed class CpuCostTests
                 + "links: [{within: [dc], latency: exponential(3ms)}]}",
         }.Demands();
 
-        Assert.Equal(
-            [4.8, 1.2, 1.2],
-            demands,
-            (expected, actual) => Math.Abs((actual / expected) - 1) < 0.03
+        Assert.Equal([4.8, 1.2, 1.2], demands, (expected, actual) =>
+            Math.Abs((actual / expected) - 1) < 0.03
         );
     }
 

@@ -40,9 +40,8 @@ public sealed class CpuLawTests
 
             // The busiest of several servers, in a sample of 300 requests, understates their joint capacity.
             Assert.InRange(Goodput(run) / capacity, 0.9, 1.3);
-            Assert.DoesNotContain(
-                run.Happenings,
-                one => one.Name.EndsWith("stepped-down", StringComparison.Ordinal) || one.Name == "failover"
+            Assert.DoesNotContain(run.Happenings, one =>
+                one.Name.EndsWith("stepped-down", StringComparison.Ordinal) || one.Name == "failover"
             );
         }
     }
@@ -55,10 +54,7 @@ public sealed class CpuLawTests
         if (store.Contains("etcd", StringComparison.Ordinal))
         {
             // Clients would stay on the former leader, where a forwarded write costs 1.4 writes instead of 1.2.
-            scenario = scenario with
-            {
-                Load = scenario.Load + ", roam: 100%",
-            };
+            scenario = scenario with { Load = scenario.Load + ", roam: 100%" };
         }
 
         double capacity = 1_000 / scenario.Demands(20)[0];

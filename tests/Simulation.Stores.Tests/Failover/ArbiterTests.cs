@@ -89,9 +89,8 @@ public sealed class ArbiterTests
         );
 
         Assert.Equal("n1", run.NodesOf("primary-resumed"));
-        Assert.Contains(
-            run.Notes,
-            note => note.Contains("no majority of the arbiter", StringComparison.Ordinal)
+        Assert.Contains(run.Notes, note =>
+            note.Contains("no majority of the arbiter", StringComparison.Ordinal)
         );
     }
 

@@ -164,11 +164,9 @@ public sealed class CassandraUpdateTests
         Operation[] all = OperationsOf(run);
 
         TestScenario.AssertHeld(run);
-        Assert.Contains(
-            all,
-            write =>
-                write is { Function: Functions.Write, Outcome: Outcome.Lost, Error: "Paxos contention" }
-                && all.Any(read => read.OnlyReads && read.Result == write.Argument)
+        Assert.Contains(all, write =>
+            write is { Function: Functions.Write, Outcome: Outcome.Lost, Error: "Paxos contention" }
+            && all.Any(read => read.OnlyReads && read.Result == write.Argument)
         );
     }
 

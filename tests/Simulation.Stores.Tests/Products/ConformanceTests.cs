@@ -13,20 +13,17 @@ public sealed class ConformanceTests
 
     [Fact]
     public void Every_product_has_a_row_for_its_smallest_deployment() =>
-        Assert.All(
-            LabCatalog.Kinds.Models,
-            model =>
-            {
-                ConformanceRow row = Assert.Single(ConformanceRows.All, row => row.Name == model.Name);
-                Assert.StartsWith($"product: {model.Name}", row.Keys, StringComparison.Ordinal);
-                Assert.Equal(
-                    row.IsMultiRegion
-                        ? 9
-                        : model.Expand(new ProductValues(model, path => path == "product" ? [] : null)).Nodes,
-                    row.Nodes
-                );
-            }
-        );
+        Assert.All(LabCatalog.Kinds.Models, model =>
+        {
+            ConformanceRow row = Assert.Single(ConformanceRows.All, row => row.Name == model.Name);
+            Assert.StartsWith($"product: {model.Name}", row.Keys, StringComparison.Ordinal);
+            Assert.Equal(
+                row.IsMultiRegion
+                    ? 9
+                    : model.Expand(new ProductValues(model, path => path == "product" ? [] : null)).Nodes,
+                row.Nodes
+            );
+        });
 
     [SlowTheory]
     [MemberData(nameof(Rows))]
@@ -62,12 +59,10 @@ public sealed class ConformanceTests
     private static ConformanceRow Row(string name) => ConformanceRows.All.Single(row => row.Name == name);
 
     private static void AssertConforms(ConformanceRow row) =>
-        Assert.All(
-            ProductConformance.Measure(row, new Experiment(Effort.Quick)).ToList(),
-            answer =>
-                Assert.True(
-                    answer.IsMet,
-                    $"{answer.Case} ({row.Keys}): {answer.Simulated.Value}, bound {answer.Published}"
-                )
+        Assert.All(ProductConformance.Measure(row, new Experiment(Effort.Quick)).ToList(), answer =>
+            Assert.True(
+                answer.IsMet,
+                $"{answer.Case} ({row.Keys}): {answer.Simulated.Value}, bound {answer.Published}"
+            )
         );
 }

@@ -27,14 +27,12 @@ public sealed class GuaranteeTableTests
 
     [Fact]
     public void The_table_lists_each_design_with_its_settings_and_guarantee() =>
-        Assert.All(
-            TestScenario.LoadFile(Scenario),
-            cell =>
-                Assert.Contains(
-                    $"| `{cell.Cell[0].Value}` | {SettingsOf(cell.Cell[0].Value)} | `{cell.Expectations[0].Text}` |",
-                    Page,
-                    StringComparison.Ordinal
-                )
+        Assert.All(TestScenario.LoadFile(Scenario), cell =>
+            Assert.Contains(
+                $"| `{cell.Cell[0].Value}` | {SettingsOf(cell.Cell[0].Value)} | `{cell.Expectations[0].Text}` |",
+                Page,
+                StringComparison.Ordinal
+            )
         );
 
     [SlowTheory]

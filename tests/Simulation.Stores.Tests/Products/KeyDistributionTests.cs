@@ -70,9 +70,8 @@ public sealed class KeyDistributionTests
         PreferenceLists grown = ring.WithMembers([.. members, count]);
 
         double share = (double)keys.Length * copies / count;
-        Assert.All(
-            keys.SelectMany(ring.OwnersOf).CountBy(node => node),
-            node => Assert.InRange(node.Value / share, 0.95, 1.05)
+        Assert.All(keys.SelectMany(ring.OwnersOf).CountBy(node => node), node =>
+            Assert.InRange(node.Value / share, 0.95, 1.05)
         );
         Assert.Empty(keys.SelectMany(key => grown.OwnersOf(key).Except([.. ring.OwnersOf(key), count])));
     }

@@ -29,14 +29,11 @@ public sealed class LeftOutAuditTests
     {
         (string[] settings, string[] texts) = EntriesOf(product);
 
-        Assert.All(
-            RowsOf(product),
-            row =>
-            {
-                Assert.True(row is [_, _, not "", "yes" or "no", not "", not "", not ""], row[1]);
-                Assert.True(settings.Contains(row[1]) || texts.Any(text => Quotes(row[1], text)), row[1]);
-            }
-        );
+        Assert.All(RowsOf(product), row =>
+        {
+            Assert.True(row is [_, _, not "", "yes" or "no", not "", not "", not ""], row[1]);
+            Assert.True(settings.Contains(row[1]) || texts.Any(text => Quotes(row[1], text)), row[1]);
+        });
     }
 
     private static bool Quotes(string entry, string text) => text.Contains(entry, StringComparison.Ordinal);

@@ -50,31 +50,24 @@ public sealed class ProductKeyTests
                     ? []
                     : (long[])[setting.Min, setting.Max],
                 limit =>
-                    Assert.DoesNotContain(
-                        Problems($"product: {name}, {setting.Name}: {limit}"),
-                        problem =>
-                            problem.Severity == ProblemSeverity.Error
-                            && problem.Message.Contains("set by", StringComparison.Ordinal)
+                    Assert.DoesNotContain(Problems($"product: {name}, {setting.Name}: {limit}"), problem =>
+                        problem.Severity == ProblemSeverity.Error
+                        && problem.Message.Contains("set by", StringComparison.Ordinal)
                     )
             );
         }
 
-        Assert.All(
-            model.Refused,
-            refused =>
-            {
-                Assert.Contains(
-                    refused.Reason,
-                    Assert.Single(Problems($"product: {name}, {refused.Name}: 7")).Message,
-                    StringComparison.Ordinal
-                );
-                Assert.Empty(
-                    refused.Default is null
-                        ? []
-                        : Problems($"product: {name}, {refused.Name}: {refused.Default}")
-                );
-            }
-        );
+        Assert.All(model.Refused, refused =>
+        {
+            Assert.Contains(
+                refused.Reason,
+                Assert.Single(Problems($"product: {name}, {refused.Name}: 7")).Message,
+                StringComparison.Ordinal
+            );
+            Assert.Empty(
+                refused.Default is null ? [] : Problems($"product: {name}, {refused.Name}: {refused.Default}")
+            );
+        });
     }
 
     [Fact]
@@ -96,31 +89,29 @@ public sealed class ProductKeyTests
                         .Resolve(new KvStoreOptions { Failover = FailoverPreset.Find(model.Name)!.Name })
                         .Settings,
                 ];
-                Assert.All(
-                    stores,
-                    store =>
-                        Assert.True(
-                            OptionWriter.AreSame(
-                                OptionWriter.Write(
-                                    stores[0] with
-                                    {
-                                        Failover = null,
-                                        RunsOn = [],
-                                        Replication = new(),
-                                    },
-                                    default
-                                ),
-                                OptionWriter.Write(
-                                    store with
-                                    {
-                                        Failover = null,
-                                        RunsOn = [],
-                                        Replication = new(),
-                                    },
-                                    default
-                                )
+                Assert.All(stores, store =>
+                    Assert.True(
+                        OptionWriter.AreSame(
+                            OptionWriter.Write(
+                                stores[0] with
+                                {
+                                    Failover = null,
+                                    RunsOn = [],
+                                    Replication = new(),
+                                },
+                                default
+                            ),
+                            OptionWriter.Write(
+                                store with
+                                {
+                                    Failover = null,
+                                    RunsOn = [],
+                                    Replication = new(),
+                                },
+                                default
                             )
                         )
+                    )
                 );
             }
         );

@@ -92,9 +92,8 @@ public sealed class RowLockTests
             expect: [{{expectations}}]
             """;
 
-        Assert.All(
-            TestScenario.RunWithNamedModels(TestScenario.Load(text).Single()).Expectations,
-            one => Assert.True(one.Judgement == Judgement.Held, $"{one.That} was {one.Was}")
+        Assert.All(TestScenario.RunWithNamedModels(TestScenario.Load(text).Single()).Expectations, one =>
+            Assert.True(one.Judgement == Judgement.Held, $"{one.That} was {one.Was}")
         );
     }
 }

@@ -211,12 +211,10 @@ public sealed class WeakReadTests
         ];
 
         Assert.Contains(queries, query => query.Result.Items.Length > 0);
-        Assert.DoesNotContain(
-            queries,
-            query =>
-                query.Result.AsList!.Any(row =>
-                    row.Items is not [_, var record] || Records.AttributeOf(record) != query.Argument.AsNumber
-                )
+        Assert.DoesNotContain(queries, query =>
+            query.Result.AsList!.Any(row =>
+                row.Items is not [_, var record] || Records.AttributeOf(record) != query.Argument.AsNumber
+            )
         );
     }
 

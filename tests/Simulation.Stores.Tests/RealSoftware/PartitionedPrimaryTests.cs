@@ -80,9 +80,8 @@ public sealed class PartitionedPrimaryTests
         Assert.Equal(5, loaded.Cells.Count);
         Assert.Equal(warnings, loaded.Problems.Count);
         Assert.All(loaded.Problems, problem => Assert.Equal(ProblemSeverity.Warning, problem.Severity));
-        Assert.All(
-            loaded.Problems,
-            problem => Assert.Contains("longer than election-timeout", problem.Message)
+        Assert.All(loaded.Problems, problem =>
+            Assert.Contains("longer than election-timeout", problem.Message)
         );
     }
 }

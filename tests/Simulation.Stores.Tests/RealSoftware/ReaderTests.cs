@@ -15,9 +15,8 @@ public sealed class ReaderTests
     [InlineData("keep-rate", Judgement.Held)]
     [InlineData("keep-sticky", Judgement.Held)]
     public void A_session_outlasts_a_timeout_and_joins_no_other(string name, Judgement expected) =>
-        Assert.All(
-            Runs(Case(name), seeds: 3),
-            run => Assert.All(run.Expectations, one => Assert.Equal(expected, one.Judgement))
+        Assert.All(Runs(Case(name), seeds: 3), run =>
+            Assert.All(run.Expectations, one => Assert.Equal(expected, one.Judgement))
         );
 
     /// <summary>PyMongo's causal session was at most 0.9 s stale under these faults.</summary>
@@ -48,13 +47,8 @@ public sealed class ReaderTests
         RunResult[] runs = [.. Runs(text, seeds: 100)];
 
         Assert.InRange(runs.Count(run => run.Expectations[0].Judgement == Judgement.Held), 30, 70);
-        Assert.All(
-            runs,
-            run =>
-                Assert.Equal(
-                    [run.Expectations[0].Judgement == Judgement.Held ? "n2" : "n3"],
-                    SynchronousIn(run)
-                )
+        Assert.All(runs, run =>
+            Assert.Equal([run.Expectations[0].Judgement == Judgement.Held ? "n2" : "n3"], SynchronousIn(run))
         );
     }
 
@@ -69,9 +63,8 @@ public sealed class ReaderTests
         "n2"
     )]
     public void Only_a_choice_among_standbys_is_named(string store, string named) =>
-        Assert.All(
-            Runs(Scenario(store, Replica, Restart), seeds: 4),
-            run => Assert.Equal(named, string.Join(' ', SynchronousIn(run)))
+        Assert.All(Runs(Scenario(store, Replica, Restart), seeds: 4), run =>
+            Assert.Equal(named, string.Join(' ', SynchronousIn(run)))
         );
 
     /// <summary>Both standbys have every write. MongoDB's members race with their own random timers.</summary>

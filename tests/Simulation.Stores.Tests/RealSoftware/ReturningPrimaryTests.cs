@@ -62,14 +62,11 @@ public sealed class ReturningPrimaryTests
 
     [Fact]
     public void Redis_with_a_synced_log_resumes_as_primary_without_data_loss() =>
-        Assert.All(
-            Runs("failover: redis-sentinel, appendfsync: always", "1s"),
-            run =>
-            {
-                Assert.InRange(MeasuredScenarios.Outage(run, 10), 1, 1.1);
-                Assert.Empty(run.Workloads[0].LostWrites);
-            }
-        );
+        Assert.All(Runs("failover: redis-sentinel, appendfsync: always", "1s"), run =>
+        {
+            Assert.InRange(MeasuredScenarios.Outage(run, 10), 1, 1.1);
+            Assert.Empty(run.Workloads[0].LostWrites);
+        });
 
     // Measured on Patroni 3.0 with loop_wait 10 s, killing only PostgreSQL: a 9.0 s (3.1 to 11.9) outage and
     // no failover.
@@ -136,9 +133,8 @@ public sealed class ReturningPrimaryTests
             """
         );
 
-        Assert.All(
-            runs.SelectMany(run => run.Expectations),
-            one => Assert.Equal(Judgement.Held, one.Judgement)
+        Assert.All(runs.SelectMany(run => run.Expectations), one =>
+            Assert.Equal(Judgement.Held, one.Judgement)
         );
         Assert.Contains(runs, run => MeasuredScenarios.Count(run, PrimaryBackupStore.Resumed) > 0);
         Assert.Contains(runs, run => MeasuredScenarios.Count(run, PrimaryBackupStore.Promoted) > 0);

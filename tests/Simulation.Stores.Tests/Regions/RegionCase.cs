@@ -105,9 +105,8 @@ internal sealed record RegionCase(string Store, string Loads, string Faults = ""
             : ("db", "");
         string loads = ListOf(Loads, (keys, number) => $"name: w{number}, target: {target}, {keys}");
         string faults = ListOf(Faults, (keys, number) => $"id: f{number}, {keys}");
-        string checks = ListOf(
-            expectations,
-            (text, _) => $"that: \"{text.Replace(" @ ", "\", during: \"", StringComparison.Ordinal)}\""
+        string checks = ListOf(expectations, (text, _) =>
+            $"that: \"{text.Replace(" @ ", "\", during: \"", StringComparison.Ordinal)}\""
         );
         return $$"""
             scenario: v1

@@ -42,10 +42,8 @@ public sealed class ModelPlayer : SchedulePlayer, IDisposable
         foreach ((int index, string name) in new[] { "A", "B", "C", "D", Setup }.Index())
         {
             ProcessRef server = database.Replicas[index % database.Replicas.Count];
-            World.Deploy(
-                World.Topology.AddNode(name, new("", "dc", "a")),
-                name,
-                () => _clients[name] = new Client(this, name, server)
+            World.Deploy(World.Topology.AddNode(name, new("", "dc", "a")), name, () =>
+                _clients[name] = new Client(this, name, server)
             );
         }
 

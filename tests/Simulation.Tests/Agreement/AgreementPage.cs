@@ -138,9 +138,8 @@ internal static class AgreementPage
     private static string ScoreRow(string product, string version, BlindScore[] scores)
     {
         string Among(Func<DatabaseRecording, bool> isCounted) =>
-            Count(
-                scores.Where(score => isCounted((DatabaseRecording)score.Recording)),
-                score => score.Agrees
+            Count(scores.Where(score => isCounted((DatabaseRecording)score.Recording)), score =>
+                score.Agrees
             );
 
         return Row(
@@ -183,9 +182,8 @@ internal static class AgreementPage
                     $"`{part.Key.Batch}`",
                     Count(part, score => score.Agrees),
                     Count(part, score => score.FirstSeedAgrees),
-                    Count(
-                        part.Where(score => score.Recording.Runs.Count > 1),
-                        score => score.Recording.RealRunsAgree
+                    Count(part.Where(score => score.Recording.Runs.Count > 1), score =>
+                        score.Recording.RealRunsAgree
                     ),
                     Seconds(part.SelectMany(score => score.Recording.Runs).Max(run => run.Late))
                 )

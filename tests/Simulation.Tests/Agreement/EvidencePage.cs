@@ -69,9 +69,8 @@ internal static class EvidencePage
 
     private static string ScoreOf((string Label, string Product) recordings)
     {
-        BlindScore[] scores = Array.FindAll(
-            AgreementTables.ReadLatest(),
-            score => score.Recording.Product == recordings.Product
+        BlindScore[] scores = Array.FindAll(AgreementTables.ReadLatest(), score =>
+            score.Recording.Product == recordings.Product
         );
         return $"{recordings.Label} {scores.Count(one => one.FirstSeedAgrees)} of {scores.Length} with one seed, "
             + $"and {scores.Count(one => one.Agrees)} with five";

@@ -118,8 +118,8 @@ internal sealed record ReaderAnswers(
             read.Value == 0
                 ? double.NegativeInfinity
                 : writes.FirstOrDefault(write => write.Value == read.Value)?.End ?? double.PositiveInfinity;
-        double replaced =
-            writes.Where(write => write.Start > written).Min(write => (double?)write.End) ?? read.Start;
+        double replaced = writes.Where(write => write.Start > written).Min(write => (double?)write.End)
+            ?? read.Start;
         return Math.Max(0, read.Start - replaced);
     }
 

@@ -83,10 +83,8 @@ public sealed class RecordedAgreementTests
     [InlineData("fitted/cassandra-25")]
     [InlineData("fitted/cassandra-28")]
     public void No_seed_loses_a_marker_that_Cassandra_kept(string name) =>
-        Assert.All(
-            Enumerable.Range(1, Replay.Seeds),
-            seed =>
-                Assert.DoesNotContain("lost_markers", Recording.All[name].Compare((ulong)seed)[0].Differences)
+        Assert.All(Enumerable.Range(1, Replay.Seeds), seed =>
+            Assert.DoesNotContain("lost_markers", Recording.All[name].Compare((ulong)seed)[0].Differences)
         );
 
     [SlowFact]

@@ -27,9 +27,8 @@ public sealed class ApplicationCauseTests
         CauseOutcome[] causes = [.. run.Causes.Where(cause => cause.Failed > 0)];
         Assert.Contains(detail, causes[0].Cause.ToString(), StringComparison.Ordinal);
         Assert.All(causes, cause => Assert.Equal("outage", cause.Fault));
-        Assert.All(
-            causes,
-            cause => Assert.Contains(" db (", cause.Cause.ToString(), StringComparison.Ordinal)
+        Assert.All(causes, cause =>
+            Assert.Contains(" db (", cause.Cause.ToString(), StringComparison.Ordinal)
         );
     }
 

@@ -33,9 +33,8 @@ public sealed class ApplicationCommandTests : IDisposable
             "1"
         );
 
-        Assert.All(
-            ["app:down", "app:hung", "app:one-down", "zone:"],
-            id => Assert.Contains(id, output, StringComparison.Ordinal)
+        Assert.All(["app:down", "app:hung", "app:one-down", "zone:"], id =>
+            Assert.Contains(id, output, StringComparison.Ordinal)
         );
     }
 

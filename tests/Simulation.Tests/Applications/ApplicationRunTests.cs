@@ -239,9 +239,8 @@ public sealed class ApplicationRunTests : IDisposable
 
         const string Line = "app@app-1  the setting Token is missing";
         Assert.Equal((int)ExitCode.Failed, exit);
-        Assert.All(
-            [report, replay, await ReadAsync("logs.txt"), await ReadAsync("report.html")],
-            text => Assert.Contains(Line, text, StringComparison.Ordinal)
+        Assert.All([report, replay, await ReadAsync("logs.txt"), await ReadAsync("report.html")], text =>
+            Assert.Contains(Line, text, StringComparison.Ordinal)
         );
     }
 

@@ -27,9 +27,8 @@ public sealed class ServerCleanupTests : IDisposable
         var folder = new DirectoryInfo($"/proc/{backend}/cwd").ResolveLinkTarget(returnFinalTarget: false)!;
         string parent = Path.GetFullPath(Path.Combine(folder.FullName, "..", ".."));
 
-        Assert.All(
-            processes,
-            pid => Assert.DoesNotContain("Uid:\t0\t", Read(pid, "status"), StringComparison.Ordinal)
+        Assert.All(processes, pid =>
+            Assert.DoesNotContain("Uid:\t0\t", Read(pid, "status"), StringComparison.Ordinal)
         );
         Assert.DoesNotContain("SYSV", Read(backend, "maps"), StringComparison.Ordinal);
         Assert.Equal(

@@ -42,18 +42,16 @@ public sealed class ServerDiskTests
             .SelectMany(seed => RunAll(text.MustReplace("seed: 2", $"seed: {seed}")))
             .Concat(RunTwice(text));
 
-        Assert.All(
-            runs.Index().GroupBy(one => one.Index % 2, one => one.Item),
-            design =>
-                Assert.Equal(
-                    [
-                        "Failed db: racy numbers",
-                        "Failed db: racy procedure",
-                        "Failed db: racy reads",
-                        "Failed db: racy seats",
-                    ],
-                    design.SelectMany(NotHeld).Distinct().Order(StringComparer.Ordinal)
-                )
+        Assert.All(runs.Index().GroupBy(one => one.Index % 2, one => one.Item), design =>
+            Assert.Equal(
+                [
+                    "Failed db: racy numbers",
+                    "Failed db: racy procedure",
+                    "Failed db: racy reads",
+                    "Failed db: racy seats",
+                ],
+                design.SelectMany(NotHeld).Distinct().Order(StringComparer.Ordinal)
+            )
         );
     }
 
@@ -70,9 +68,8 @@ public sealed class ServerDiskTests
         ];
 
         Assert.InRange(writes.Length, 180, 270);
-        Assert.All(
-            writes,
-            one => Assert.InRange(one.Completed!.Value.TotalSeconds - one.Invoked.TotalSeconds, 0.101, 0.31)
+        Assert.All(writes, one =>
+            Assert.InRange(one.Completed!.Value.TotalSeconds - one.Invoked.TotalSeconds, 0.101, 0.31)
         );
     }
 

@@ -29,9 +29,8 @@ public sealed class ServerFailoverTests
 
         RunResult run = Run(Orders("redis", "replicas: 3, down-after: 1s", Experiment, seconds: 10));
 
-        Assert.Contains(
-            run.Expectations,
-            one => one is { That: "reached leader-elected", Judgement: Judgement.Held }
+        Assert.Contains(run.Expectations, one =>
+            one is { That: "reached leader-elected", Judgement: Judgement.Held }
         );
     }
 

@@ -113,9 +113,8 @@ public sealed class ServerInputTests
     [InlineData("product: postgres", "'kind: postgres' to run the real server")]
     [InlineData("product: patroni", "kind postgres, redis")]
     public void A_missing_server_or_a_model_in_its_place_gets_a_suggestion(string keys, string message) =>
-        Assert.Contains(
-            Load(Script(keys, "", "a")).Found,
-            problem => $"{problem.Message} {problem.Suggestion}".Contains(message, StringComparison.Ordinal)
+        Assert.Contains(Load(Script(keys, "", "a")).Found, problem =>
+            $"{problem.Message} {problem.Suggestion}".Contains(message, StringComparison.Ordinal)
         );
 
     [Theory]

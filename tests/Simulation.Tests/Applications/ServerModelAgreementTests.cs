@@ -57,8 +57,7 @@ public sealed class ServerModelAgreementTests
                 : ("patroni", "ttl: 20, loop_wait: 2, retry_timeout: 3");
         Dictionary<(string Keys, int Seed), (string Change, double Seconds)[]> runs = [];
         (string Change, double Seconds)[] ChangesOf(string keys, int seed) =>
-            runs[(keys, seed)] =
-                runs.GetValueOrDefault((keys, seed))
+            runs[(keys, seed)] = runs.GetValueOrDefault((keys, seed))
                 ??
                 [
                     .. RunChanges($"{keys}, {timers}", fault, seed)
@@ -73,16 +72,14 @@ public sealed class ServerModelAgreementTests
             return [.. ChangesOf(keys, seed).Select(one => one.Seconds)];
         }
 
-        Assert.All(
-            TimesOf(model, seed: 1),
-            (_, index) =>
-                Assert.Null(
-                    SeedSpread.FindDifference(
-                        expected[index],
-                        seed => TimesOf(model, seed)[index],
-                        seed => TimesOf(real, seed)[index]
-                    )
+        Assert.All(TimesOf(model, seed: 1), (_, index) =>
+            Assert.Null(
+                SeedSpread.FindDifference(
+                    expected[index],
+                    seed => TimesOf(model, seed)[index],
+                    seed => TimesOf(real, seed)[index]
                 )
+            )
         );
     }
 

@@ -51,9 +51,8 @@ public sealed class StorageTests
         RunResult run = Run("at: 1s, for: 1s, inject: crash, nodes: [d]", Database, Program("a", "hold"));
 
         string[] log = LogOf(run, "a");
-        Assert.All(
-            log[..2],
-            line => Assert.StartsWith(Error + "the server stopped", line, StringComparison.Ordinal)
+        Assert.All(log[..2], line =>
+            Assert.StartsWith(Error + "the server stopped", line, StringComparison.Ordinal)
         );
         Assert.DoesNotMatch("held: [1-9]", log[2]);
     }

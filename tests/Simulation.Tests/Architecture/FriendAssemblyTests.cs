@@ -14,9 +14,8 @@ public sealed class FriendAssemblyTests
         string[] shared = ["Directory.Build.props", "Directory.Build.targets", "src/Directory.Build.props"];
 
         Assert.Empty(shared.SelectMany(file => ProductFriendsIn(Repository.PathOf(file))));
-        Assert.DoesNotContain(
-            Repository.SourceFiles,
-            file => Repository.Source(file).Contains(Grant, StringComparison.Ordinal)
+        Assert.DoesNotContain(Repository.SourceFiles, file =>
+            Repository.Source(file).Contains(Grant, StringComparison.Ordinal)
         );
     }
 

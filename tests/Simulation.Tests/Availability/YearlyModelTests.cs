@@ -40,10 +40,8 @@ public sealed class YearlyModelTests
     [InlineData(1, 3, 0.1, double.PositiveInfinity)]
     public void The_bounds_of_k_of_n_contain_the_binomial_tail(int k, int n, double down, double widthMax)
     {
-        YearlyModel model = new(
-            [.. Enumerable.Repeat(Part(down, Impact.None), n)],
-            Impact.None,
-            (_, _) => n - 2 < k ? Total : Impact.None
+        YearlyModel model = new([.. Enumerable.Repeat(Part(down, Impact.None), n)], Impact.None, (_, _) =>
+            n - 2 < k ? Total : Impact.None
         );
         double Tail(int from) =>
             Year
@@ -64,10 +62,8 @@ public sealed class YearlyModelTests
     [Fact]
     public void A_pair_without_a_run_may_be_harmless_or_a_total_outage_until_the_later_repair()
     {
-        YearlyModel model = new(
-            [Part(0.1, Impact.None), Part(0.2, Impact.None)],
-            Impact.None,
-            (_, _) => null
+        YearlyModel model = new([Part(0.1, Impact.None), Part(0.2, Impact.None)], Impact.None, (_, _) =>
+            null
         );
 
         Assert.Equal(0, model.Downtime.Least);

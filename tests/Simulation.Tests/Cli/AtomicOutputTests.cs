@@ -45,16 +45,11 @@ public sealed class AtomicOutputTests : IDisposable
         File.WriteAllText(_folder["a"], "old");
         string[] before = _folder.Snapshot("");
 
-        Assert.Throws<InvalidDataException>(() =>
-            AtomicFiles.Write(
-                _folder["a"],
-                stream =>
-                {
-                    stream.Write("new"u8);
-                    throw new InvalidDataException();
-                }
-            )
-        );
+        Assert.Throws<InvalidDataException>(() => AtomicFiles.Write(_folder["a"], stream =>
+            {
+                stream.Write("new"u8);
+                throw new InvalidDataException();
+            }));
 
         Assert.Equal(before, _folder.Snapshot(""));
     }

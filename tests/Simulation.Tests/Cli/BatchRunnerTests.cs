@@ -19,17 +19,12 @@ public sealed class BatchRunnerTests : IDisposable
         int finished = 0;
 
         IReadOnlyList<string?> results = CreateRunner(jobs: 2)
-            .Run(
-                Plan(4),
-                (index, _) =>
-                {
-                    Assert.True(
-                        index > 0 || SpinWait.SpinUntil(() => Volatile.Read(ref finished) == 3, Timeout)
-                    );
-                    Interlocked.Increment(ref finished);
-                    return $"{index}";
-                }
-            );
+            .Run(Plan(4), (index, _) =>
+            {
+                Assert.True(index > 0 || SpinWait.SpinUntil(() => Volatile.Read(ref finished) == 3, Timeout));
+                Interlocked.Increment(ref finished);
+                return $"{index}";
+            });
 
         Assert.Equal(["0", "1", "2", "3"], results);
     }

@@ -123,9 +123,8 @@ public sealed class BenchModelsTests
             );
 
         Assert.Contains(setups, one => one.Key.Setup.EndsWith("16,0,a hot key", StringComparison.Ordinal));
-        Assert.All(
-            setups,
-            one => Assert.Equal(one.Key.Formula, one.Order().ElementAt(1), 0.15 * one.Key.Formula)
+        Assert.All(setups, one =>
+            Assert.Equal(one.Key.Formula, one.Order().ElementAt(1), 0.15 * one.Key.Formula)
         );
 
         static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
@@ -194,9 +193,8 @@ public sealed class BenchModelsTests
     }
 
     private static double[] Milliseconds(LevelCost cost) =>
-        Array.ConvertAll(
-            [cost.Near.Read, cost.Far.Read, cost.Near.Write, cost.Far.Write],
-            value => Math.Round(value!.Value / 1e6, 1)
+        Array.ConvertAll([cost.Near.Read, cost.Far.Read, cost.Near.Write, cost.Far.Write], value =>
+            Math.Round(value!.Value / 1e6, 1)
         );
 
     private static LevelCost CostOf(string level, string topology)

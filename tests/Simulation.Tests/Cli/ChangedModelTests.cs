@@ -60,9 +60,8 @@ public sealed partial class ChangedModelTests
 
         foreach (string key in (string[])["records", "after", "until_ns", "run", "scenario", "format"])
         {
-            Assert.All(
-                [changed, invalid, missing],
-                one => Assert.Equal($"{released.GetProperty(key)}", $"{one.GetProperty(key)}")
+            Assert.All([changed, invalid, missing], one =>
+                Assert.Equal($"{released.GetProperty(key)}", $"{one.GetProperty(key)}")
             );
         }
 
@@ -87,14 +86,12 @@ public sealed partial class ChangedModelTests
             [$"Nodes {Label}", $"Key k0 on each replica {Label}"],
             text.Split('\n').Where(line => line.Contains(Label, StringComparison.Ordinal))
         );
-        Assert.All(
-            text.Split("\n\n")[1].Split('\n')[1..],
-            line => Assert.Contains("n3", line, StringComparison.Ordinal)
+        Assert.All(text.Split("\n\n")[1].Split('\n')[1..], line =>
+            Assert.Contains("n3", line, StringComparison.Ordinal)
         );
         Assert.Contains(Label, steps, StringComparison.Ordinal);
-        Assert.All(
-            [text, steps],
-            one => Assert.Contains("It stores some events from", one, StringComparison.Ordinal)
+        Assert.All([text, steps], one =>
+            Assert.Contains("It stores some events from", one, StringComparison.Ordinal)
         );
     }
 
@@ -123,9 +120,8 @@ public sealed partial class ChangedModelTests
         );
 
         Assert.Equal(("stored", "stored"), SourcesOf(stored));
-        Assert.All(
-            ["records", "after", "nodes"],
-            key => Assert.Equal(Lines(simulated, key), Lines(stored, key))
+        Assert.All(["records", "after", "nodes"], key =>
+            Assert.Equal(Lines(simulated, key), Lines(stored, key))
         );
         Assert.Equal(StatesOf(simulated), StatesOf(served));
         Assert.False(served.TryGetProperty("warning", out _));
@@ -165,9 +161,8 @@ public sealed partial class ChangedModelTests
             Assert.Equal(project.ReleasedHistory, Export("jepsen"));
             Assert.Equal(project.Read($"{run}/history.jsonl"), Export("history"));
             Assert.Equal(project.Read($"{run}/metrics.csv"), Export("csv"));
-            Assert.All(
-                ["otlp", "otlp-request", "chrome-trace"],
-                format => Assert.Contains("k0", Export(format), StringComparison.Ordinal)
+            Assert.All(["otlp", "otlp-request", "chrome-trace"], format =>
+                Assert.Contains("k0", Export(format), StringComparison.Ordinal)
             );
             bool hasMetrics = project.Has($"{run}/openmetrics.txt");
             Assert.Equal(

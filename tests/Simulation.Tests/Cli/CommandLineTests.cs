@@ -46,9 +46,8 @@ public sealed class CommandLineTests : IDisposable
 
         Assert.Equal(2, Directory.GetDirectories(Path.Combine(latest, "runs")).Length);
         Assert.True(File.Exists(Path.Combine(latest, "meta.json")));
-        Assert.All(
-            Directory.GetDirectories(Path.Combine(latest, "runs")),
-            run => Assert.True(new FileInfo(Path.Combine(run, "events.jsonl.gz")).Length > 0)
+        Assert.All(Directory.GetDirectories(Path.Combine(latest, "runs")), run =>
+            Assert.True(new FileInfo(Path.Combine(run, "events.jsonl.gz")).Length > 0)
         );
     }
 
@@ -497,9 +496,8 @@ public sealed class CommandLineTests : IDisposable
             File.ReadAllText(Path.Combine(folder, "summary.md")),
             StringComparison.Ordinal
         );
-        Assert.All(
-            Directory.GetFiles(folder, "*.svg"),
-            path => Assert.NotNull(System.Xml.Linq.XDocument.Load(path).Root)
+        Assert.All(Directory.GetFiles(folder, "*.svg"), path =>
+            Assert.NotNull(System.Xml.Linq.XDocument.Load(path).Root)
         );
     }
 

@@ -143,10 +143,8 @@ public sealed class CompareMetricsTests : IDisposable
         ];
         string[] options = [.. metrics.SelectMany(metric => new[] { "--metric", metric })];
 
-        Assert.Equal(
-            Means(Compare("-", options)),
-            Means(Compare(stored, options)),
-            (one, other) => Math.Abs(one - other) <= 0.02 * one
+        Assert.Equal(Means(Compare("-", options)), Means(Compare(stored, options)), (one, other) =>
+            Math.Abs(one - other) <= 0.02 * one
         );
         var refused = InProcessCli.Run("", "compare", stored, "--metric", "max(api.queue) during slow");
         Assert.Equal(64, refused.Exit);

@@ -67,14 +67,11 @@ public sealed class CourseTests
         string[] files = Directory.GetFiles(Repository.PathOf("scenarios"), "*.yaml");
 
         Assert.NotEmpty(files);
-        Assert.All(
-            files,
-            file =>
-            {
-                string title = ScenarioFiles.ParseTitle(File.ReadLines(file));
-                Assert.Contains($"[`{Path.GetFileName(file)}`]({Path.GetFileName(file)}) | {title} |", page);
-            }
-        );
+        Assert.All(files, file =>
+        {
+            string title = ScenarioFiles.ParseTitle(File.ReadLines(file));
+            Assert.Contains($"[`{Path.GetFileName(file)}`]({Path.GetFileName(file)}) | {title} |", page);
+        });
     }
 
     private static Shell SampleShell(StringWriter words) =>

@@ -16,9 +16,8 @@ public sealed class ExerciseTests : IDisposable
     public void Dispose() => _site.Dispose();
 
     internal static ScenarioDocument Change(Exercise exercise, YamlNode changes) =>
-        ((YamlMap)changes).Entries.Aggregate(
-            exercise.Rules.Start,
-            (answer, change) => answer.With(change.Key.Text, change.Value)
+        ((YamlMap)changes).Entries.Aggregate(exercise.Rules.Start, (answer, change) =>
+            answer.With(change.Key.Text, change.Value)
         );
 
     [Fact]
@@ -85,16 +84,13 @@ public sealed class ExerciseTests : IDisposable
                 },
         ];
 
-        Assert.All(
-            cheats,
-            cheat =>
-            {
-                (int exit, _, string error) = Grade(cheat.Text);
-                Assert.Equal(65, exit);
-                Assert.Matches(@"answer\.yaml:\d+:\d+: error LAB190: \S+ is fixed in this exercise", error);
-                Assert.Contains($"You may change:\n  {exercise.Rules.Paths[0]}", error);
-            }
-        );
+        Assert.All(cheats, cheat =>
+        {
+            (int exit, _, string error) = Grade(cheat.Text);
+            Assert.Equal(65, exit);
+            Assert.Matches(@"answer\.yaml:\d+:\d+: error LAB190: \S+ is fixed in this exercise", error);
+            Assert.Contains($"You may change:\n  {exercise.Rules.Paths[0]}", error);
+        });
     }
 
     [SlowTheory]

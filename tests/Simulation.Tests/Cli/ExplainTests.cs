@@ -76,13 +76,10 @@ public sealed partial class ExplainTests
             .Select(match => match.Groups["word"].Value)
             .Distinct(StringComparer.Ordinal);
 
-        Assert.All(
-            words,
-            word =>
-                Assert.Contains(
-                    Brief.Of(word),
-                    one => !one.Kind.StartsWith("mentioned", StringComparison.Ordinal)
-                )
+        Assert.All(words, word =>
+            Assert.Contains(Brief.Of(word), one =>
+                !one.Kind.StartsWith("mentioned", StringComparison.Ordinal)
+            )
         );
     }
 

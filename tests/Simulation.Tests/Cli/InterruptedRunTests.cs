@@ -85,9 +85,8 @@ public sealed class InterruptedRunTests : IDisposable
         Assert.Equal(2, result.RootElement.GetProperty("exit").GetInt32());
         Assert.Equal(1, result.RootElement.GetProperty("missing_runs").GetInt32());
         Assert.Equal(("2", "1"), (junit.Attribute("tests")!.Value, junit.Attribute("errors")!.Value));
-        Assert.All(
-            ["summary.md", "report.html", "junit.xml"],
-            name => Assert.Contains("only 1 of 2 planned runs finished", Read(name), StringComparison.Ordinal)
+        Assert.All(["summary.md", "report.html", "junit.xml"], name =>
+            Assert.Contains("only 1 of 2 planned runs finished", Read(name), StringComparison.Ordinal)
         );
     }
 

@@ -82,9 +82,8 @@ public sealed class KindUsageTests
             string[] options = entry.Detail.Split("\n\n")[0].Split('\n');
 
             Assert.Empty(options.Except(lines, StringComparer.Ordinal));
-            Assert.DoesNotContain(
-                lines.Except(entry.Detail.Split('\n'), StringComparer.Ordinal),
-                line => line.Contains("${", StringComparison.Ordinal)
+            Assert.DoesNotContain(lines.Except(entry.Detail.Split('\n'), StringComparer.Ordinal), line =>
+                line.Contains("${", StringComparison.Ordinal)
             );
         }
     }

@@ -26,13 +26,11 @@ public sealed class KubernetesCheckTests
             one.Design.StartsWith(design, StringComparison.Ordinal)
         );
 
-        Assert.All(
-            check.Simulate(one, isControl: false, seedCount: 3),
-            run => Assert.Equal(real, run[..real.Length])
+        Assert.All(check.Simulate(one, isControl: false, seedCount: 3), run =>
+            Assert.Equal(real, run[..real.Length])
         );
-        Assert.All(
-            check.Simulate(one, isControl: true, seedCount: 3),
-            run => Assert.All(real.Zip(run), pair => Assert.NotEqual(pair.First, pair.Second))
+        Assert.All(check.Simulate(one, isControl: true, seedCount: 3), run =>
+            Assert.All(real.Zip(run), pair => Assert.NotEqual(pair.First, pair.Second))
         );
     }
 }

@@ -19,10 +19,8 @@ public sealed class LeanResultsTests : IDisposable
     [Fact]
     public void Bundled_scenarios_store_lean_results()
     {
-        Assert.All(
-            BundledScenarios.Names,
-            name =>
-                Assert.Contains("\n  store: lean\n", BundledScenarios.Find(name), StringComparison.Ordinal)
+        Assert.All(BundledScenarios.Names, name =>
+            Assert.Contains("\n  store: lean\n", BundledScenarios.Find(name), StringComparison.Ordinal)
         );
     }
 
@@ -63,9 +61,8 @@ public sealed class LeanResultsTests : IDisposable
         string lean = Run(protocol, Small, "lean");
 
         Assert.Contains("id=\"space-time\"", Read(full, "report.html"), StringComparison.Ordinal);
-        Assert.All(
-            ["report.html", "result.json", "history.jsonl", "events.jsonl.gz"],
-            file => Assert.Equal(Read(full, file), Read(lean, file))
+        Assert.All(["report.html", "result.json", "history.jsonl", "events.jsonl.gz"], file =>
+            Assert.Equal(Read(full, file), Read(lean, file))
         );
     }
 
@@ -136,9 +133,8 @@ public sealed class LeanResultsTests : IDisposable
         ];
 
         Assert.All(results, result => Assert.Equal((2, ""), (result.Exit, result.Output)));
-        Assert.All(
-            results,
-            result => Assert.Contains("its fingerprint is now", result.Error, StringComparison.Ordinal)
+        Assert.All(results, result =>
+            Assert.Contains("its fingerprint is now", result.Error, StringComparison.Ordinal)
         );
         Assert.False(File.Exists(events));
     }
@@ -194,9 +190,8 @@ public sealed class LeanResultsTests : IDisposable
         Assert.Equal(74, exit);
         Assert.Contains("omitted", error, StringComparison.Ordinal);
         Assert.Equal(3, runs.Length);
-        Assert.All(
-            runs.Append(latest),
-            run => Assert.EndsWith("</html>", Read(run, "report.html").TrimEnd(), StringComparison.Ordinal)
+        Assert.All(runs.Append(latest), run =>
+            Assert.EndsWith("</html>", Read(run, "report.html").TrimEnd(), StringComparison.Ordinal)
         );
         Assert.All(runs, run => Assert.Equal(0, Simlab("check", run, "--model", "linearizable").Exit));
     }

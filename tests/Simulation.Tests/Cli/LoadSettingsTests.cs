@@ -71,9 +71,8 @@ public sealed class LoadSettingsTests
     {
         SweepBrief stored = StoreSweep(SourceWith(Settable(typeof(ScenarioSource))));
 
-        Assert.DoesNotContain(
-            Settable(typeof(SweepBrief)),
-            one => Json(one.GetValue(stored)) is "null" or "0" or "false" or "[]" or "{}"
+        Assert.DoesNotContain(Settable(typeof(SweepBrief)), one =>
+            Json(one.GetValue(stored)) is "null" or "0" or "false" or "[]" or "{}"
         );
     }
 

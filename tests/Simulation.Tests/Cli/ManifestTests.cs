@@ -65,19 +65,15 @@ public sealed class ManifestTests : IDisposable
             ? "undecided"
             : "holds";
         Assert.NotEmpty(expected);
-        Assert.All(
-            expected,
-            one =>
-                Assert.Equal(
-                    (
-                        one.Model,
-                        !one.Holds ? "violated"
-                        : untested.Contains(one.Model) ? "undecided"
-                        : holds
-                    ),
-                    (one.Model, found[NameOf(one.Model)])
-                )
-        );
+        Assert.All(expected, one => Assert.Equal(
+                (
+                    one.Model,
+                    !one.Holds ? "violated"
+                    : untested.Contains(one.Model) ? "undecided"
+                    : holds
+                ),
+                (one.Model, found[NameOf(one.Model)])
+            ));
     }
 
     private static string NameOf(string model) => ConsistencyModels.Find(model)!.Name;

@@ -97,8 +97,7 @@ public sealed class MovedProjectTests : IDisposable
     }
 
     private void MoveInto(string target, params string[] folders) =>
-        Array.ForEach(
-            folders,
-            folder => Directory.Move(_project.Site.PathOf(folder), _project.Site.PathOf($"{target}/{folder}"))
+        Array.ForEach(folders, folder =>
+            Directory.Move(_project.Site.PathOf(folder), _project.Site.PathOf($"{target}/{folder}"))
         );
 }

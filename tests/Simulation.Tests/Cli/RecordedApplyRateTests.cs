@@ -19,16 +19,13 @@ public sealed class RecordedApplyRateTests
         Row[] rows = [.. RowsIn(Environment.GetEnvironmentVariable("SIMLAB_BURSTS") ?? Recorded)];
 
         Assert.NotEmpty(rows);
-        Assert.All(
-            rows,
-            row =>
-            {
-                Figures simulated = Simulate(row);
-                Assert.InRange(simulated.Source / row.Real.Source, 0.5, 2);
-                Assert.InRange(simulated.Replica / row.Real.Replica, 0.5, 2);
-                Assert.Equal(row.Real.KeepsUp, simulated.KeepsUp);
-            }
-        );
+        Assert.All(rows, row =>
+        {
+            Figures simulated = Simulate(row);
+            Assert.InRange(simulated.Source / row.Real.Source, 0.5, 2);
+            Assert.InRange(simulated.Replica / row.Real.Replica, 0.5, 2);
+            Assert.Equal(row.Real.KeepsUp, simulated.KeepsUp);
+        });
     }
 
     [SlowFact]
@@ -90,9 +87,8 @@ public sealed class RecordedApplyRateTests
     private static IEnumerable<Row> RowsIn(string folder) =>
         from file in Directory.EnumerateFiles(folder, "*.tsv").Order(StringComparer.Ordinal)
         from line in File.ReadLines(file).Skip(1)
-        let numbers = Array.ConvertAll(
-            line.Split('\t')[1..],
-            cell => cell == "-" ? 0 : double.Parse(cell, CultureInfo.InvariantCulture)
+        let numbers = Array.ConvertAll(line.Split('\t')[1..], cell =>
+            cell == "-" ? 0 : double.Parse(cell, CultureInfo.InvariantCulture)
         )
         select new Row(
             Path.GetFileNameWithoutExtension(file),

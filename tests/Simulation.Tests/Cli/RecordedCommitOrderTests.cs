@@ -45,31 +45,23 @@ public sealed class RecordedCommitOrderTests
         Row[] rows = [.. RowsIn(folder ?? Recorded).Where(row => !IsKnownMiss(row, isBusy))];
 
         Assert.NotEmpty(rows);
-        Assert.All(
-            rows,
-            row =>
-            {
-                (Figures simulated, bool warns) = Simulate(row, Levels[(row.Server, row.Level)].Product);
-                Assert.Equal(row is { Server: "etcd", Clients: not null }, warns);
-                Assert.True(
-                    warns || Agrees(row, simulated, mayRace: isBusy || row.Server == "etcd"),
-                    simulated.ToString()
-                );
-            }
-        );
+        Assert.All(rows, row =>
+        {
+            (Figures simulated, bool warns) = Simulate(row, Levels[(row.Server, row.Level)].Product);
+            Assert.Equal(row is { Server: "etcd", Clients: not null }, warns);
+            Assert.True(
+                warns || Agrees(row, simulated, mayRace: isBusy || row.Server == "etcd"),
+                simulated.ToString()
+            );
+        });
     }
 
     [SlowFact]
     public void Parallel_syncs_do_not_agree_with_PostgreSQL() =>
-        Assert.All(
-            RowsIn(Recorded).Where(row => row is { Server: "postgres", Clients: null }),
-            row =>
-                Assert.False(
-                    Agrees(
-                        row,
-                        Simulate(row, row.Level == "default" ? "mongodb, w: 1" : "mongodb, w: 2").Figures
-                    )
-                )
+        Assert.All(RowsIn(Recorded).Where(row => row is { Server: "postgres", Clients: null }), row =>
+            Assert.False(
+                Agrees(row, Simulate(row, row.Level == "default" ? "mongodb, w: 1" : "mongodb, w: 2").Figures)
+            )
         );
 
     [SlowFact]
@@ -186,10 +178,8 @@ public sealed class RecordedCommitOrderTests
             .Order(StringComparer.Ordinal)
         from line in File.ReadLines(file).Skip(1)
         let cells = line.Split('\t')
-        let numbers = Array.ConvertAll(
-            cells,
-            cell =>
-                double.TryParse(cell, CultureInfo.InvariantCulture, out double number) ? number : double.NaN
+        let numbers = Array.ConvertAll(cells, cell =>
+            double.TryParse(cell, CultureInfo.InvariantCulture, out double number) ? number : double.NaN
         )
         select new Row(
             Path.GetFileNameWithoutExtension(file),

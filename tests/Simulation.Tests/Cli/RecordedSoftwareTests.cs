@@ -51,13 +51,11 @@ public sealed class RecordedSoftwareTests
         SoftwareRow[] rows = Simulate(scenario);
 
         Assert.Equal(recorded.Select(row => row.Label), rows.Select(row => row.Label));
-        Assert.All(
-            recorded.Zip(rows, (real, row) => real.AddTo(row)),
-            row =>
-                Assert.True(
-                    row.IsMet,
-                    $"{row.Label}: real {row.Real}, simulated {row.Simulated}, control {row.Control}: {row.Verdict}"
-                )
+        Assert.All(recorded.Zip(rows, (real, row) => real.AddTo(row)), row =>
+            Assert.True(
+                row.IsMet,
+                $"{row.Label}: real {row.Real}, simulated {row.Simulated}, control {row.Control}: {row.Verdict}"
+            )
         );
     }
 

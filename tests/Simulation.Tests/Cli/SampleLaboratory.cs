@@ -45,11 +45,8 @@ internal sealed class SampleLaboratory : ILaboratory
         string text = source.Text ?? File.ReadAllText(source.Path);
         if (text.Contains("broken", StringComparison.Ordinal))
         {
-            return new LoadedScenario(
-                "",
-                [],
-                2,
-                isForGitHub => isForGitHub ? "::error::two\n" : "two problems\n"
+            return new LoadedScenario("", [], 2, isForGitHub =>
+                isForGitHub ? "::error::two\n" : "two problems\n"
             );
         }
 
@@ -64,32 +61,23 @@ internal sealed class SampleLaboratory : ILaboratory
     }
 
     private PlannedRun Run(string level, ulong seed) =>
-        new(
-            $"{level}, seed {seed}",
-            seed,
-            "seed: " + seed + "\n",
-            options =>
+        new($"{level}, seed {seed}", seed, "seed: " + seed + "\n", options =>
+        {
+            RunCount++;
+            options.Progress?.Invoke(0.5);
+            options.Sink?.Write(SimTime.Zero + 3.Seconds, TraceKind.Sent, "n1", "n2", "Write key-17");
+            options.Sink?.Write(SimTime.Zero + 4.Seconds, TraceKind.Sent, "n1", "n3", "Write key-1");
+            options.NodeState?.Invoke("n1", "leader of term 3");
+            foreach (SimTime stop in options.Looks)
             {
-                RunCount++;
-                options.Progress?.Invoke(0.5);
-                options.Sink?.Write(SimTime.Zero + 3.Seconds, TraceKind.Sent, "n1", "n2", "Write key-17");
-                options.Sink?.Write(SimTime.Zero + 4.Seconds, TraceKind.Sent, "n1", "n3", "Write key-1");
-                options.NodeState?.Invoke("n1", "leader of term 3");
-                foreach (SimTime stop in options.Looks)
-                {
-                    options.StateAt?.Invoke(
-                        stop,
-                        "n1",
-                        stop.Nanoseconds < 4_000_000_000 ? "leader" : "follower"
-                    );
-                }
-
-                if (Defect is not null)
-                {
-                    throw Defect;
-                }
-
-                return options.IsCancelled?.Invoke() == true ? null : SampleRuns.Run(level, seed);
+                options.StateAt?.Invoke(stop, "n1", stop.Nanoseconds < 4_000_000_000 ? "leader" : "follower");
             }
-        );
+
+            if (Defect is not null)
+            {
+                throw Defect;
+            }
+
+            return options.IsCancelled?.Invoke() == true ? null : SampleRuns.Run(level, seed);
+        });
 }

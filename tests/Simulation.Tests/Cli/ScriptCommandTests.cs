@@ -202,9 +202,8 @@ public sealed class ScriptCommandTests : IDisposable
             simlab.StandardInput.WriteLine(JsonSerializer.Serialize(scenario));
             Assert.Contains("operations", simlab.StandardOutput.ReadLine(), StringComparison.Ordinal);
             string mapped = File.ReadAllText($"/proc/{simlab.Id}/maps");
-            return Array.FindAll(
-                ["Acornima.dll", "Jint.dll"],
-                name => mapped.Contains(name, StringComparison.Ordinal)
+            return Array.FindAll(["Acornima.dll", "Jint.dll"], name =>
+                mapped.Contains(name, StringComparison.Ordinal)
             );
         }
 

@@ -35,9 +35,8 @@ public sealed class ShippedScenarioTests
     public void A_glob_expands_to_matching_files_in_sorted_order()
     {
         string folder = Directory.CreateTempSubdirectory("simlab-patterns-").FullName;
-        Array.ForEach(
-            ["b.yaml", "a.yaml", "c.txt"],
-            name => File.WriteAllText(Path.Combine(folder, name), "")
+        Array.ForEach(["b.yaml", "a.yaml", "c.txt"], name =>
+            File.WriteAllText(Path.Combine(folder, name), "")
         );
 
         IReadOnlyList<string> found = FilePatterns.Expand(Path.Combine(folder, "*.yaml"));

@@ -128,14 +128,12 @@ public sealed class SoftwareRowTests
 
     [Fact]
     public void Every_control_changes_its_scenario() =>
-        Assert.All(
-            SoftwareFigures.All,
-            figure =>
-                Assert.Contains(
-                    figure.Control.Old,
-                    File.ReadAllText(Repository.PathOf("scenarios", "real", figure.Scenario + ".yaml")),
-                    StringComparison.Ordinal
-                )
+        Assert.All(SoftwareFigures.All, figure =>
+            Assert.Contains(
+                figure.Control.Old,
+                File.ReadAllText(Repository.PathOf("scenarios", "real", figure.Scenario + ".yaml")),
+                StringComparison.Ordinal
+            )
         );
 
     [SlowTheory]
@@ -152,18 +150,15 @@ public sealed class SoftwareRowTests
             rows.Select(row => row.Figure).ToHashSet()
         );
         Assert.DoesNotContain(rows, row => double.IsNaN(row.Simulated.Median + row.Control.Median));
-        Assert.All(
-            rows.Where(row => !row.Figure.IsControlReal),
-            row =>
-            {
-                (double min, double max) = row.Figure.AcceptedRange(row.Simulated);
-                (double controlMin, double controlMax) = row.Figure.AcceptedRange(row.Control);
-                Assert.True(
-                    controlMin > max || controlMax < min,
-                    $"{row.Name}, {row.Figure.Name}: {row.Simulated} and {row.Control}"
-                );
-            }
-        );
+        Assert.All(rows.Where(row => !row.Figure.IsControlReal), row =>
+        {
+            (double min, double max) = row.Figure.AcceptedRange(row.Simulated);
+            (double controlMin, double controlMax) = row.Figure.AcceptedRange(row.Control);
+            Assert.True(
+                controlMin > max || controlMax < min,
+                $"{row.Name}, {row.Figure.Name}: {row.Simulated} and {row.Control}"
+            );
+        });
     }
 
     private static SoftwareRow Outage(double real, double lateness) =>

@@ -14,13 +14,8 @@ public sealed class StoredFixtureTests
     {
         using StoredProject project = new(release);
 
-        Assert.All(
-            project.ReleasedRuns,
-            run =>
-                Assert.Equal(
-                    project.ReleasedHistory,
-                    Expect(0, "export", run, "--to", "jepsen", "--file", "-")
-                )
+        Assert.All(project.ReleasedRuns, run =>
+            Assert.Equal(project.ReleasedHistory, Expect(0, "export", run, "--to", "jepsen", "--file", "-"))
         );
     }
 

@@ -42,14 +42,12 @@ public sealed class TerminalOutputTests : IDisposable
 
     [Fact]
     public void Product_examples_are_never_wrapped() =>
-        Assert.All(
-            Lab.Kinds.Products,
-            product =>
-                Assert.Contains(
-                    product.Example,
-                    Run(40, "explain", product.Keywords[0]),
-                    StringComparison.Ordinal
-                )
+        Assert.All(Lab.Kinds.Products, product =>
+            Assert.Contains(
+                product.Example,
+                Run(40, "explain", product.Keywords[0]),
+                StringComparison.Ordinal
+            )
         );
 
     [Fact]
@@ -96,9 +94,8 @@ public sealed class TerminalOutputTests : IDisposable
         string report = RunSample("-v");
 
         AssertFits(report);
-        Assert.All(
-            ["p50", "p99", "stale", "lost writes"],
-            name => Assert.Contains(name, report, StringComparison.Ordinal)
+        Assert.All(["p50", "p99", "stale", "lost writes"], name =>
+            Assert.Contains(name, report, StringComparison.Ordinal)
         );
     }
 
@@ -169,9 +166,8 @@ public sealed class TerminalOutputTests : IDisposable
         Run(null, [.. command.Split(' '), Path.Combine(_folder, argument)]);
 
         string path = Path.Combine(_folder, written);
-        string link = Assert.Single(
-            File.ReadLines(path),
-            line => line.Contains("$schema=", StringComparison.Ordinal)
+        string link = Assert.Single(File.ReadLines(path), line =>
+            line.Contains("$schema=", StringComparison.Ordinal)
         );
         Assert.Equal(
             Lab.Schema,
@@ -213,9 +209,8 @@ public sealed class TerminalOutputTests : IDisposable
         text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
 
     private static void AssertFits(string text) =>
-        Assert.All(
-            text.Split('\n').Where(line => line.Length > 80),
-            line => Assert.Matches(@"(^|  )simlab [a-z]", line)
+        Assert.All(text.Split('\n').Where(line => line.Length > 80), line =>
+            Assert.Matches(@"(^|  )simlab [a-z]", line)
         );
 
     private static string Run(int? width, params string[] arguments)

@@ -107,9 +107,8 @@ internal sealed record ArchitecturePart(string Name, Func<ArchitectureBuilder, s
         new("polly", AddServiceWithPolicy),
         new("gateway", AddGateway),
         new("router", AddRouter) { CanUse = target => Routable.Contains(target.Name) },
-        new(
-            "cache",
-            builder => AddCache(builder, builder.Pick("cache-aside", "read-through", "write-through"))
+        new("cache", builder =>
+            AddCache(builder, builder.Pick("cache-aside", "read-through", "write-through"))
         )
         {
             CanUse = target => target.Accepts != PartOperations.OnlyWrites,
@@ -171,9 +170,8 @@ internal sealed record ArchitecturePart(string Name, Func<ArchitectureBuilder, s
     /// <summary>The callers that only architectures with preloaded keys use.</summary>
     public static IReadOnlyList<ArchitecturePart> TenantCallers { get; } =
     [
-        new(
-            "routing-service",
-            builder => builder.Add("service", $"kind: service, calls: [{builder.AddKeyRouter()}]")
+        new("routing-service", builder =>
+            builder.Add("service", $"kind: service, calls: [{builder.AddKeyRouter()}]")
         )
         {
             CanUse = IsReadableStore,

@@ -58,18 +58,11 @@ public sealed class BlameTests
         RecordedRun Execute(ScenarioCell one) => new(TestScenario.RunWithNamedModels(one), choices);
         int count = 0;
 
-        RunResult run = BlameTester.AddTo(
-            new(
-                cell,
-                Execute(cell),
-                BlameScope.Likeliest,
-                (one, _) =>
-                {
-                    count++;
-                    return Execute(one);
-                }
-            )
-        );
+        RunResult run = BlameTester.AddTo(new(cell, Execute(cell), BlameScope.Likeliest, (one, _) =>
+            {
+                count++;
+                return Execute(one);
+            }));
 
         Assert.Equal(expected, count);
         Assert.StartsWith("during ", CausesView.ChainsOf(run)[0].Lines[0], StringComparison.Ordinal);
@@ -92,13 +85,11 @@ public sealed class BlameTests
 
     [Fact]
     public void A_bound_below_the_service_time_also_fails_without_the_fault() =>
-        Assert.All(
-            [BlameScope.Likeliest, BlameScope.All],
-            scope =>
-                Assert.Equal(
-                    BlameVerdict.NotNeeded,
-                    BlameOf(Run(scope, "p50(latency) < 1ms", [Harmless])).Verdict
-                )
+        Assert.All([BlameScope.Likeliest, BlameScope.All], scope =>
+            Assert.Equal(
+                BlameVerdict.NotNeeded,
+                BlameOf(Run(scope, "p50(latency) < 1ms", [Harmless])).Verdict
+            )
         );
 
     [Fact]
@@ -108,9 +99,8 @@ public sealed class BlameTests
         string bound = $"p99(latency) <= {healthy.Workloads[0].Windows[0].LatencyP99!.Value.Nanoseconds}ns";
         const string Delay = "{id: noise, at: 0s, inject: slow-service, service: api, add: 100us}";
 
-        Assert.All(
-            [BlameScope.Likeliest, BlameScope.All],
-            scope => Assert.Equal(BlameVerdict.Inconclusive, BlameOf(Run(scope, bound, [Delay])).Verdict)
+        Assert.All([BlameScope.Likeliest, BlameScope.All], scope =>
+            Assert.Equal(BlameVerdict.Inconclusive, BlameOf(Run(scope, bound, [Delay])).Verdict)
         );
     }
 

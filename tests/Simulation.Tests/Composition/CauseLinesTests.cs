@@ -44,9 +44,8 @@ public sealed class CauseLinesTests
     [InlineData("half-dead-region", 0, "severed", "edge still rated eu-west healthy: a shallow")]
     public void The_chain_of_a_fault_says_what_broke(string scenario, int cell, string? fault, string text)
     {
-        CauseChain chain = Assert.Single(
-            CausesView.ChainsOf(Run(scenario, cell)),
-            one => one.Fault?.Id == fault
+        CauseChain chain = Assert.Single(CausesView.ChainsOf(Run(scenario, cell)), one =>
+            one.Fault?.Id == fault
         );
 
         Assert.Contains(text, string.Join('\n', chain.Lines), StringComparison.Ordinal);

@@ -78,9 +78,8 @@ public sealed class CauseTests
         cause.Workload == "w"
             ? cause.Component == "bystander"
                 || cause.Fault == "decoy"
-                || Array.Exists(
-                    Asynchronous,
-                    name => cause.Component.StartsWith(name, StringComparison.Ordinal)
+                || Array.Exists(Asynchronous, name =>
+                    cause.Component.StartsWith(name, StringComparison.Ordinal)
                 )
             : cause.Component != "bystander" || cause.Fault == "hit";
 

@@ -153,9 +153,8 @@ public sealed class ClientBehaviourTests
         );
 
         TestScenario.AssertHeld(run);
-        Assert.Contains(
-            run.Workloads[0].History.Operations,
-            operation => operation.Error == "no endpoint is ready"
+        Assert.Contains(run.Workloads[0].History.Operations, operation =>
+            operation.Error == "no endpoint is ready"
         );
     }
 

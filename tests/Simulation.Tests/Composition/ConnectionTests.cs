@@ -89,12 +89,10 @@ public sealed class ConnectionTests
             new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null }
         );
 
-        Assert.Contains(
-            loaded.Problems,
-            problem =>
-                problem.Severity == ProblemSeverity.Error
-                && problem.Message.Contains(cause, StringComparison.Ordinal)
-                && problem.Suggestion?.Contains(alternative, StringComparison.Ordinal) == true
+        Assert.Contains(loaded.Problems, problem =>
+            problem.Severity == ProblemSeverity.Error
+            && problem.Message.Contains(cause, StringComparison.Ordinal)
+            && problem.Suggestion?.Contains(alternative, StringComparison.Ordinal) == true
         );
     }
 

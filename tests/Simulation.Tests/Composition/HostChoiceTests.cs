@@ -47,23 +47,18 @@ public sealed class HostChoiceTests
         string store,
         string early,
         string late
-    ) =>
-        Assert.All(
-            ["n2", "n3"],
-            standby =>
-                Expect(
-                    $$"""
-                    components:
-                      db: { {{store}}, runs-on: [n1, n2, n3]}
-                      api: {kind: service, replicas: 3, runs-on: [n1], calls: [db]}
-                    workload:
-                      - {name: early, target: api, rate: 10/s, roam: 100%, lasts: 8s, {{early}} }
-                      - {name: late, target: api, rate: 10/s, roam: 100%, starts: 8s, lasts: 2s, {{late}} }
-                    faults: [{id: down, at: 5s, inject: crash, nodes: [{{standby}}]}]
-                    """,
-                    "availability(late) == 100%"
-                )
-        );
+    ) => Assert.All(["n2", "n3"], standby => Expect(
+                $$"""
+                components:
+                  db: { {{store}}, runs-on: [n1, n2, n3]}
+                  api: {kind: service, replicas: 3, runs-on: [n1], calls: [db]}
+                workload:
+                  - {name: early, target: api, rate: 10/s, roam: 100%, lasts: 8s, {{early}} }
+                  - {name: late, target: api, rate: 10/s, roam: 100%, starts: 8s, lasts: 2s, {{late}} }
+                faults: [{id: down, at: 5s, inject: crash, nodes: [{{standby}}]}]
+                """,
+                "availability(late) == 100%"
+            ));
 
     // The node is back at 4s. The application returns to it once it no longer avoids it and a probe is answered.
     [Theory]

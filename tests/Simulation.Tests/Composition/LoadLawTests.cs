@@ -51,15 +51,12 @@ public sealed class LoadLawTests
         Assert.Null(
             runs[0].FindExtraWork() ?? runs[0].FindWrongGoodput() ?? runs[0].FindLittlesLawViolation()
         );
-        Assert.All(
-            runs.Skip(1),
-            run =>
-            {
-                Assert.NotNull(run.FindExtraWork());
-                Assert.NotNull(run.FindWrongGoodput());
-                Assert.NotNull(run.FindLittlesLawViolation());
-            }
-        );
+        Assert.All(runs.Skip(1), run =>
+        {
+            Assert.NotNull(run.FindExtraWork());
+            Assert.NotNull(run.FindWrongGoodput());
+            Assert.NotNull(run.FindLittlesLawViolation());
+        });
     }
 
     /// <summary>Pins the work that the laws allow, which is otherwise measured in a run without queueing.</summary>

@@ -13,8 +13,7 @@ internal sealed record LockPart(string Workload, bool IsDurable)
     /// <summary>Adds a lock that guards one of the graph's own stores, or a new store if none can be guarded.</summary>
     public static LockPart AddTo(ArchitectureBuilder graph)
     {
-        string guarded =
-            graph.Names.FirstOrDefault(name => IsOneOf([.. DurableStores, .. LossyStores], name))
+        string guarded = graph.Names.FirstOrDefault(name => IsOneOf([.. DurableStores, .. LossyStores], name))
             ?? graph.Add("raft", "kind: kv-store, protocol: raft");
         graph.AddOption(guarded, "fencing: true");
         string product = graph.Pick("etcd", "etcd", "redis-sentinel");

@@ -50,10 +50,8 @@ internal static class OddNames
 
         // An expression cannot quote every name.
         string rest = Regex.Replace(text, @"  - that: (history\(w\)|pipeline).*\n", "");
-        return Regex.Replace(
-            rest,
-            @"(?<=[ \[{])\w+(?=[,:\]} \n])",
-            word => names.TryGetValue(word.Value, out string? name) ? $"'{name}'" : word.Value
+        return Regex.Replace(rest, @"(?<=[ \[{])\w+(?=[,:\]} \n])", word =>
+            names.TryGetValue(word.Value, out string? name) ? $"'{name}'" : word.Value
         );
     }
 }

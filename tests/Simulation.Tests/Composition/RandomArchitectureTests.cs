@@ -113,12 +113,11 @@ public sealed class RandomArchitectureTests
             || faulty.Faults.Any(fault => DataLossFaults.Contains(fault.Kind));
         bool isWritten = forgetful.Fingerprint != healthy.Fingerprint;
         return FindUnmet(
-                healthy.Expectations.Where(one =>
-                    one.That != "availability == 100%"
-                    || !FailsOnlyByWriteConflicts(healthy.Workloads[0].History)
-                ),
-                mayBeUnknown: true
-            )
+            healthy.Expectations.Where(one =>
+                one.That != "availability == 100%" || !FailsOnlyByWriteConflicts(healthy.Workloads[0].History)
+            ),
+            mayBeUnknown: true
+        )
             ?? (mayLose ? null : FindUnmet(faulty.Expectations.Where(IsAboutLosses), mayBeUnknown: true))
             ?? (
                 isWritten
@@ -154,13 +153,11 @@ public sealed class RandomArchitectureTests
         Operation[] all = [.. history.Operations];
         bool IsConflict(Operation aborted) =>
             aborted.Error?.Split(": ")[^1] is "write-conflict" or "wounded" or "presumed-abort"
-            && Array.Exists(
-                all,
-                other =>
-                    other is { Outcome: Outcome.Succeeded, OnlyReads: false }
-                    && other.Key == aborted.Key
-                    && other.Invoked < aborted.Completed
-                    && aborted.Invoked < other.Completed
+            && Array.Exists(all, other =>
+                other is { Outcome: Outcome.Succeeded, OnlyReads: false }
+                && other.Key == aborted.Key
+                && other.Invoked < aborted.Completed
+                && aborted.Invoked < other.Completed
             );
 
         return Array.FindAll(all, one => one.Outcome != Outcome.Succeeded) is [_, ..] failed

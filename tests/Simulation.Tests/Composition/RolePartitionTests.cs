@@ -27,46 +27,35 @@ public sealed class RolePartitionTests
         string store,
         string keys,
         int size
-    ) =>
-        Assert.All(
-            Runs(regions, store, keys),
-            run =>
-            {
-                Assert.True(HasNewLeader(run));
-                Assert.Equal(size, SidesOf(run)[0].Length);
-            }
-        );
+    ) => Assert.All(Runs(regions, store, keys), run =>
+        {
+            Assert.True(HasNewLeader(run));
+            Assert.Equal(size, SidesOf(run)[0].Length);
+        });
 
     [Theory]
     [InlineData("shape: majority-minority, roles: [follower]", new[] { 2, 3 })]
     [InlineData("shape: isolate-one, roles: [follower]", new[] { 1, 4 })]
     [InlineData("shape: bridge, roles: [leader]", new[] { 2, 2, 1 })]
     public void A_leader_that_reaches_a_majority_stays(string keys, int[] sizes) =>
-        Assert.All(
-            Runs("dc: {nodes: 5}", "product: etcd", keys),
-            run =>
-            {
-                Assert.False(HasNewLeader(run));
-                Assert.Equal(sizes, SidesOf(run).Select(side => side.Length));
-            }
-        );
+        Assert.All(Runs("dc: {nodes: 5}", "product: etcd", keys), run =>
+        {
+            Assert.False(HasNewLeader(run));
+            Assert.Equal(sizes, SidesOf(run).Select(side => side.Length));
+        });
 
     [Fact]
     public void The_primary_of_a_pair_is_cut_off_from_its_standby_and_the_arbiter() =>
-        Assert.All(
-            Runs("dc: {nodes: 2}", "product: patroni", Minority, "50s"),
-            run =>
-            {
-                Assert.True(HasNewLeader(run));
-                Assert.Equal(["dc-1"], SidesOf(run)[0]);
-            }
-        );
+        Assert.All(Runs("dc: {nodes: 2}", "product: patroni", Minority, "50s"), run =>
+        {
+            Assert.True(HasNewLeader(run));
+            Assert.Equal(["dc-1"], SidesOf(run)[0]);
+        });
 
     [Fact]
     public void The_fault_is_not_applied_if_no_node_has_the_role() =>
-        Assert.All(
-            Runs("dc: {nodes: 3}", "kind: kv-store, protocol: quorum", Minority),
-            run => Assert.NotEqual(FaultStatus.Applied, run.Faults[0].Status)
+        Assert.All(Runs("dc: {nodes: 3}", "kind: kv-store, protocol: quorum", Minority), run =>
+            Assert.NotEqual(FaultStatus.Applied, run.Faults[0].Status)
         );
 
     [Theory]

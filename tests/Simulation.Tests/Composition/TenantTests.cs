@@ -31,9 +31,8 @@ public sealed class TenantTests
             "lost_writes == 0"
         );
 
-        Assert.All(
-            run.Causes.Where(one => one.Failed > 10),
-            one => Assert.Equal(("b", "down"), (one.Component, one.Fault))
+        Assert.All(run.Causes.Where(one => one.Failed > 10), one =>
+            Assert.Equal(("b", "down"), (one.Component, one.Fault))
         );
     }
 

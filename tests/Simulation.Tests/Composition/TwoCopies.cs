@@ -42,12 +42,10 @@ internal sealed partial record TwoCopies(
         IReadOnlyList<string> names = architecture.Graph.Names;
         string Qualify(string text) =>
             Word()
-                .Replace(
-                    text,
-                    word =>
-                        names.Contains(word.Value) || word.Value is ['a' or 'b', >= '1' and <= '3']
-                            ? $"@-{word}"
-                            : word.Value
+                .Replace(text, word =>
+                    names.Contains(word.Value) || word.Value is ['a' or 'b', >= '1' and <= '3']
+                        ? $"@-{word}"
+                        : word.Value
                 );
         RandomStream random = new RandomStream((ulong)architecture.Seed).Split("faults");
         string RandomFault()

@@ -100,13 +100,11 @@ public sealed class AssuranceTests
                 ScenarioCell cell in claims is [] ? [] : TestScenario.Load(Scenario(store, reads, expect))
             )
             {
-                Assert.All(
-                    TestScenario.RunWithNamedModels(cell).Expectations,
-                    one =>
-                        Assert.True(
-                            one.Judgement != Judgement.Failed,
-                            $"reads {reads}, seed {cell.Seed}: {one.That}: {one.Because}"
-                        )
+                Assert.All(TestScenario.RunWithNamedModels(cell).Expectations, one =>
+                    Assert.True(
+                        one.Judgement != Judgement.Failed,
+                        $"reads {reads}, seed {cell.Seed}: {one.That}: {one.Because}"
+                    )
                 );
             }
         }

@@ -122,18 +122,16 @@ internal static class BundledRuns
                 $"simlab run {string.Join(' ', scenarios)} exits with {exit}: {error}"
             );
             return scenarios
-                .Zip(
-                    reports,
-                    (scenario, report) =>
-                        (
-                            scenario,
-                            new BundledRun(
-                                (ExitCode)report.GetProperty("exit").GetInt32(),
-                                [.. report.GetProperty("runs").EnumerateArray()],
-                                writesReport ? PlaybacksIn(results, scenario) : [],
-                                isSummarized ? SummaryDifference(summaries, scenario) : null
-                            )
+                .Zip(reports, (scenario, report) =>
+                    (
+                        scenario,
+                        new BundledRun(
+                            (ExitCode)report.GetProperty("exit").GetInt32(),
+                            [.. report.GetProperty("runs").EnumerateArray()],
+                            writesReport ? PlaybacksIn(results, scenario) : [],
+                            isSummarized ? SummaryDifference(summaries, scenario) : null
                         )
+                    )
                 )
                 .ToDictionary(StringComparer.Ordinal);
         }

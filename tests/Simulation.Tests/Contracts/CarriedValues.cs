@@ -122,24 +122,20 @@ internal sealed class CarriedValues : PacketRule
     /// Returns all fields except those that only refer to values: the read set in a commit, the elements in an
     /// acknowledgement, and a body, which is the argument in the form that a script takes.
     /// </summary>
-    private static FieldInfo[] FieldsOf(Type type) =>
-        FieldsByType.GetOrAdd(
-            type,
-            _ =>
-            {
-                string named =
-                    type.Namespace == typeof(ShardRequest).Namespace ? "<Results>"
-                    : type == typeof(GossipAck) ? "<Elements>"
-                    : type == typeof(KvRequest) ? "<BoxedBody>"
-                    : "none";
-                return
-                [
-                    .. Bases(type)
-                        .SelectMany(owner => owner.GetFields(All))
-                        .Where(field => !field.Name.StartsWith(named, StringComparison.Ordinal)),
-                ];
-            }
-        );
+    private static FieldInfo[] FieldsOf(Type type) => FieldsByType.GetOrAdd(type, _ =>
+        {
+            string named =
+                type.Namespace == typeof(ShardRequest).Namespace ? "<Results>"
+                : type == typeof(GossipAck) ? "<Elements>"
+                : type == typeof(KvRequest) ? "<BoxedBody>"
+                : "none";
+            return
+            [
+                .. Bases(type)
+                    .SelectMany(owner => owner.GetFields(All))
+                    .Where(field => !field.Name.StartsWith(named, StringComparison.Ordinal)),
+            ];
+        });
 
     private static IEnumerable<Type> Bases(Type type)
     {

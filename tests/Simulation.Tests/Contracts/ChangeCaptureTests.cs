@@ -95,9 +95,8 @@ public sealed class ChangeCaptureTests
 
     [Fact]
     public void Capture_from_Redis_is_refused_with_the_reason() =>
-        Assert.Contains(
-            TestScenario.Problems(Capture("product: redis-cluster")),
-            problem => problem.Contains("Redis Cluster has no change log", StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(Capture("product: redis-cluster")), problem =>
+            problem.Contains("Redis Cluster has no change log", StringComparison.Ordinal)
         );
 
     private static string DuringFailover(string store, string load) =>

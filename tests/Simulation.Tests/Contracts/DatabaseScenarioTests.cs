@@ -88,9 +88,8 @@ public sealed class DatabaseScenarioTests
             result.Models.Any(outcome => ConsistencyModels.Find(outcome.Model)!.Checker == "transactions"),
             outcomes.Length > 0
         );
-        Assert.All(
-            outcomes,
-            outcome => Assert.True(outcome.Breaches > 0 || outcome.Clients != Judgement.Failed, $"{outcome}")
+        Assert.All(outcomes, outcome =>
+            Assert.True(outcome.Breaches > 0 || outcome.Clients != Judgement.Failed, $"{outcome}")
         );
     }
 }

@@ -120,14 +120,12 @@ public sealed class FingerprintTests
     private static void AssertDeclared(string scenario, IEnumerable<string> errors)
     {
         string text = File.ReadAllText(Repository.PathOf("scenarios", scenario + ".yaml"));
-        Assert.All(
-            errors,
-            error =>
-                Assert.True(
-                    FailureReason.Find(error) is not null
-                        || text.Contains($"fail(\"{error}\"", StringComparison.Ordinal),
-                    $"declare '{error}' in KnownError"
-                )
+        Assert.All(errors, error =>
+            Assert.True(
+                FailureReason.Find(error) is not null
+                    || text.Contains($"fail(\"{error}\"", StringComparison.Ordinal),
+                $"declare '{error}' in KnownError"
+            )
         );
     }
 

@@ -35,20 +35,17 @@ public sealed class HeadlineContractTests
         var component = new PlannedComponent("it", kind, new object());
 
         Assert.Distinct(kind.Headlines.Select(headline => headline.Label));
-        Assert.All(
-            kind.Headlines,
-            headline =>
-            {
-                MetricExpression? expression = new DeclaredHeadline(component, headline).ToExpression();
-                Assert.Empty(headline.EventNames.Except(kind.Happenings));
-                Assert.True(expression is not null || headline.EventNames.Count > 0, headline.Label);
-                Assert.True(
-                    headline.ChartTitle is null
-                        || (expression is not null && SeriesSampler.CanSample(expression)),
-                    $"{headline.Label} has no value over time"
-                );
-            }
-        );
+        Assert.All(kind.Headlines, headline =>
+        {
+            MetricExpression? expression = new DeclaredHeadline(component, headline).ToExpression();
+            Assert.Empty(headline.EventNames.Except(kind.Happenings));
+            Assert.True(expression is not null || headline.EventNames.Count > 0, headline.Label);
+            Assert.True(
+                headline.ChartTitle is null
+                    || (expression is not null && SeriesSampler.CanSample(expression)),
+                $"{headline.Label} has no value over time"
+            );
+        });
     }
 
     [SlowTheory]
@@ -79,9 +76,8 @@ public sealed class HeadlineContractTests
             select new DeclaredHeadline(component, headline).Qualify(headline.Label),
         ];
         Assert.Equal(row.Fingerprint, $"{result.Fingerprint:x16}");
-        Assert.Contains(
-            result.Headlines,
-            outcome => labels.Contains(outcome.Label) && outcome.Value is not null
+        Assert.Contains(result.Headlines, outcome =>
+            labels.Contains(outcome.Label) && outcome.Value is not null
         );
         Assert.Contains("class=\"answer\"", HtmlReport.Write(new Report([result])), StringComparison.Ordinal);
     }

@@ -65,16 +65,14 @@ public sealed partial class PlantedBugTests
 
         RunResult result = TestScenario.Run(TestScenario.Load(healthy)[0]);
 
-        Assert.All(
-            result.Expectations,
-            outcome => Assert.Equal((outcome.That, Judgement.Held), (outcome.That, outcome.Judgement))
+        Assert.All(result.Expectations, outcome =>
+            Assert.Equal((outcome.That, Judgement.Held), (outcome.That, outcome.Judgement))
         );
     }
 
     private static RunResult RunWithPlant(string file) =>
-        Runs.GetOrAdd(
-            file,
-            name => TestScenario.Run(TestScenario.LoadFile(Path.Combine("negative", name))[0])
+        Runs.GetOrAdd(file, name =>
+            TestScenario.Run(TestScenario.LoadFile(Path.Combine("negative", name))[0])
         );
 
     private static string TextOf(string file) =>

@@ -27,9 +27,8 @@ public sealed class RoleTests
         );
 
         Assert.Contains("client", played);
-        Assert.All(
-            played.Where(role => role.Length > 0),
-            role => Assert.Contains(role, LabCatalog.Kinds.Roles)
+        Assert.All(played.Where(role => role.Length > 0), role =>
+            Assert.Contains(role, LabCatalog.Kinds.Roles)
         );
     }
 

@@ -54,9 +54,8 @@ public sealed class StoreContractTests
     {
         RunResult result = Run(protocol);
 
-        Assert.All(
-            result.Expectations,
-            outcome => Assert.Equal((outcome.That, Judgement.Held), (outcome.That, outcome.Judgement))
+        Assert.All(result.Expectations, outcome =>
+            Assert.Equal((outcome.That, Judgement.Held), (outcome.That, outcome.Judgement))
         );
         Assert.All(result.Faults, fault => Assert.False(fault.TouchedNothing));
     }

@@ -94,10 +94,8 @@ public sealed class WriteFlowTests
         public override Component Deploy(ComponentDeployment deployment, MirrorOptions options)
         {
             Node node = deployment.World.Topology.Nodes[0];
-            ProcessRef mirror = deployment.World.Deploy(
-                node,
-                deployment.Name,
-                () => new Mirror(deployment, options.Skipped)
+            ProcessRef mirror = deployment.World.Deploy(node, deployment.Name, () =>
+                new Mirror(deployment, options.Skipped)
             );
             Component main = deployment.Find("main");
             return new Component(deployment.Name, "a mirror", [mirror], main.Truth)

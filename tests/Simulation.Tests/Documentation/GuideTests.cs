@@ -22,11 +22,9 @@ public sealed class GuideTests
             StringComparison.Ordinal
         );
         Assert.NotEmpty(page.Scenarios);
-        Assert.Contains(
-            page.Links,
-            link =>
-                link.Target.StartsWith("../../results/", StringComparison.Ordinal)
-                && link.Target.EndsWith(".svg", StringComparison.Ordinal)
+        Assert.Contains(page.Links, link =>
+            link.Target.StartsWith("../../results/", StringComparison.Ordinal)
+            && link.Target.EndsWith(".svg", StringComparison.Ordinal)
         );
         Assert.Equal("what-the-model-leaves-out", page.Anchors.Last());
         Assert.Contains(new MarkdownPage("README.md").Links, link => link.Target == page.File);
@@ -53,18 +51,12 @@ public sealed class GuideTests
         );
 
         Assert.NotEmpty(shown[1..]);
-        Assert.All(
-            shown[1..],
-            cells =>
-            {
-                string[] row = Assert.Single(
-                    report,
-                    row =>
-                        row[0].Length > 0
-                        && cells[0].TrimStart('*').StartsWith(row[0], StringComparison.Ordinal)
-                );
-                Assert.Equal(row[1..cells.Length], cells[1..]);
-            }
-        );
+        Assert.All(shown[1..], cells =>
+        {
+            string[] row = Assert.Single(report, row =>
+                row[0].Length > 0 && cells[0].TrimStart('*').StartsWith(row[0], StringComparison.Ordinal)
+            );
+            Assert.Equal(row[1..cells.Length], cells[1..]);
+        });
     }
 }

@@ -27,9 +27,8 @@ public sealed class ManualScenarioTests
     [SlowTheory]
     [MemberData(nameof(Pages))]
     public void The_scenarios_on_the_page_pass(string page) =>
-        Assert.All(
-            new MarkdownPage(page).Scenarios.SelectMany(Run),
-            outcome => Assert.Equal((outcome.That, Judgement.Held), (outcome.That, outcome.Judgement))
+        Assert.All(new MarkdownPage(page).Scenarios.SelectMany(Run), outcome =>
+            Assert.Equal((outcome.That, Judgement.Held), (outcome.That, outcome.Judgement))
         );
 
     [SlowTheory]

@@ -22,9 +22,8 @@ public sealed class TopicTests
         Assert.All(Topic.All, topic => Assert.NotEmpty(topic.Example));
         // A longer line would be wrapped, and could no longer be copied.
         Assert.All(Topic.All.SelectMany(topic => topic.Example), line => Assert.InRange(line.Length, 0, 76));
-        Assert.All(
-            Topic.All.SelectMany(topic => topic.Body.Split("```")[^1].Split('\n')),
-            line => Assert.Matches(@"^(## .*|- .*|  \S.*|)$", line)
+        Assert.All(Topic.All.SelectMany(topic => topic.Body.Split("```")[^1].Split('\n')), line =>
+            Assert.Matches(@"^(## .*|- .*|  \S.*|)$", line)
         );
     }
 

@@ -32,10 +32,8 @@ public sealed class MirrorDefinition : ComponentDefinition<MirrorOptions>
             $"{deployment.Name}.backup@{nodes[^1].Name}",
             () => new MirrorBackup()
         );
-        ProcessRef primary = deployment.World.Deploy(
-            nodes[0],
-            $"{deployment.Name}@{nodes[0].Name}",
-            () => new MirrorPrimary(backup, options, deployment.Truth)
+        ProcessRef primary = deployment.World.Deploy(nodes[0], $"{deployment.Name}@{nodes[0].Name}", () =>
+            new MirrorPrimary(backup, options, deployment.Truth)
         );
         return new Component(deployment.Name, "a primary and a backup", [primary], deployment.Truth);
     }

@@ -39,10 +39,8 @@ public sealed class ProxyDefinition : ComponentDefinition<ProxyOptions>
     {
         Component target = deployment.Find(options.To);
         Node node = deployment.World.Topology.Nodes.First(node => !node.IsClient);
-        ProcessRef proxy = deployment.World.Deploy(
-            node,
-            $"{deployment.Name}@{node.Name}",
-            () => new Proxy(deployment.Name, target)
+        ProcessRef proxy = deployment.World.Deploy(node, $"{deployment.Name}@{node.Name}", () =>
+            new Proxy(deployment.Name, target)
         );
         return new Component(deployment.Name, $"proxy on {node.Name}", [proxy], target.Truth)
         {

@@ -25,10 +25,8 @@ public sealed class SingleCopyDefinition : ComponentDefinition<SingleCopyOptions
     public override Component Deploy(ComponentDeployment deployment, SingleCopyOptions options)
     {
         Node node = deployment.World.Topology.Nodes.First(node => node.IsIn(options.RunsOn));
-        ProcessRef only = deployment.World.Deploy(
-            node,
-            $"{deployment.Name}@{node.Name}",
-            () => new SingleCopy(deployment.Truth)
+        ProcessRef only = deployment.World.Deploy(node, $"{deployment.Name}@{node.Name}", () =>
+            new SingleCopy(deployment.Truth)
         );
         return new Component(deployment.Name, $"one copy on {node.Name}", [only], deployment.Truth);
     }

@@ -89,10 +89,8 @@ public sealed class FileConfinementTests : IDisposable
     {
         _site.AddFifo("fifo");
 
-        Assert.All(
-            Uses(_site.PathOf("fifo")),
-            text =>
-                Assert.Contains("not a regular file", Problems(text, root: null), StringComparison.Ordinal)
+        Assert.All(Uses(_site.PathOf("fifo")), text =>
+            Assert.Contains("not a regular file", Problems(text, root: null), StringComparison.Ordinal)
         );
     }
 

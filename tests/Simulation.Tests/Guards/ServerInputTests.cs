@@ -32,9 +32,8 @@ public sealed class ServerInputTests
     {
         string text = $"params: {{p: {Repeat("x", 50_000)}}}\ntitle: '{Repeat("${p}", 100)}'\n" + Plain;
 
-        Assert.Contains(
-            TestScenario.Problems(text),
-            problem => problem.StartsWith("parameters add", StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(text), problem =>
+            problem.StartsWith("parameters add", StringComparison.Ordinal)
         );
     }
 

@@ -103,9 +103,8 @@ public sealed class KnownAnswerTests
         );
 
         Assert.True(exit == 0, output + error);
-        Assert.All(
-            ValidationCatalog.All,
-            row => Assert.Contains(row.Id, output + error, StringComparison.Ordinal)
+        Assert.All(ValidationCatalog.All, row =>
+            Assert.Contains(row.Id, output + error, StringComparison.Ordinal)
         );
     }
 

@@ -53,10 +53,8 @@ public sealed class NegativeControlTests
 
     [SlowFact]
     public void Failover_presets_are_calibrated_and_have_no_lower_bound_of_zero() =>
-        Assert.All(
-            ValidationCatalog.Find("FAILOVER")!.Ask(Effort.Quick),
-            answer =>
-                Assert.True(answer is { IsMet: true, IsCalibrated: true, Published: > 0 }, answer.ToString())
+        Assert.All(ValidationCatalog.Find("FAILOVER")!.Ask(Effort.Quick), answer =>
+            Assert.True(answer is { IsMet: true, IsCalibrated: true, Published: > 0 }, answer.ToString())
         );
 
     private static ValidationRow Row(NegativeControl first, NegativeControl second) =>

@@ -40,15 +40,11 @@ public sealed class ComponentPlacementTests
             PlacementOutcome[] placements = PlacementsOf(components, rule);
 
             Assert.NotEmpty(placements);
-            Assert.All(
-                placements,
-                placement =>
-                    Assert.Equal(
-                        Enumerable.Repeat((placement.Groups, 0, 0), 3),
-                        placement.Domains.Select(cloud =>
-                            (cloud.Replicas, cloud.QuorumsLost, cloud.GroupsLost)
-                        )
-                    )
+            Assert.All(placements, placement =>
+                Assert.Equal(
+                    Enumerable.Repeat((placement.Groups, 0, 0), 3),
+                    placement.Domains.Select(cloud => (cloud.Replicas, cloud.QuorumsLost, cloud.GroupsLost))
+                )
             );
         }
     }

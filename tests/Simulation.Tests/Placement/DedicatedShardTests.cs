@@ -41,9 +41,8 @@ public sealed class DedicatedShardTests
 
             Assert.All(shards, shard => Assert.Equal(replicas, shard.Length));
             Assert.Distinct(shards.SelectMany(shard => shard).Select(node => node.Name));
-            Assert.All(
-                topology == ThreeZones ? shards : [],
-                shard => Assert.Distinct(shard.Select(node => node.Place.Zone))
+            Assert.All(topology == ThreeZones ? shards : [], shard =>
+                Assert.Distinct(shard.Select(node => node.Place.Zone))
             );
         }
     }
@@ -75,10 +74,8 @@ public sealed class DedicatedShardTests
 
         NodeOutcome[][] shards = ShardsOf(run, 2);
         Assert.Distinct(shards.SelectMany(shard => shard).Select(node => node.Name));
-        Assert.All(
-            shards,
-            shard =>
-                Assert.Equal([2, 2, 1], shard.CountBy(node => node.Place.Region).Select(one => one.Value))
+        Assert.All(shards, shard =>
+            Assert.Equal([2, 2, 1], shard.CountBy(node => node.Place.Region).Select(one => one.Value))
         );
     }
 

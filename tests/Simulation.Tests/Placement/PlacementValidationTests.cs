@@ -59,9 +59,8 @@ public sealed class PlacementValidationTests
         string component,
         string message
     ) =>
-        Assert.Contains(
-            TestScenario.Problems(Text($"x: {{kind: {component}}}")),
-            problem => problem.Contains(message, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(Text($"x: {{kind: {component}}}")), problem =>
+            problem.Contains(message, StringComparison.Ordinal)
         );
 
     [Fact]

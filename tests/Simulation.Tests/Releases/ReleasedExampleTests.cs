@@ -20,13 +20,10 @@ public sealed class ReleasedExampleTests
                 StringComparer.Ordinal
             );
 
-        Corrections.AssertListed(
-            "example",
-            name,
-            release =>
-                release.Example(name) is var (text, exit) && exits[text] != exit
-                    ? [$"exit {exit} -> {exits[text]}"]
-                    : []
+        Corrections.AssertListed("example", name, release =>
+            release.Example(name) is var (text, exit) && exits[text] != exit
+                ? [$"exit {exit} -> {exits[text]}"]
+                : []
         );
     }
 }

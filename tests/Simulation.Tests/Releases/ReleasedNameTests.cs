@@ -32,9 +32,8 @@ public sealed class ReleasedNameTests : IDisposable
                 ),
         ];
 
-        Assert.All(
-            Release.SubjectsOf("list"),
-            kind => AssertKept("list", kind, name => entries.Contains((kind, name)))
+        Assert.All(Release.SubjectsOf("list"), kind =>
+            AssertKept("list", kind, name => entries.Contains((kind, name)))
         );
     }
 
@@ -44,19 +43,16 @@ public sealed class ReleasedNameTests : IDisposable
 
     [SlowFact]
     public void Every_template_can_still_be_copied() =>
-        AssertKept(
-            "new",
-            "templates",
-            name =>
-                InProcessCli
-                    .Run(
-                        "",
-                        "new",
-                        name,
-                        "--file",
-                        name.StartsWith("dotnet-", StringComparison.Ordinal) ? _site.PathOf(name) : "-"
-                    )
-                    .Exit == 0
+        AssertKept("new", "templates", name =>
+            InProcessCli
+                .Run(
+                    "",
+                    "new",
+                    name,
+                    "--file",
+                    name.StartsWith("dotnet-", StringComparison.Ordinal) ? _site.PathOf(name) : "-"
+                )
+                .Exit == 0
         );
 
     [SlowTheory]
@@ -105,22 +101,16 @@ public sealed class ReleasedNameTests : IDisposable
         HashSet<string> missing = [.. names.Where(name => !exists(name))];
 
         Assert.NotEmpty(names);
-        Corrections.AssertListed(
-            kind,
-            subject,
-            release =>
-                release.ValuesOf(kind, subject).Where(missing.Contains).Select(name => $"{name} is gone")
+        Corrections.AssertListed(kind, subject, release =>
+            release.ValuesOf(kind, subject).Where(missing.Contains).Select(name => $"{name} is gone")
         );
     }
 
     private static void AssertFaultsKept(string kind, string subject, string file)
     {
         HashSet<string> listed = [.. FaultsOf(file)];
-        AssertKept(
-            kind,
-            subject,
-            id =>
-                listed.Contains(id) || InProcessCli.Run("", "survey", file, "--list", "--fault", id).Exit == 0
+        AssertKept(kind, subject, id =>
+            listed.Contains(id) || InProcessCli.Run("", "survey", file, "--list", "--fault", id).Exit == 0
         );
     }
 

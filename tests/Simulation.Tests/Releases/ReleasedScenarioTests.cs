@@ -20,29 +20,24 @@ public sealed class ReleasedScenarioTests
 
     [Fact]
     public void Every_correction_belongs_to_a_check_and_names_a_wrong_result() =>
-        Assert.All(
-            Corrections.Lines,
-            fields =>
+        Assert.All(Corrections.Lines, fields =>
+        {
+            Assert.True(fields is [_, _, _, _, [_, ..]], "a line needs five fields");
+            IEnumerable<string> subjects = fields[0] switch
             {
-                Assert.True(fields is [_, _, _, _, [_, ..]], "a line needs five fields");
-                IEnumerable<string> subjects = fields[0] switch
-                {
-                    "load" or "set" => Release.SubjectsOf("scenario"),
-                    "verdict" => ReleasedVerdicts.Scenarios,
-                    "scenario" or "commit" => [],
-                    var kind => Release.SubjectsOf(kind),
-                };
-                Assert.Contains(fields[1], subjects, StringComparer.Ordinal);
-            }
-        );
+                "load" or "set" => Release.SubjectsOf("scenario"),
+                "verdict" => ReleasedVerdicts.Scenarios,
+                "scenario" or "commit" => [],
+                var kind => Release.SubjectsOf(kind),
+            };
+            Assert.Contains(fields[1], subjects, StringComparer.Ordinal);
+        });
 
     [SlowTheory]
     [MemberData(nameof(Scenarios))]
     public void A_released_file_loads_without_a_warning(string name) =>
-        Corrections.AssertListed(
-            "load",
-            name,
-            release => release.Scenario(name)?.Load().Problems.Select(Describe) ?? []
+        Corrections.AssertListed("load", name, release =>
+            release.Scenario(name)?.Load().Problems.Select(Describe) ?? []
         );
 
     /// <summary>A value can contradict other cells, so the released file's warnings do not count.</summary>
@@ -66,10 +61,8 @@ public sealed class ReleasedScenarioTests
                     )
             select $"{set}: {problem}";
 
-        Corrections.AssertListed(
-            "set",
-            name,
-            release => release.Scenario(name) is { } released ? NewProblems(released) : []
+        Corrections.AssertListed("set", name, release =>
+            release.Scenario(name) is { } released ? NewProblems(released) : []
         );
     }
 

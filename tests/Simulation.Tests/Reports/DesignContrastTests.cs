@@ -118,9 +118,8 @@ public sealed class DesignContrastTests
     public void The_errors_of_a_bad_release_are_not_traced_to_a_fault_that_overlaps_them() =>
         Assert.Null(
             Assert
-                .Single(
-                    TestScenario.Run(TestScenario.LoadFile("swarm-of-platforms.yaml")[0]).Causes,
-                    one => one.Cause.Error?.Label == "application error"
+                .Single(TestScenario.Run(TestScenario.LoadFile("swarm-of-platforms.yaml")[0]).Causes, one =>
+                    one.Cause.Error?.Label == "application error"
                 )
                 .Fault
         );

@@ -29,9 +29,8 @@ public sealed class KafkaOutageTests
         Assert.Equal(
             waits,
             Assert
-                .Single(
-                    Run(Recording.All[recording].Scenario).Mechanisms,
-                    one => one.Name == "stopped-member"
+                .Single(Run(Recording.All[recording].Scenario).Mechanisms, one =>
+                    one.Name == "stopped-member"
                 )
                 .Text.Contains("the rebalance had to wait", StringComparison.Ordinal)
         );

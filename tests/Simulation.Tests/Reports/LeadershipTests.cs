@@ -76,9 +76,8 @@ public sealed class LeadershipTests
     {
         var player = new PlayerEngine(PlaybackJson.Write(Split.Value));
 
-        Assert.DoesNotContain(
-            player.BadgesAt(1.9),
-            badge => badge.Contains("primaries", StringComparison.Ordinal)
+        Assert.DoesNotContain(player.BadgesAt(1.9), badge =>
+            badge.Contains("primaries", StringComparison.Ordinal)
         );
         Assert.Contains("db: two primaries (+1 more)", player.BadgesAt(7));
         Assert.Contains("db on a, primary, cut off", player.TooltipsAt(7));

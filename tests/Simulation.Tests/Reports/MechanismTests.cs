@@ -177,9 +177,8 @@ public sealed class MechanismTests
     {
         RunResult run = RunConsumer(options, Crash.Replace("crash", fault, StringComparison.Ordinal));
 
-        MechanismOutcome outage = Assert.Single(
-            run.Mechanisms,
-            one => one.Name is "stopped-member" or "rebalance"
+        MechanismOutcome outage = Assert.Single(run.Mechanisms, one =>
+            one.Name is "stopped-member" or "rebalance"
         );
         Assert.Equal(isNamed, outage.Text.Contains("session timed out", StringComparison.Ordinal));
     }
@@ -200,9 +199,8 @@ public sealed class MechanismTests
         string causes = CausesOf(run);
         Assert.Contains("overloaded", causes, StringComparison.Ordinal);
         Assert.Equal(isHot, causes.Contains("hot key", StringComparison.Ordinal));
-        Assert.All(
-            run.Mechanisms.Where(one => one.Name == "key-skew"),
-            one => Assert.Matches(@"got (4[4-9]|5[0-6])% of the requests", one.Text)
+        Assert.All(run.Mechanisms.Where(one => one.Name == "key-skew"), one =>
+            Assert.Matches(@"got (4[4-9]|5[0-6])% of the requests", one.Text)
         );
     }
 
@@ -223,14 +221,11 @@ public sealed class MechanismTests
         // Patroni renews a lease of 30 s every 10 s.
         CauseChain[] chains = [.. CausesView.ChainsOf(run).Where(chain => chain.Fault is not null)];
         Assert.Equal(2, chains.Length);
-        Assert.All(
-            chains,
-            chain =>
-            {
-                MechanismOutcome detection = Assert.Single(chain.Mechanisms);
-                Assert.InRange((detection.Last - chain.Fault!.Start).TotalSeconds, 20, 31);
-            }
-        );
+        Assert.All(chains, chain =>
+        {
+            MechanismOutcome detection = Assert.Single(chain.Mechanisms);
+            Assert.InRange((detection.Last - chain.Fault!.Start).TotalSeconds, 20, 31);
+        });
     }
 
     [SlowTheory]

@@ -47,9 +47,8 @@ public sealed class MovingFaultTests
             rerun.Playback,
             StringComparison.Ordinal
         );
-        Assert.Contains(
-            JsonNode.Parse(rerun.Playback!)!["faults"]!.AsArray(),
-            fault => (string?)fault!["id"] == "chase"
+        Assert.Contains(JsonNode.Parse(rerun.Playback!)!["faults"]!.AsArray(), fault =>
+            (string?)fault!["id"] == "chase"
         );
     }
 }

@@ -81,11 +81,9 @@ public sealed class ReshardingReportTests
             Grow + "  - {id: slow, at: 12s, inject: add-shard, component: db, move: {rate: 1MB/s}}\n" + claim
         );
 
-        Assert.Contains(
-            run.Expectations,
-            one =>
-                one.Judgement == Judgement.Unknown
-                && one.Because.Contains("slow did not finish", StringComparison.Ordinal)
+        Assert.Contains(run.Expectations, one =>
+            one.Judgement == Judgement.Unknown
+            && one.Because.Contains("slow did not finish", StringComparison.Ordinal)
         );
 
         // 8 MB of 33 MB.

@@ -28,13 +28,11 @@ public sealed class ResultsFolderTests : IDisposable
 
         Assert.Equal(files, Files(second));
         Assert.True(files.Length > 60, $"{files.Length} files");
-        Assert.All(
-            files,
-            file =>
-                Assert.Equal(
-                    File.ReadAllBytes(Path.Combine(first, file)),
-                    File.ReadAllBytes(Path.Combine(second, file))
-                )
+        Assert.All(files, file =>
+            Assert.Equal(
+                File.ReadAllBytes(Path.Combine(first, file)),
+                File.ReadAllBytes(Path.Combine(second, file))
+            )
         );
     }
 
@@ -202,9 +200,8 @@ public sealed class ResultsFolderTests : IDisposable
             .Where(file => !file.EndsWith(".gz", StringComparison.Ordinal))
             .Select(file => File.ReadAllText(Path.Combine(folder, file)));
 
-        Assert.All(
-            texts,
-            text => Assert.True(!text.Contains('\r', StringComparison.Ordinal) && text.EndsWith('\n'))
+        Assert.All(texts, text =>
+            Assert.True(!text.Contains('\r', StringComparison.Ordinal) && text.EndsWith('\n'))
         );
     }
 
@@ -228,25 +225,20 @@ public sealed class ResultsFolderTests : IDisposable
         IReadOnlyList<Chart> charts = ChartCatalog.Draw(new Report(SampleRuns.Matrix(42, 43)));
 
         Assert.Equal(ChartCatalog.All.Count, charts.Count);
-        Assert.All(
-            charts,
-            chart =>
-            {
-                XElement root = XDocument.Parse(chart.Svg).Root!;
-                XNamespace svg = "http://www.w3.org/2000/svg";
-                Assert.NotEmpty(root.Element(svg + "title")!.Value);
-                Assert.All(
-                    SampleRuns.Levels,
-                    level =>
-                        Assert.Contains(level, root.Element(svg + "desc")!.Value, StringComparison.Ordinal)
-                );
-                string inner = chart.Svg.Replace(svg.NamespaceName, "", StringComparison.Ordinal);
-                Assert.DoesNotContain("http", inner, StringComparison.Ordinal);
-                Assert.DoesNotContain("url(", inner, StringComparison.Ordinal);
-                Assert.DoesNotContain("href", inner, StringComparison.Ordinal);
-                Assert.DoesNotContain("NaN", inner, StringComparison.Ordinal);
-            }
-        );
+        Assert.All(charts, chart =>
+        {
+            XElement root = XDocument.Parse(chart.Svg).Root!;
+            XNamespace svg = "http://www.w3.org/2000/svg";
+            Assert.NotEmpty(root.Element(svg + "title")!.Value);
+            Assert.All(SampleRuns.Levels, level =>
+                Assert.Contains(level, root.Element(svg + "desc")!.Value, StringComparison.Ordinal)
+            );
+            string inner = chart.Svg.Replace(svg.NamespaceName, "", StringComparison.Ordinal);
+            Assert.DoesNotContain("http", inner, StringComparison.Ordinal);
+            Assert.DoesNotContain("url(", inner, StringComparison.Ordinal);
+            Assert.DoesNotContain("href", inner, StringComparison.Ordinal);
+            Assert.DoesNotContain("NaN", inner, StringComparison.Ordinal);
+        });
     }
 
     [Fact]

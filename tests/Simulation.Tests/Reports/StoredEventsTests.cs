@@ -63,9 +63,8 @@ public sealed class StoredEventsTests : IDisposable
     private void Write(string file, params long[] seconds)
     {
         using EventsJsonl log = new(Path.Combine(_folder, file));
-        Array.ForEach(
-            seconds,
-            second => log.Write(new SimTime(second * Second), TraceKind.Sent, "a", "b", "Ping")
+        Array.ForEach(seconds, second =>
+            log.Write(new SimTime(second * Second), TraceKind.Sent, "a", "b", "Ping")
         );
     }
 }

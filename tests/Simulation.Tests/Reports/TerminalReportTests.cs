@@ -113,9 +113,8 @@ public sealed class TerminalReportTests
                 )
             )
         );
-        Assert.All(
-            lines.Where(line => line.ToString().Contains("avail", StringComparison.Ordinal)),
-            line => Assert.True(line.ToString().Length <= 80)
+        Assert.All(lines.Where(line => line.ToString().Contains("avail", StringComparison.Ordinal)), line =>
+            Assert.True(line.ToString().Length <= 80)
         );
     }
 
@@ -132,9 +131,8 @@ public sealed class TerminalReportTests
                 .Select(part => string.Concat(part.Select(span => span.Text))),
         ];
 
-        Assert.All(
-            parts,
-            part => Assert.True(part.Length < 40 && part.StartsWith("        word", StringComparison.Ordinal))
+        Assert.All(parts, part =>
+            Assert.True(part.Length < 40 && part.StartsWith("        word", StringComparison.Ordinal))
         );
         Assert.Equal(60, parts.Sum(part => part.Split(' ', StringSplitOptions.RemoveEmptyEntries).Length));
     }

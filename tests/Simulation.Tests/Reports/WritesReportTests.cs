@@ -77,9 +77,8 @@ public sealed class WritesReportTests : IDisposable
             new Report([Audited, SampleRuns.Run("eventual", 1) with { Writes = Rows[..1] }])
         );
 
-        string section = Assert.Single(
-            html.Split("<section"),
-            part => part.StartsWith(" id=\"writes\"", StringComparison.Ordinal)
+        string section = Assert.Single(html.Split("<section"), part =>
+            part.StartsWith(" id=\"writes\"", StringComparison.Ordinal)
         );
         Assert.Contains("lost in &lt;pg&gt;.", section, StringComparison.Ordinal);
         string[] tables =

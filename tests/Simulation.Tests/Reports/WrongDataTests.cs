@@ -129,9 +129,8 @@ public sealed class WrongDataTests
 
         Explanations explanations = new(report);
 
-        Assert.Contains(
-            report.Designs.SelectMany(design => explanations.Of(design).Take(1)),
-            first => Regex.IsMatch(string.Join(' ', first.Lines.Concat(first.Sentences)), pattern)
+        Assert.Contains(report.Designs.SelectMany(design => explanations.Of(design).Take(1)), first =>
+            Regex.IsMatch(string.Join(' ', first.Lines.Concat(first.Sentences)), pattern)
         );
     }
 

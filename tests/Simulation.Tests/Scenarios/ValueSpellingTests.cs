@@ -59,9 +59,8 @@ public sealed class ValueSpellingTests
             new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null }
         );
 
-        Assert.Contains(
-            loaded.Problems,
-            problem => problem.Message.Contains("off", StringComparison.Ordinal)
+        Assert.Contains(loaded.Problems, problem =>
+            problem.Message.Contains("off", StringComparison.Ordinal)
         );
         Assert.Equal(isError, loaded.Cells.Count == 0);
     }

@@ -54,15 +54,13 @@ public sealed class GalleryTests
 
     [Fact]
     public void Each_leading_total_is_in_its_recording() =>
-        Assert.All(
-            Example.All.Where(one => one.LeadingTotal is not null),
-            example =>
-                Assert.Contains(
-                    example.LeadingTotal,
-                    from run in example.Runs
-                    from total in JsonElement.Parse(run.Playback).GetProperty("totals").EnumerateArray()
-                    select total.GetProperty("label").GetString()
-                )
+        Assert.All(Example.All.Where(one => one.LeadingTotal is not null), example =>
+            Assert.Contains(
+                example.LeadingTotal,
+                from run in example.Runs
+                from total in JsonElement.Parse(run.Playback).GetProperty("totals").EnumerateArray()
+                select total.GetProperty("label").GetString()
+            )
         );
 
     [SlowTheory]
@@ -112,9 +110,8 @@ public sealed class GalleryTests
         Assert.Empty(Workbench.Load(laboratory, rerun.Scenario!).Found);
         Assert.Empty(download.Ignored);
         Assert.Equal(Field(recorded.Playback, "totals"), Field(rerun.Playback!, "totals"));
-        Assert.All(
-            [rerun.Playback!, PlaybackJson.Write(TestScenario.Run(download))],
-            playback => Assert.Equal(Field(recorded.Playback, "fingerprint"), Field(playback, "fingerprint"))
+        Assert.All([rerun.Playback!, PlaybackJson.Write(TestScenario.Run(download))], playback =>
+            Assert.Equal(Field(recorded.Playback, "fingerprint"), Field(playback, "fingerprint"))
         );
     }
 

@@ -74,9 +74,8 @@ public sealed class LabServerTests
         string table = await folder.TextAsync("table");
 
         Assert.Single(await folder.KeysAsync());
-        Assert.All(
-            SampleRuns.Levels,
-            level => Assert.Contains($"</span> {level}<", table, StringComparison.Ordinal)
+        Assert.All(SampleRuns.Levels, level =>
+            Assert.Contains($"</span> {level}<", table, StringComparison.Ordinal)
         );
         Assert.Contains(">42 43<", table, StringComparison.Ordinal);
     }

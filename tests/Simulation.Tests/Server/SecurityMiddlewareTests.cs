@@ -141,9 +141,8 @@ public sealed class SecurityMiddlewareTests
         string elsewhere = Directory
             .CreateDirectory(Path.Combine(folder.Outside, "elsewhere", "abc"))
             .FullName;
-        Array.ForEach(
-            Directory.GetFiles(run),
-            file => File.Copy(file, Path.Combine(elsewhere, Path.GetFileName(file)))
+        Array.ForEach(Directory.GetFiles(run), file =>
+            File.Copy(file, Path.Combine(elsewhere, Path.GetFileName(file)))
         );
         await File.WriteAllTextAsync(Path.Combine(elsewhere, "secret.txt"), Secret, Cancel);
         Directory.CreateSymbolicLink(Path.Combine(folder.Root, "linked"), Path.GetDirectoryName(elsewhere)!);

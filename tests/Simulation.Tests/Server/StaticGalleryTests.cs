@@ -35,13 +35,11 @@ public sealed partial class StaticGalleryTests
     {
         Dictionary<string, string> files = await WriteFilesAsync();
 
-        Assert.All(
-            files,
-            file =>
-                Assert.True(
-                    Golden.ExpectedAt(Path.Combine(Folder, file.Key), file.Value) == file.Value,
-                    $"results/gallery/{file.Key} is out of date: run .ci/run update-gallery"
-                )
+        Assert.All(files, file =>
+            Assert.True(
+                Golden.ExpectedAt(Path.Combine(Folder, file.Key), file.Value) == file.Value,
+                $"results/gallery/{file.Key} is out of date: run .ci/run update-gallery"
+            )
         );
         FileInfo[] stored = new DirectoryInfo(Folder).GetFiles();
         Assert.Equal(files.Keys.Order(), stored.Select(file => file.Name).Order());
@@ -66,8 +64,8 @@ public sealed partial class StaticGalleryTests
 
         foreach (string name in AddressesIn(files.Values).Except(files.Keys).ToArray())
         {
-            files[name] =
-                Assets.Find(name)?.Text ?? throw new InvalidOperationException($"{name} needs a server");
+            files[name] = Assets.Find(name)?.Text
+                ?? throw new InvalidOperationException($"{name} needs a server");
         }
 
         return files;

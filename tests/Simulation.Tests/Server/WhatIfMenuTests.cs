@@ -92,18 +92,12 @@ public sealed class WhatIfMenuTests
             ],
             key => Assert.Contains(faults, fault => fault.Contains(key, StringComparison.Ordinal))
         );
-        Assert.All(
-            faults,
-            fault =>
-            {
-                Rerun rerun = WhatIf.Run(laboratory, new(cell.WrittenText!, [fault]), _ => { }, () => false);
-                Assert.Equal("", string.Concat(rerun.Problems));
-                Assert.Equal(
-                    hashes.Length / 2,
-                    hashes.AsSpan().CommonPrefixLength(HashesOf(rerun.Playback!))
-                );
-            }
-        );
+        Assert.All(faults, fault =>
+        {
+            Rerun rerun = WhatIf.Run(laboratory, new(cell.WrittenText!, [fault]), _ => { }, () => false);
+            Assert.Equal("", string.Concat(rerun.Problems));
+            Assert.Equal(hashes.Length / 2, hashes.AsSpan().CommonPrefixLength(HashesOf(rerun.Playback!)));
+        });
     }
 
     [SlowFact]
@@ -115,20 +109,16 @@ public sealed class WhatIfMenuTests
         ILaboratory laboratory = Laboratory.Create();
 
         PlaybackContract.AssertMatches(run);
-        Assert.Single(
-            PlaybackContract.AssertDraws(playback, times: 3).TooltipsAt(3),
-            text => text.Contains(", leader", StringComparison.Ordinal)
+        Assert.Single(PlaybackContract.AssertDraws(playback, times: 3).TooltipsAt(3), text =>
+            text.Contains(", leader", StringComparison.Ordinal)
         );
         Assert.NotEmpty(EntriesOf(playback));
-        Assert.All(
-            EntriesOf(playback),
-            fault =>
-            {
-                Rerun rerun = WhatIf.Run(laboratory, new(cell.WrittenText!, [fault]), _ => { }, () => false);
-                Assert.Equal("", string.Concat(rerun.Problems));
-                Assert.NotEqual(playback, rerun.Playback, StringComparer.Ordinal);
-            }
-        );
+        Assert.All(EntriesOf(playback), fault =>
+        {
+            Rerun rerun = WhatIf.Run(laboratory, new(cell.WrittenText!, [fault]), _ => { }, () => false);
+            Assert.Equal("", string.Concat(rerun.Problems));
+            Assert.NotEqual(playback, rerun.Playback, StringComparer.Ordinal);
+        });
     }
 
     [SlowTheory]
@@ -149,15 +139,13 @@ public sealed class WhatIfMenuTests
             """
         )[0];
 
-        string[] faults = Array.FindAll(
-            EntriesOf(PlaybackJson.Write(TestScenario.Run(cell))),
-            fault => fault.Contains("inject: promote", StringComparison.Ordinal)
+        string[] faults = Array.FindAll(EntriesOf(PlaybackJson.Write(TestScenario.Run(cell))), fault =>
+            fault.Contains("inject: promote", StringComparison.Ordinal)
         );
 
         Assert.Equal(standbys, faults.Length);
-        Assert.All(
-            faults.Select(fault => WithFaults(cell, [fault])),
-            changed => Assert.Equal(FaultStatus.Applied, TestScenario.Run(changed).Faults[0].Status)
+        Assert.All(faults.Select(fault => WithFaults(cell, [fault])), changed =>
+            Assert.Equal(FaultStatus.Applied, TestScenario.Run(changed).Faults[0].Status)
         );
     }
 

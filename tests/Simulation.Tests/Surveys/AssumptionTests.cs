@@ -80,9 +80,8 @@ public sealed class AssumptionTests
         ];
         Directory.Delete(folder, recursive: true);
 
-        Assert.All(
-            reports,
-            text => Assert.Contains("No trace shows this call failing", text, StringComparison.Ordinal)
+        Assert.All(reports, text =>
+            Assert.Contains("No trace shows this call failing", text, StringComparison.Ordinal)
         );
     }
 

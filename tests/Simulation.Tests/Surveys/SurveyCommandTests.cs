@@ -193,9 +193,8 @@ public sealed class SurveyCommandTests
         );
 
         Assert.Equal(2, exit);
-        Assert.All(
-            XElement.Parse(output).Descendants("testcase").DefaultIfEmpty(),
-            test => Assert.NotNull(test?.Element("error"))
+        Assert.All(XElement.Parse(output).Descendants("testcase").DefaultIfEmpty(), test =>
+            Assert.NotNull(test?.Element("error"))
         );
     }
 

@@ -158,9 +158,8 @@ public sealed class SurveyGateTests
             $"workers: 100, service-time: {{empirical: [{table}]}}"
         );
 
-        Assert.All(
-            Rows(scenario, "--fault", "recs:down"),
-            row => Assert.InRange(row.Result(1, "latency_p99_ns"), 70e6, 80e6)
+        Assert.All(Rows(scenario, "--fault", "recs:down"), row =>
+            Assert.InRange(row.Result(1, "latency_p99_ns"), 70e6, 80e6)
         );
     }
 

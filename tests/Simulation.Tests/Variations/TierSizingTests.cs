@@ -50,9 +50,8 @@ public sealed class TierSizingTests
             result.Layouts.Select(one => $"{one.GetProperty("figures").GetProperty("cost_month_usd")}")
         );
         Assert.Equal("web=2 app=2", result.Sizes);
-        Assert.All(
-            result.Tiers,
-            tier => Assert.Equal(2, tier.GetProperty("zones").EnumerateObject().Count())
+        Assert.All(result.Tiers, tier =>
+            Assert.Equal(2, tier.GetProperty("zones").EnumerateObject().Count())
         );
     }
 

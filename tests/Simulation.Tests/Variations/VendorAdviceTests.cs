@@ -59,22 +59,20 @@ public sealed class VendorAdviceTests
         );
         Assert.Equal(trap is not null, result.Listed.Any(one => Matches(one.Change, trap)));
         Assert.DoesNotContain(result.Sound, one => Matches(one, trap));
-        Assert.All(
-            result.ListedSets,
-            sets =>
-                Assert.Equal(
-                    0,
-                    SimlabProgram
-                        .Run([
-                            "run",
-                            file,
-                            "--no-report",
-                            "--jobs",
-                            "1",
-                            .. sets.SelectMany(set => new[] { "--set", set }),
-                        ])
-                        .Exit
-                )
+        Assert.All(result.ListedSets, sets =>
+            Assert.Equal(
+                0,
+                SimlabProgram
+                    .Run([
+                        "run",
+                        file,
+                        "--no-report",
+                        "--jobs",
+                        "1",
+                        .. sets.SelectMany(set => new[] { "--set", set }),
+                    ])
+                    .Exit
+            )
         );
     }
 }

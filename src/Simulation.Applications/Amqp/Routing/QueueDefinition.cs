@@ -117,8 +117,7 @@ internal sealed record QueueDefinition(
 
         foreach ((string name, object value) in Arguments.Where(one => one.Key is ['x', '-', ..]))
         {
-            Argument argument =
-                Array.Find(Known, one => one.Name == name)
+            Argument argument = Array.Find(Known, one => one.Name == name)
                 ?? throw new UnsupportedFeatureException($"the queue argument {name}");
             if (!argument.Accepts(value) || (argument.QueueType ?? Type) != Type)
             {

@@ -168,9 +168,8 @@ internal sealed class AmqpSession(Broker broker, SimDuration consumerTimeout, Ac
         ForEachChannel(channel => channel.IsOpen = false);
         ForEachChannel(channel => channel.Release());
         _channels.Clear();
-        Array.ForEach(
-            [.. broker.Queues.Where(queue => queue.Definition.Owner == this)],
-            queue => Host.Delete(queue)
+        Array.ForEach([.. broker.Queues.Where(queue => queue.Definition.Owner == this)], queue =>
+            Host.Delete(queue)
         );
         broker.RunDeferred();
     }

@@ -58,18 +58,14 @@ internal sealed class DependencyGraph
     public DependencyGraph Reversed(EdgeKinds kinds) => Build(NodeCount, edges => AddReversed(kinds, edges));
 
     /// <summary>Returns a copy with additional edges, placed after each node's existing ones.</summary>
-    public DependencyGraph WithEdges(IReadOnlyList<DependencyEdge> more) =>
-        Build(
-            NodeCount,
-            edges =>
+    public DependencyGraph WithEdges(IReadOnlyList<DependencyEdge> more) => Build(NodeCount, edges =>
+        {
+            AddTo(edges);
+            foreach (DependencyEdge edge in more)
             {
-                AddTo(edges);
-                foreach (DependencyEdge edge in more)
-                {
-                    edges.Add(edge.Source, edge.Target, edge.Kind);
-                }
+                edges.Add(edge.Source, edge.Target, edge.Kind);
             }
-        );
+        });
 
     private void AddTo(IEdgeSink edges)
     {

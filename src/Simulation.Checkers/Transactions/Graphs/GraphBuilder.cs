@@ -33,15 +33,11 @@ internal sealed class GraphBuilder(int nodeCount, int capacity = 16) : IEdgeSink
     }
 
     /// <summary>Builds the graph, keeping each node's edges in insertion order.</summary>
-    public DependencyGraph Build() =>
-        DependencyGraph.Build(
-            nodeCount,
-            edges =>
+    public DependencyGraph Build() => DependencyGraph.Build(nodeCount, edges =>
+        {
+            for (int i = 0; i < Count; i++)
             {
-                for (int i = 0; i < Count; i++)
-                {
-                    edges.Add(_sources[i], _targets[i], _kinds[i]);
-                }
+                edges.Add(_sources[i], _targets[i], _kinds[i]);
             }
-        );
+        });
 }

@@ -49,10 +49,8 @@ internal sealed class ConflictingListOrders
             return false;
         }
 
-        long combinations = disputed.Aggregate(
-            1L,
-            (combinations, key) =>
-                Math.Min(ReadMatchings.MaxCount + 1L, combinations * orders._longestReads[key].Count)
+        long combinations = disputed.Aggregate(1L, (combinations, key) =>
+            Math.Min(ReadMatchings.MaxCount + 1L, combinations * orders._longestReads[key].Count)
         );
         if (combinations > ReadMatchings.MaxCount || combinations * log.Count > steps)
         {

@@ -15,10 +15,8 @@ internal static class ListGraph
 
     /// <summary>Returns the cyclic core of the dependency graph.</summary>
     public static CyclicCore CoreOf(TransactionLog log, VersionOrders orders) =>
-        CyclicCore.Of(
-            log,
-            orders.IsPresent,
-            (edges, hasRealtime) => AddEdges(log, orders, edges, hasRealtime)
+        CyclicCore.Of(log, orders.IsPresent, (edges, hasRealtime) =>
+            AddEdges(log, orders, edges, hasRealtime)
         );
 
     /// <summary>

@@ -31,10 +31,8 @@ internal sealed class RepeatedAppends
     )
     {
         RepeatedAppends appends = new(log);
-        long matchings = appends._repeatedValues.Aggregate(
-            1L,
-            (matchings, repetition) =>
-                Math.Min(ReadMatchings.MaxCount + 1L, matchings * repetition.MatchingCount)
+        long matchings = appends._repeatedValues.Aggregate(1L, (matchings, repetition) =>
+            Math.Min(ReadMatchings.MaxCount + 1L, matchings * repetition.MatchingCount)
         );
         Verdict.Undecided undecided = new(
             $"T{repeated.First} and T{repeated.Second} both append {log.ValueAt(repeated.Value)} to "

@@ -16,15 +16,12 @@ internal static class CompletionVersionOrder
     {
         int[] rank = ComputeRanks(facts);
         (int[] starts, int[] writers) = WritersByRank(facts, rank);
-        DependencyGraph graph = DependencyGraph.Build(
-            facts.Log.Count,
-            edges =>
-            {
-                OrderEdges.AddRealtime(facts.Log, facts.IsPresent, edges);
-                AddWriteEdges(starts, writers, edges);
-                AddReadEdges(facts, rank, starts, writers, edges);
-            }
-        );
+        DependencyGraph graph = DependencyGraph.Build(facts.Log.Count, edges =>
+        {
+            OrderEdges.AddRealtime(facts.Log, facts.IsPresent, edges);
+            AddWriteEdges(starts, writers, edges);
+            AddReadEdges(facts, rank, starts, writers, edges);
+        });
         return StrongComponents.Find(graph, (EdgeKinds)byte.MaxValue).IsAcyclic;
     }
 
@@ -114,15 +111,12 @@ internal static class CompletionVersionOrder
         // Make the ranks distinct by placing an indeterminate writer just before its first reader.
         int[] byRank = [.. Enumerable.Range(0, rank.Length)];
         bool[] isIndeterminate = [.. byRank.Select(t => facts.Log.CompletedOrderOf(t) == int.MaxValue)];
-        Array.Sort(
-            byRank,
-            (left, right) =>
-            {
-                int order = rank[left].CompareTo(rank[right]);
-                order = order == 0 ? isIndeterminate[right].CompareTo(isIndeterminate[left]) : order;
-                return order == 0 ? left.CompareTo(right) : order;
-            }
-        );
+        Array.Sort(byRank, (left, right) =>
+        {
+            int order = rank[left].CompareTo(rank[right]);
+            order = order == 0 ? isIndeterminate[right].CompareTo(isIndeterminate[left]) : order;
+            return order == 0 ? left.CompareTo(right) : order;
+        });
         int[] position = new int[rank.Length];
         for (int i = 0; i < byRank.Length; i++)
         {

@@ -138,9 +138,11 @@ internal sealed class ConflictSet(Polygraph polygraph, Pruning pruning)
         _transactionIndexes.Add(first);
         _transactionIndexes.Add(second);
         OrderModel model = polygraph.Model;
-        (List<int> Nodes, List<int> Labels)? best =
-            _graph.FindPath(model.NextWriterOf(second), model.CommitOf(first), round)
-            ?? _graph.FindPath(model.CommitOf(second), model.CommitOf(first), round);
+        (List<int> Nodes, List<int> Labels)? best = _graph.FindPath(
+            model.NextWriterOf(second),
+            model.CommitOf(first),
+            round
+        ) ?? _graph.FindPath(model.CommitOf(second), model.CommitOf(first), round);
         foreach (int reader in polygraph.ReadersOf(key, first))
         {
             if (reader == second || best is not null)

@@ -102,22 +102,17 @@ internal sealed class OrderViolationExplainer
     private List<KnownEdge> ShortestCycleFor(int key, int first, int second)
     {
         List<KnownEdge>? best = null;
-        _polygraph.ForEachEdge(
-            key,
-            first,
-            second,
-            (source, target, kind) =>
+        _polygraph.ForEachEdge(key, first, second, (source, target, kind) =>
+        {
+            if (_graph.FindPath(target, source) is { } path && !(best?.Count <= path.Nodes.Count))
             {
-                if (_graph.FindPath(target, source) is { } path && !(best?.Count <= path.Nodes.Count))
-                {
-                    best =
-                    [
-                        new KnownEdge(source, target, kind, key, int.MaxValue, -1),
-                        .. EdgesAlong(path.Nodes),
-                    ];
-                }
+                best =
+                [
+                    new KnownEdge(source, target, kind, key, int.MaxValue, -1),
+                    .. EdgesAlong(path.Nodes),
+                ];
             }
-        );
+        });
         if (best is null)
         {
             // The only violation is a path from the second writer to a reader of the first.

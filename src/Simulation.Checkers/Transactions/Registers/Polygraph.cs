@@ -101,11 +101,8 @@ internal sealed class Polygraph
 
     /// <summary>Adds the edges implied by ordering one writer of a key before another.</summary>
     public void AddWriterOrder(int key, int first, int second, int round, int pair) =>
-        ForEachEdge(
-            key,
-            first,
-            second,
-            (source, target, kind) => _knownEdges.Add(new KnownEdge(source, target, kind, key, round, pair))
+        ForEachEdge(key, first, second, (source, target, kind) =>
+            _knownEdges.Add(new KnownEdge(source, target, kind, key, round, pair))
         );
 
     /// <summary>Adds an inferred edge.</summary>

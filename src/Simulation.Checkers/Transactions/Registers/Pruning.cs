@@ -172,18 +172,13 @@ internal sealed class Pruning(Polygraph polygraph)
     private void AddMissingEdges(int key, int first, int second)
     {
         int pair = ForcedPairs.Count - 1;
-        polygraph.ForEachEdge(
-            key,
-            first,
-            second,
-            (source, target, kind) =>
+        polygraph.ForEachEdge(key, first, second, (source, target, kind) =>
+        {
+            if (!_reachability!.HasPath(source, target))
             {
-                if (!_reachability!.HasPath(source, target))
-                {
-                    polygraph.AddKnownEdge(new KnownEdge(source, target, kind, key, Round, pair));
-                }
+                polygraph.AddKnownEdge(new KnownEdge(source, target, kind, key, Round, pair));
             }
-        );
+        });
     }
 
     /// <summary>Returns whether an order of two writers creates no cycle with the known edges.</summary>

@@ -54,25 +54,21 @@ public static class TransactionTruth
             .. GroundTruthAnomalies.Find(log, versions, reads, explainer),
             .. ClientVisibleAnomalies(log, lists),
         ];
-        var core = CyclicCore.Of(
-            log,
-            versions.IsPresent,
-            (edges, hasRealtime) =>
+        var core = CyclicCore.Of(log, versions.IsPresent, (edges, hasRealtime) =>
+        {
+            AddEdges(log, versions, reads, edges);
+            if (hasRealtime)
             {
-                AddEdges(log, versions, reads, edges);
-                if (hasRealtime)
-                {
-                    OrderEdges.AddRealtime(log, versions.IsPresent, edges);
-                }
-
-                if (lists is not null)
-                {
-                    // The order that list reads reveal must agree with the true order. Otherwise it creates a
-                    // write cycle.
-                    ListGraph.AddWriteEdges(log, lists.Orders, edges);
-                }
+                OrderEdges.AddRealtime(log, versions.IsPresent, edges);
             }
-        );
+
+            if (lists is not null)
+            {
+                // The order that list reads reveal must agree with the true order. Otherwise it creates a
+                // write cycle.
+                ListGraph.AddWriteEdges(log, lists.Orders, edges);
+            }
+        });
         ModelChecker checker = new(
             BuildAccessTable(log, versions, reads, core),
             direct,

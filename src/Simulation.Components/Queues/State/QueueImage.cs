@@ -41,9 +41,8 @@ internal sealed record QueueImage : ISized
         Payload.Sum(Returned, one => one.PayloadBytes)
         + Payload.Sum(Waiting, one => one.PayloadBytes)
         + Payload.Sum(Dead, one => one.Message.PayloadBytes)
-        + Payload.Sum(
-            Subscribers,
-            one => Payload.Mark + Payload.Sum(one.Taken, taken => taken.Value.Message.PayloadBytes)
+        + Payload.Sum(Subscribers, one =>
+            Payload.Mark + Payload.Sum(one.Taken, taken => taken.Value.Message.PayloadBytes)
         )
         + (Turns.Count + Brokers.Count) * Payload.Mark;
 }

@@ -99,8 +99,7 @@ internal sealed class LoadBalancer
     {
         _group = group;
         bool maySeeNone = _discoveredMask is not null || _excludedCount > 0 || _outliers is not null;
-        _ignoresHealth =
-            Priorities?.ChooseLevel(_isDiscovered ??= IsDiscovered, _isHealthy ??= IsHealthy)
+        _ignoresHealth = Priorities?.ChooseLevel(_isDiscovered ??= IsDiscovered, _isHealthy ??= IsHealthy)
             ?? (maySeeNone && !HasHealthyReplica(group));
         int picked = PickByStrategy(key);
         Invariant.That(IsEligible(picked));

@@ -84,10 +84,8 @@ public sealed class RaftGroup
         }
 
         _replicas.Add(
-            _deployment.World.Deploy(
-                node,
-                $"{_deployment.Name}@{node.Name}",
-                () => _createReplica(place, this)
+            _deployment.World.Deploy(node, $"{_deployment.Name}@{node.Name}", () =>
+                _createReplica(place, this)
             )
         );
         return place;

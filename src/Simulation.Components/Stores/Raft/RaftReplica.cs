@@ -122,8 +122,7 @@ internal partial class RaftReplica(
         }
 
         // A follower answers a forwarded write as soon as it applies it, because the leader may have crashed.
-        ProcessRef? client =
-            _pendingWrites.Take(LastApplied, term)
+        ProcessRef? client = _pendingWrites.Take(LastApplied, term)
             ?? _forwarding?.TakeClient(request.Operation, request.TryId);
         if (client is not null && result.Status is not null)
         {

@@ -82,24 +82,16 @@ public static class RaftStore
     )
     {
         var truths = new List<ReplicaTruth>();
-        var group = new RaftGroup(
-            deployment,
-            (place, group) =>
-            {
-                while (truths.Count <= place)
-                {
-                    Node node = group.Replicas[truths.Count].Node;
-                    truths.Add(
-                        new ReplicaTruth(deployment.Truth, deployment.World, node, deployment.Ownership)
-                    );
-                }
-
-                return new RaftReplica(place, group, options, truths[place], bound);
-            }
-        )
+        var group = new RaftGroup(deployment, (place, group) =>
         {
-            CanChange = bound is null && options.Layout is null,
-        };
+            while (truths.Count <= place)
+            {
+                Node node = group.Replicas[truths.Count].Node;
+                truths.Add(new ReplicaTruth(deployment.Truth, deployment.World, node, deployment.Ownership));
+            }
+
+            return new RaftReplica(place, group, options, truths[place], bound);
+        }) { CanChange = bound is null && options.Layout is null };
         return group.Replicas;
     }
 }

@@ -27,10 +27,8 @@ internal sealed class ReplicaDisk
     {
         _disk = disk;
         _hardState = disk.OpenCell("term-and-vote", HardState.Initial);
-        _snapshot = disk.OpenCell(
-            "snapshot",
-            new StoredSnapshot(RaftSnapshot.Empty, default),
-            stored => stored.Snapshot.SizeBytes
+        _snapshot = disk.OpenCell("snapshot", new StoredSnapshot(RaftSnapshot.Empty, default), stored =>
+            stored.Snapshot.SizeBytes
         );
         _log = disk.OpenLog<LogEntry>("log", LogEntry.Corrupted, size: entry => entry.SizeBytes);
         _syncedTo = disk.OpenCell("synced-to", 0L);

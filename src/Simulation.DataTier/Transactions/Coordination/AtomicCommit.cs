@@ -75,8 +75,8 @@ internal sealed class AtomicCommit(
             return;
         }
 
-        session.HomeShard =
-            DecisionShard ?? (participants.FirstOrDefault(part => part.HasWrites) ?? participants[0]).Shard;
+        session.HomeShard = DecisionShard
+            ?? (participants.FirstOrDefault(part => part.HasWrites) ?? participants[0]).Shard;
         if (isAlone)
         {
             sessions.EnterPhase(session, SessionPhase.CommittingAlone, options.RepeatAfter);

@@ -21,10 +21,8 @@ internal sealed class CoordinatorProcess(int nodeIndex, DatabaseLayout layout, D
         foreach ((int index, Node node) in nodes.Index())
         {
             layout.AddCoordinator(
-                world.Deploy(
-                    node,
-                    $"{name}@{node.Name}",
-                    () => new CoordinatorProcess(index, layout, options)
+                world.Deploy(node, $"{name}@{node.Name}", () =>
+                    new CoordinatorProcess(index, layout, options)
                 )
             );
         }

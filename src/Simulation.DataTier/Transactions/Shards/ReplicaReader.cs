@@ -96,8 +96,7 @@ internal sealed class ReplicaReader(
             return version?.Value ?? Value.Nil;
         }
 
-        Value rows =
-            read.Scan?.Read(self.Context.Address, KeysIn, Read)
+        Value rows = read.Scan?.Read(self.Context.Address, KeysIn, Read)
             ?? Value.Of([
                 .. from key in KeysIn(read.Step.Key, read.Step.Argument.AsText!)
                 let value = Read(key)

@@ -38,10 +38,8 @@ internal sealed class KeyFrontend(DatabaseLayout layout, DatabaseOptions options
         ProcessRef[] frontends =
         [
             .. layout.Coordinators.Select(one =>
-                world.Deploy(
-                    one.Node,
-                    $"{database.Name}@{one.Node.Name}",
-                    () => new KeyFrontend(layout, options, metrics)
+                world.Deploy(one.Node, $"{database.Name}@{one.Node.Name}", () =>
+                    new KeyFrontend(layout, options, metrics)
                 )
             ),
         ];

@@ -86,25 +86,21 @@ internal sealed class ClusterChanges(bool isUnclean, bool tracksEligible = false
     {
         BrokerState[] brokers = [.. image.Brokers];
         brokers[broker] = fenced;
-        return CreateNextImage(
-            image,
-            brokers,
-            state =>
+        return CreateNextImage(image, brokers, state =>
+        {
+            if (state.InSync.Contains(broker) && (tracksEligible || state.InSync.Count > 1))
             {
-                if (state.InSync.Contains(broker) && (tracksEligible || state.InSync.Count > 1))
-                {
-                    state = WithInSync(state, [.. state.InSync.Where(other => other != broker)]);
-                }
-
-                if (mayHaveLostRecords && state.Eligible.Contains(broker))
-                {
-                    state = state with { Eligible = [.. state.Eligible.Where(other => other != broker)] };
-                }
-
-                bool needsLeader = state.Leader == broker || state is { HasLeader: false, IsCreated: true };
-                return needsLeader ? ElectLeader(state, brokers) : state;
+                state = WithInSync(state, [.. state.InSync.Where(other => other != broker)]);
             }
-        );
+
+            if (mayHaveLostRecords && state.Eligible.Contains(broker))
+            {
+                state = state with { Eligible = [.. state.Eligible.Where(other => other != broker)] };
+            }
+
+            bool needsLeader = state.Leader == broker || state is { HasLeader: false, IsCreated: true };
+            return needsLeader ? ElectLeader(state, brokers) : state;
+        });
     }
 
     /// <summary>Creates partitions. Their unfenced replicas form the ISR, because all logs are empty.</summary>
@@ -145,10 +141,8 @@ internal sealed class ClusterChanges(bool isUnclean, bool tracksEligible = false
     {
         BrokerState[] brokers = [.. image.Brokers];
         brokers[broker] = brokers[broker] with { IsFenced = false, IsShuttingDown = false };
-        return CreateNextImage(
-            image,
-            brokers,
-            state => state is { HasLeader: false, IsCreated: true } ? ElectLeader(state, brokers) : state
+        return CreateNextImage(image, brokers, state =>
+            state is { HasLeader: false, IsCreated: true } ? ElectLeader(state, brokers) : state
         );
     }
 
@@ -209,21 +203,14 @@ internal sealed class ClusterChanges(bool isUnclean, bool tracksEligible = false
     private static ClusterImage ChangeLeaders(
         ClusterImage image,
         Func<PartitionState, IReadOnlyList<BrokerState>, int> choose
-    ) =>
-        CreateNextImage(
-            image,
-            image.Brokers,
-            state =>
-            {
-                int leader =
-                    state.Leader == PartitionState.NoLeader ? state.Leader : choose(state, image.Brokers);
-                bool canLead =
-                    leader != state.Leader
-                    && state.InSync.Contains(leader)
-                    && !image.Brokers[leader].IsFenced;
-                return canLead ? WithLeader(state, leader) : state;
-            }
-        );
+    ) => CreateNextImage(image, image.Brokers, state =>
+        {
+            int leader =
+                state.Leader == PartitionState.NoLeader ? state.Leader : choose(state, image.Brokers);
+            bool canLead =
+                leader != state.Leader && state.InSync.Contains(leader) && !image.Brokers[leader].IsFenced;
+            return canLead ? WithLeader(state, leader) : state;
+        });
 
     private static int NextAfterLeader(PartitionState state, IReadOnlyList<BrokerState> brokers)
     {

@@ -334,14 +334,13 @@ internal sealed class QueueConsumer(
         _lengthPollTimer.Set(LengthPollInterval);
         if (_emptyCheckOperation < 0 && !_processor.IsBusy)
         {
-            _emptyCheckOperation =
-                _history?.Recorder.Invoke(
-                    _emptyCheckProcess,
-                    Functions.Dequeue,
-                    QueueLayout.Key,
-                    Value.Nil,
-                    World.Loop.Now
-                ) ?? -1;
+            _emptyCheckOperation = _history?.Recorder.Invoke(
+                _emptyCheckProcess,
+                Functions.Dequeue,
+                QueueLayout.Key,
+                Value.Nil,
+                World.Loop.Now
+            ) ?? -1;
             _connection.Send(new CountRequest());
         }
         else if (member == 0)

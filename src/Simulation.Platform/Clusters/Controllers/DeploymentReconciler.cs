@@ -79,10 +79,7 @@ internal sealed class DeploymentReconciler(IApiHost host) : IReconciler
         if (!_progressByDeployment.TryGetValue(deployment.Name, out Progress? before))
         {
             // Track a rollout that began under an earlier leader, but do not report one that has completed.
-            before = now with
-            {
-                IsFinished = isComplete,
-            };
+            before = now with { IsFinished = isComplete };
             _progressByDeployment.Add(deployment.Name, before);
         }
         else if (before with { Since = now.Since, IsFinished = false } != now)

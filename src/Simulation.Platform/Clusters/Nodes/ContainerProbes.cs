@@ -38,22 +38,18 @@ internal sealed class ContainerProbes(
             return;
         }
 
-        _startup.Start(
-            slot,
-            TimeToFirstTick(startup, startedAt),
-            hasPassed =>
+        _startup.Start(slot, TimeToFirstTick(startup, startedAt), hasPassed =>
+        {
+            _startup.Stop();
+            if (hasPassed)
             {
-                _startup.Stop();
-                if (hasPassed)
-                {
-                    Resume(slot, startedAt);
-                }
-                else
-                {
-                    onFailed(StartupFailedEvent);
-                }
+                Resume(slot, startedAt);
             }
-        );
+            else
+            {
+                onFailed(StartupFailedEvent);
+            }
+        });
     }
 
     /// <summary>Starts the readiness and liveness probes of a container that is past its startup probe.</summary>
@@ -61,18 +57,14 @@ internal sealed class ContainerProbes(
     {
         if (plan.Liveness is { } liveness)
         {
-            _liveness.Start(
-                slot,
-                TimeToFirstTick(liveness, startedAt),
-                hasPassed =>
+            _liveness.Start(slot, TimeToFirstTick(liveness, startedAt), hasPassed =>
+            {
+                if (!hasPassed)
                 {
-                    if (!hasPassed)
-                    {
-                        _liveness.Stop();
-                        onFailed(LivenessFailedEvent);
-                    }
+                    _liveness.Stop();
+                    onFailed(LivenessFailedEvent);
                 }
-            );
+            });
         }
 
         if (plan.Probe is { } readiness)

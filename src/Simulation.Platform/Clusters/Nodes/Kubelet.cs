@@ -226,15 +226,13 @@ internal sealed class Kubelet(
         if (!_isRegistered)
         {
             _api.Write(new ObjectWrite(WriteVerb.Create, beat), _ => { });
-            _api.Write(
-                new ObjectWrite(WriteVerb.Create, machine.Registration),
-                result => _isRegistered = result.Status is WriteStatus.Done or WriteStatus.Exists
+            _api.Write(new ObjectWrite(WriteVerb.Create, machine.Registration), result =>
+                _isRegistered = result.Status is WriteStatus.Done or WriteStatus.Exists
             );
         }
 
-        _api.Write(
-            new ObjectWrite(WriteVerb.Update, beat),
-            result => _isRegistered &= result.Status != WriteStatus.NotFound
+        _api.Write(new ObjectWrite(WriteVerb.Update, beat), result =>
+            _isRegistered &= result.Status != WriteStatus.NotFound
         );
         _heartbeatTimer.Set(plan.Heartbeat);
     }

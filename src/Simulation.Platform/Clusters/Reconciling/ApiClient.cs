@@ -213,20 +213,17 @@ internal sealed class ApiClient(IApiHost host, IReadOnlyList<ProcessRef> servers
 
     private void ScheduleRetry()
     {
-        _reconnectTimer ??= host.CreateTimer(
-            "reconnect",
-            () =>
+        _reconnectTimer ??= host.CreateTimer("reconnect", () =>
+        {
+            if (_connection is null)
             {
-                if (_connection is null)
-                {
-                    Connect();
-                }
-                else if (_connection.IsOpen)
-                {
-                    Subscribe();
-                }
+                Connect();
             }
-        );
+            else if (_connection.IsOpen)
+            {
+                Subscribe();
+            }
+        });
         _reconnectTimer.Set(ReconnectDelay);
     }
 

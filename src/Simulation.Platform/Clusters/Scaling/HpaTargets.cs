@@ -53,21 +53,16 @@ internal static class HpaTargets
             bool ignoresStarting = false
         )
         {
-            ReplicaLoad[] loads = Array.ConvertAll(
-                pods,
-                one =>
-                {
-                    PodSample? sample =
-                        utilization is not null || one.Sample?.Reading.IsResponsive == true
-                            ? one.Sample
-                            : null;
-                    return new ReplicaLoad(
-                        StateOf(one.Pod, sample, ignoresStarting, now),
-                        sample is null ? 0 : usageOf(sample),
-                        requestOf(one.Pod)
-                    );
-                }
-            );
+            ReplicaLoad[] loads = Array.ConvertAll(pods, one =>
+            {
+                PodSample? sample =
+                    utilization is not null || one.Sample?.Reading.IsResponsive == true ? one.Sample : null;
+                return new ReplicaLoad(
+                    StateOf(one.Pod, sample, ignoresStarting, now),
+                    sample is null ? 0 : usageOf(sample),
+                    requestOf(one.Pod)
+                );
+            });
             counts.Add(
                 !Array.Exists(loads, load => load.State == ReplicaState.Measured) ? null
                 : utilization is { } target
@@ -79,9 +74,8 @@ internal static class HpaTargets
 
     /// <summary>Returns whether a pod has no metrics that count.</summary>
     public static bool HasUnmeasured(HpaOptions options, (Pod Pod, PodSample? Sample)[] pods, SimTime now) =>
-        Array.Exists(
-            pods,
-            one => StateOf(one.Pod, one.Sample, options.TargetsCpu, now) != ReplicaState.Measured
+        Array.Exists(pods, one =>
+            StateOf(one.Pod, one.Sample, options.TargetsCpu, now) != ReplicaState.Measured
         );
 
     /// <summary>Returns the name of the quantity that the targets limit, for reports.</summary>

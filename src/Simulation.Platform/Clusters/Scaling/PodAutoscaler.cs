@@ -101,17 +101,14 @@ internal sealed class PodAutoscaler(
 
         if (count != deployment.Replicas)
         {
-            api.Write(
-                new ObjectWrite(WriteVerb.Update, deployment with { Replicas = count }),
-                result =>
+            api.Write(new ObjectWrite(WriteVerb.Update, deployment with { Replicas = count }), result =>
+            {
+                if (result.Status == WriteStatus.Done)
                 {
-                    if (result.Status == WriteStatus.Done)
-                    {
-                        _scaler.RecordScaleEvent(now, deployment.Replicas, count);
-                        onScaled($"{plan.Deployment} {deployment.Replicas} -> {count}");
-                    }
+                    _scaler.RecordScaleEvent(now, deployment.Replicas, count);
+                    onScaled($"{plan.Deployment} {deployment.Replicas} -> {count}");
                 }
-            );
+            });
         }
     }
 }

@@ -59,8 +59,7 @@ internal sealed class VerticalAutoscaler(IApiHost host, ApiClient api, VerticalP
                 continue;
             }
 
-            ReplicaUsage replica =
-                _usageByPod.GetValueOrDefault(pod.Name)
+            ReplicaUsage replica = _usageByPod.GetValueOrDefault(pod.Name)
                 ?? (_usageByPod[pod.Name] = _recommender.TrackReplica());
             if (_usage.SampleOf(pod, host.Now) is { } sample)
             {

@@ -69,26 +69,20 @@ internal sealed class ApiServer(
     /// <inheritdoc/>
     protected override void OnReplicaStart()
     {
-        _watchLagTimer = CreateTimer(
-            "late",
-            () =>
+        _watchLagTimer = CreateTimer("late", () =>
+        {
+            PublishDelayed();
+            _cache.Flush();
+        });
+        _listTimer = CreateTimer("list", () =>
+        {
+            while (_commandsBehindList.TryDequeue(out StoreCommand? command))
             {
-                PublishDelayed();
-                _cache.Flush();
+                Forward(command);
             }
-        );
-        _listTimer = CreateTimer(
-            "list",
-            () =>
-            {
-                while (_commandsBehindList.TryDequeue(out StoreCommand? command))
-                {
-                    Forward(command);
-                }
 
-                SendListResponses();
-            }
-        );
+            SendListResponses();
+        });
     }
 
     /// <inheritdoc/>

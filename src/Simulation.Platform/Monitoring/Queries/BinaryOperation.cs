@@ -71,9 +71,8 @@ internal static class BinaryOperation
                 : (one.Value, partner.Value);
             if (Compute(query, left, right, left) is { } value)
             {
-                LabelSet? grouped = query.Included?.Aggregate(
-                    one.Labels,
-                    (labels, name) => labels.With(name, partner.Labels[name])
+                LabelSet? grouped = query.Included?.Aggregate(one.Labels, (labels, name) =>
+                    labels.With(name, partner.Labels[name])
                 );
                 result.Add(new QueryValue(grouped ?? key, value));
             }

@@ -147,13 +147,10 @@ internal abstract class CallParser(string text, IReadOnlyList<KnownSeries> known
     )
     {
         int count = 0;
-        List<Argument>? arguments = ParseList(
-            "(",
-            ")",
-            () =>
-                ++count <= parameters.Length || isLastRepeated
-                    ? ParseArgument(name, parameters[Math.Min(count, parameters.Length) - 1])
-                    : ReportCount()
+        List<Argument>? arguments = ParseList("(", ")", () =>
+            ++count <= parameters.Length || isLastRepeated
+                ? ParseArgument(name, parameters[Math.Min(count, parameters.Length) - 1])
+                : ReportCount()
         );
         if (arguments?.Count < parameters.Length - (isLastOptional ? 1 : 0))
         {

@@ -38,19 +38,12 @@ internal static class LabelFunctions
     public static IReadOnlyList<QueryValue> Replace(QueryEvaluator at, IReadOnlyList<Query> arguments)
     {
         Query.Text[] texts = [.. arguments.OfType<Query.Text>()];
-        return SetLabel(
-            at.Evaluate(arguments[0]),
-            texts[0].Value,
-            labels =>
-                texts[3].Pattern!.Match(labels[texts[2].Value]) is { Success: true } match
-                    ? GroupReference.Replace(
-                        texts[1].Value,
-                        reference =>
-                            reference.Value == "$$"
-                                ? "$"
-                                : match.Groups[reference.Groups["group"].Value].Value
-                    )
-                    : labels[texts[0].Value]
+        return SetLabel(at.Evaluate(arguments[0]), texts[0].Value, labels =>
+            texts[3].Pattern!.Match(labels[texts[2].Value]) is { Success: true } match
+                ? GroupReference.Replace(texts[1].Value, reference =>
+                    reference.Value == "$$" ? "$" : match.Groups[reference.Groups["group"].Value].Value
+                )
+                : labels[texts[0].Value]
         );
     }
 
@@ -58,10 +51,8 @@ internal static class LabelFunctions
     public static IReadOnlyList<QueryValue> Join(QueryEvaluator at, IReadOnlyList<Query> arguments)
     {
         string[] texts = [.. arguments.OfType<Query.Text>().Select(text => text.Value)];
-        return SetLabel(
-            at.Evaluate(arguments[0]),
-            texts[0],
-            labels => string.Join(texts[1], texts.Skip(2).Select(name => labels[name]))
+        return SetLabel(at.Evaluate(arguments[0]), texts[0], labels =>
+            string.Join(texts[1], texts.Skip(2).Select(name => labels[name]))
         );
     }
 

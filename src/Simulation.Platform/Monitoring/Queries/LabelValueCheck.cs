@@ -83,12 +83,10 @@ internal sealed class LabelValueCheck(IReadOnlyDictionary<string, Shape[]> scrap
     {
         (IReadOnlyList<string> labels, bool excludes) = aggregation.Grouping;
         ShapesOf(aggregation.Parameter ?? new Query.Number(0));
-        return Map(
-            aggregation.Of,
-            shape =>
-                aggregation.SelectsSeries
-                    ? shape
-                    : shape.RemoveRange(excludes ? labels : shape.Keys.Except(labels, StringComparer.Ordinal))
+        return Map(aggregation.Of, shape =>
+            aggregation.SelectsSeries
+                ? shape
+                : shape.RemoveRange(excludes ? labels : shape.Keys.Except(labels, StringComparer.Ordinal))
         );
     }
 
@@ -102,14 +100,10 @@ internal sealed class LabelValueCheck(IReadOnlyDictionary<string, Shape[]> scrap
             ShapesOf(other);
         }
 
-        Shape[]? shapes = Map(
-            series ?? new Query.Number(0),
-            shape =>
-                call.Function.SetsLabels ? shape.SetItem(((Query.Text)call.Arguments[1]).Value, null)
-                : call.Function.Name == QueryFunction.HistogramQuantile
-                    ? shape.Remove(BucketQuantile.BucketLabel)
-                : shape
-        );
+        Shape[]? shapes = Map(series ?? new Query.Number(0), shape => call.Function.SetsLabels
+                ? shape.SetItem(((Query.Text)call.Arguments[1]).Value, null)
+            : call.Function.Name == QueryFunction.HistogramQuantile ? shape.Remove(BucketQuantile.BucketLabel)
+            : shape);
         return call.Function.TestsAbsence
                 ? [WithLabels(Shape.Empty, LabelFunctions.AbsentLabels(series!).Pairs)]
             : call.Type == QueryType.Scalar ? [Shape.Empty]

@@ -55,9 +55,8 @@ internal sealed record QueryFunction(
                 isCounter: true
             ),
             OfChange("irate", one => one.LastChange(isCounter: true), isCounter: true),
-            OfChange(
-                "delta",
-                one => CounterRange.Increase(one.Series, one.End, one.Length, isCounter: false)
+            OfChange("delta", one =>
+                CounterRange.Increase(one.Series, one.End, one.Length, isCounter: false)
             ),
             OfChange("idelta", one => one.LastChange(isCounter: false)),
             OfChange("deriv", one => one.FitLine(one.End)?.Slope),
@@ -85,10 +84,8 @@ internal sealed record QueryFunction(
             OfValue("log10", 0, (x, _) => QueryMath.Log(x) / QueryMath.Log(10)),
             OfValue("clamp_min", 1, (x, min) => QueryMath.Max(x, min[0])),
             OfValue("clamp_max", 1, (x, max) => QueryMath.Min(x, max[0])),
-            OfValue(
-                "clamp",
-                2,
-                (x, range) => range[1] < range[0] ? null : QueryMath.Max(range[0], QueryMath.Min(range[1], x))
+            OfValue("clamp", 2, (x, range) =>
+                range[1] < range[0] ? null : QueryMath.Max(range[0], QueryMath.Min(range[1], x))
             ),
             OfValue("round", 1, (x, unit) => Round(x, unit.FirstOrDefault(1))) with
             {
@@ -110,20 +107,15 @@ internal sealed record QueryFunction(
             },
             new("vector", [Scalar], (at, arguments) => at.Evaluate(arguments[0])),
             new("time", [], (at, _) => QueryValue.Scalar(at.Time / 1_000.0)) { Result = Scalar },
-            new(
-                "scalar",
-                [Vector],
-                (at, arguments) =>
-                    QueryValue.Scalar(at.Evaluate(arguments[0]) is [var one] ? one.Value : double.NaN)
+            new("scalar", [Vector], (at, arguments) =>
+                QueryValue.Scalar(at.Evaluate(arguments[0]) is [var one] ? one.Value : double.NaN)
             )
             {
                 Result = Scalar,
             },
             new("sort", [Vector], (at, arguments) => [.. QueryValue.Sort(at.Evaluate(arguments[0]), 1)]),
-            new(
-                "sort_desc",
-                [Vector],
-                (at, arguments) => [.. QueryValue.Sort(at.Evaluate(arguments[0]), -1)]
+            new("sort_desc", [Vector], (at, arguments) =>
+                [.. QueryValue.Sort(at.Evaluate(arguments[0]), -1)]
             ),
         ];
 
@@ -140,16 +132,11 @@ internal sealed record QueryFunction(
         string name,
         int scalarCount,
         Func<double, double[], double?> apply
-    ) =>
-        new(
-            name,
-            [Vector, .. Enumerable.Repeat(Scalar, scalarCount)],
-            (at, arguments) =>
-            {
-                double[] scalars = [.. arguments.Skip(1).Select(at.EvaluateScalar)];
-                return QueryValue.Map(at.Evaluate(arguments[0]), value => apply(value, scalars));
-            }
-        );
+    ) => new(name, [Vector, .. Enumerable.Repeat(Scalar, scalarCount)], (at, arguments) =>
+        {
+            double[] scalars = [.. arguments.Skip(1).Select(at.EvaluateScalar)];
+            return QueryValue.Map(at.Evaluate(arguments[0]), value => apply(value, scalars));
+        });
 
     /// <summary>Rounds to the nearest multiple of a unit, and ties upwards.</summary>
     private static double Round(double value, double unit) =>
@@ -164,9 +151,8 @@ internal sealed record QueryFunction(
     private static List<QueryValue> PredictLinear(QueryEvaluator at, IReadOnlyList<Query> arguments)
     {
         double seconds = at.EvaluateScalar(arguments[1]);
-        return at.MapRange(
-            arguments[0],
-            one => one.FitLine(at.Time) is var (slope, intercept) ? intercept + (slope * seconds) : null
+        return at.MapRange(arguments[0], one =>
+            one.FitLine(at.Time) is var (slope, intercept) ? intercept + (slope * seconds) : null
         );
     }
 }

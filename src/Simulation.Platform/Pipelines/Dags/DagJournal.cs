@@ -41,9 +41,8 @@ internal sealed class DagJournal(Disk disk, IReadOnlyList<StepRun> steps)
         _changedSteps.Add(step);
         Write(
             RunNumber,
-            _changedSteps.Aggregate(
-                _cell.Value.Steps,
-                (kept, one) => kept.SetItem(one.Index, ToPersisted(one))
+            _changedSteps.Aggregate(_cell.Value.Steps, (kept, one) =>
+                kept.SetItem(one.Index, ToPersisted(one))
             )
         );
     }

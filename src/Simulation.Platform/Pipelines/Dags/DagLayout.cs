@@ -47,10 +47,8 @@ internal sealed class DagLayout(
         {
             int number = Workers.Count;
             Workers.Add(
-                world.Deploy(
-                    node,
-                    $"{name}@{node.Name}",
-                    () => new DagWorker(number, this, savesOnNotice: false)
+                world.Deploy(node, $"{name}@{node.Name}", () =>
+                    new DagWorker(number, this, savesOnNotice: false)
                 )
             );
         }

@@ -147,26 +147,20 @@ internal sealed class SourceTask
     {
         long oldest = 0;
         bool hasWindows = _layout.Setting.Window is not null;
-        int count = _feed.Poll(
-            partition,
-            RecordBuffer.CountMax,
-            (in SourceRecord record) =>
+        int count = _feed.Poll(partition, RecordBuffer.CountMax, (in SourceRecord record) =>
+        {
+            oldest = oldest == 0 ? record.AppendTime : oldest;
+            bool isInTime = reading.Generator.OnRecord(record.EventTime);
+            if (_layout.Audit.TryCountRead(partition, record))
             {
-                oldest = oldest == 0 ? record.AppendTime : oldest;
-                bool isInTime = reading.Generator.OnRecord(record.EventTime);
-                if (_layout.Audit.TryCountRead(partition, record))
-                {
-                    _layout.SettledTracker?.OnRead(partition, record.Position, record.EventTime);
-                    reading.NewRecordCount++;
-                    reading.BehindWatermarkCount += isInTime ? 0 : 1;
-                }
-
-                long counted = hasWindows
-                    ? record.Key
-                    : ((long)partition << PartitionShift) | record.Position;
-                _partitioner.Add(record.Key, record.EventTime, counted, record.Name);
+                _layout.SettledTracker?.OnRead(partition, record.Position, record.EventTime);
+                reading.NewRecordCount++;
+                reading.BehindWatermarkCount += isInTime ? 0 : 1;
             }
-        );
+
+            long counted = hasWindows ? record.Key : ((long)partition << PartitionShift) | record.Position;
+            _partitioner.Add(record.Key, record.EventTime, counted, record.Name);
+        });
         if (count > 0)
         {
             reading.LastRecordAt = _clock.Monotonic;

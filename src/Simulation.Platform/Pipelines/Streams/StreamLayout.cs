@@ -123,8 +123,7 @@ internal sealed class StreamLayout
 
     /// <summary>Returns a process's client ids for a store. They are the same in every incarnation.</summary>
     public int[] SessionsOf(ProcessRef process, int count) =>
-        _sessionsByProcess[process.Index] =
-            _sessionsByProcess.GetValueOrDefault(process.Index)
+        _sessionsByProcess[process.Index] = _sessionsByProcess.GetValueOrDefault(process.Index)
             ?? [.. Enumerable.Range(0, count).Select(_ => CallIdAllocator.Of(World).Next())];
 
     /// <summary>Returns the quiet periods of a partition of the built-in source.</summary>

@@ -161,26 +161,23 @@ internal sealed class StreamWorker(int number, StreamLayout layout) : Process
     }
 
     private void LoadSnapshot(JobCommand orders) =>
-        _store!.Load(
-            layout.KeyOf(orders.From, number),
-            snapshot =>
+        _store!.Load(layout.KeyOf(orders.From, number), snapshot =>
+        {
+            if (_loadingAttempt != orders.Attempt || _execution is not null)
             {
-                if (_loadingAttempt != orders.Attempt || _execution is not null)
-                {
-                    return;
-                }
-
-                if (snapshot.IsNil)
-                {
-                    // A lagging replica does not have the snapshot yet.
-                    LoadSnapshot(orders);
-                    return;
-                }
-
-                StartAttempt(orders, snapshot);
-                SendReport();
+                return;
             }
-        );
+
+            if (snapshot.IsNil)
+            {
+                // A lagging replica does not have the snapshot yet.
+                LoadSnapshot(orders);
+                return;
+            }
+
+            StartAttempt(orders, snapshot);
+            SendReport();
+        });
 
     private void StartAttempt(JobCommand orders, Value snapshot) =>
         _execution = new WorkerExecution(layout, number, orders, _context, snapshot);

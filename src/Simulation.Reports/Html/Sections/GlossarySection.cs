@@ -31,15 +31,11 @@ internal static class GlossarySection
                 + "older one. A concurrent overwrite is a write that lost a conflict with a concurrent one.",
             _ => true
         ),
-        (
-            "no response",
-            "An indeterminate operation: the client never learned whether it took effect.",
-            _ => true
+        ("no response", "An indeterminate operation: the client never learned whether it took effect.", _ =>
+            true
         ),
-        (
-            "observed",
-            "The strongest consistency model that the recorded history satisfies.",
-            report => report.Runs.Any(run => run.Models.Count > 0)
+        ("observed", "The strongest consistency model that the recorded history satisfies.", report =>
+            report.Runs.Any(run => run.Models.Count > 0)
         ),
         ("p50, p99", "The median and the 99th percentile of latency.", _ => true),
         ("refused", "An operation that definitely did not take effect.", _ => true),
@@ -48,16 +44,12 @@ internal static class GlossarySection
             "Recovery point: how far back a fault lost acknowledged writes. Routine write conflicts do not count.",
             report => report.Runs.Any(run => run.Recoveries.Count > 0)
         ),
-        (
-            "RTO",
-            "Recovery time: the time from a fault until at most 1% of the requests fail.",
-            report => report.Runs.Any(run => run.Recoveries.Count > 0)
+        ("RTO", "Recovery time: the time from a fault until at most 1% of the requests fail.", report =>
+            report.Runs.Any(run => run.Recoveries.Count > 0)
         ),
         ("seed", "The number that determines every random choice in a run.", _ => true),
-        (
-            "stale read",
-            "A read of a value that had already been replaced when the read was invoked.",
-            _ => true
+        ("stale read", "A read of a value that had already been replaced when the read was invoked.", _ =>
+            true
         ),
         (
             "unknown",

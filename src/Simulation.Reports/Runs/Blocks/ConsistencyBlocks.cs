@@ -49,14 +49,10 @@ internal static class ConsistencyBlocks
             Design.NameColumn(views.Select(view => view.Design)),
             Column.Text("configured", views, view => view.Called).If(isChecked && hasLevel),
             Column
-                .Text(
-                    "observed",
-                    views,
-                    view => new Cell(
-                        view.ObservedWithReads,
-                        view.Observed == ClientView.Unknown ? Tone.Quiet : Tone.Strong
-                    )
-                )
+                .Text("observed", views, view => new Cell(
+                    view.ObservedWithReads,
+                    view.Observed == ClientView.Unknown ? Tone.Quiet : Tone.Strong
+                ))
                 .If(isChecked),
             Column
                 .Text("violates next level", views, view => string.Join(", ", view.Anomalies))
@@ -66,10 +62,8 @@ internal static class ConsistencyBlocks
             Column
                 .Numbers("divergent keys", views, DivergentKeys)
                 .If(views.Exists(view => view.DivergentKeys is not null)),
-            Column.Numbers(
-                "converged after",
-                views,
-                view => Cell.BadIf(view is { IsConvergenceKnown: true, IsConverged: false }, view.Agreed)
+            Column.Numbers("converged after", views, view =>
+                Cell.BadIf(view is { IsConvergenceKnown: true, IsConverged: false }, view.Agreed)
             ),
         ]);
         string caption = isChecked

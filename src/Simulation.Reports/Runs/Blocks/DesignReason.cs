@@ -32,9 +32,8 @@ internal sealed record DesignReason(IReadOnlyList<Design> Designs, string[] Sent
             let ofFailure = failure is null ? null : OfFailure(failure, all)
             // An unrelated outage would read as the cause of a failure, but wrong data matters in any case.
             let main = ofFailure
-                ?? Array.Find(
-                    all,
-                    one => failure is null || one is { Topic: Topic.WrongData, IsMinor: false }
+                ?? Array.Find(all, one =>
+                    failure is null || one is { Topic: Topic.WrongData, IsMinor: false }
                 )
             where main is not null
             let sentences = SentencesOf(main, all)

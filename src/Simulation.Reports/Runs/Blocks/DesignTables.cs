@@ -68,10 +68,8 @@ internal static class DesignTables
             new Caption($"After {first.Fault} at {first.Struck}: workload {first.Workload}, worst seed"),
             new ReportTable([
                 Design.NameColumn(views.Select(view => view.Design)),
-                Grouped(
-                    "data",
-                    "RPO",
-                    view => Verdict(view.Worst.LostWrites == 0, Figures.Length(view.Worst.Point))
+                Grouped("data", "RPO", view =>
+                    Verdict(view.Worst.LostWrites == 0, Figures.Length(view.Worst.Point))
                 ),
                 .. LossView.ColumnsOf(views).Select(loss => Grouped("data", loss.Heading, loss.Cell)),
                 Grouped("time", "RTO", view => Cell.BadIf(view.IsNever, view.TimeText)),
@@ -88,10 +86,8 @@ internal static class DesignTables
     {
         SloOutcome first = views[0].Worst;
         Column Alert(AlertOutcome alert, int index) =>
-            Column.Numbers(
-                $"{alert.Name} {alert.Burn}",
-                views,
-                view => SloView.Fired(view.Worst.Alerts[index])
+            Column.Numbers($"{alert.Name} {alert.Burn}", views, view =>
+                SloView.Fired(view.Worst.Alerts[index])
             ) with
             {
                 Group = "alerts fired",

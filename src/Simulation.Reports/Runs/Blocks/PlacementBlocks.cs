@@ -20,14 +20,10 @@ internal static class PlacementBlocks
                             .HeadingsOf(rows)
                             .Select(
                                 (heading, index) =>
-                                    Column.Text(
-                                        heading,
-                                        rows,
-                                        row => new Cell(
-                                            row.Cells[index],
-                                            index == 0 ? Tone.Strong : Tone.Plain
-                                        )
-                                    )
+                                    Column.Text(heading, rows, row => new Cell(
+                                        row.Cells[index],
+                                        index == 0 ? Tone.Strong : Tone.Plain
+                                    ))
                             ),
                     ]),
                     .. PlacementView.DescribeRisks(report).Select(risk => new Paragraph(risk, Tone.Doubtful)),
@@ -80,31 +76,21 @@ internal static class PlacementBlocks
             : ("replicas", "groups");
         Cell Loss(int count) => Cell.BadIf(count > 0, PlacementView.FormatAmount(placement, count));
         return new ReportTable([
-            Column.Names(
-                "failure domain",
-                placement.Domains,
-                domain => $"{domain.Level} {PlacementView.NameOf(domain)}"
+            Column.Names("failure domain", placement.Domains, domain =>
+                $"{domain.Level} {PlacementView.NameOf(domain)}"
             ),
-            Column.Numbers(
-                held,
-                placement.Domains,
-                domain => Figures.Count(PlacementView.CountIn(placement, domain))
+            Column.Numbers(held, placement.Domains, domain =>
+                Figures.Count(PlacementView.CountIn(placement, domain))
             ),
-            Column.Numbers(
-                $"{groups} that lose their quorum",
-                placement.Domains,
-                domain => Loss(domain.QuorumsLost)
+            Column.Numbers($"{groups} that lose their quorum", placement.Domains, domain =>
+                Loss(domain.QuorumsLost)
             ),
-            Column.Numbers(
-                $"{groups} that lose every replica",
-                placement.Domains,
-                domain => Loss(domain.GroupsLost)
+            Column.Numbers($"{groups} that lose every replica", placement.Domains, domain =>
+                Loss(domain.GroupsLost)
             ),
             Column
-                .Numbers(
-                    $"{groups} whose writes ack-across stops",
-                    placement.Domains,
-                    domain => Loss(domain.WritesStopped)
+                .Numbers($"{groups} whose writes ack-across stops", placement.Domains, domain =>
+                    Loss(domain.WritesStopped)
                 )
                 .If(placement.Domains.Any(domain => domain.WritesStopped > 0)),
         ]);

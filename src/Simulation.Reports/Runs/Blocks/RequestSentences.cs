@@ -167,11 +167,9 @@ internal static class RequestSentences
         // Requests meet one outage in several ways, of which the most frequent describes it.
         ConditionOutcome? state = outcome.Condition is { IsReplicaOutage: true }
             ? Array
-                .Find(
-                    all,
-                    one =>
-                        one.Condition is { IsReplicaOutage: true }
-                        && (one.Cause.Group, one.Cause.Shard) == (cause.Group, cause.Shard)
+                .Find(all, one =>
+                    one.Condition is { IsReplicaOutage: true }
+                    && (one.Cause.Group, one.Cause.Shard) == (cause.Group, cause.Shard)
                 )!
                 .Condition
             : outcome.Condition;
@@ -218,9 +216,8 @@ internal static class RequestSentences
     /// <summary>Returns whether requests queued at several shards, so that naming one would mislead.</summary>
     private static bool IsSpread(CauseOutcome cause, CauseOutcome[] all)
     {
-        CauseOutcome[] family = Array.FindAll(
-            all,
-            one => one.Cause.WithoutShard() == cause.Cause.WithoutShard()
+        CauseOutcome[] family = Array.FindAll(all, one =>
+            one.Cause.WithoutShard() == cause.Cause.WithoutShard()
         );
         return cause.QueueOwner is not null
             && (

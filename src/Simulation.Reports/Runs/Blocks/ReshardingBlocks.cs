@@ -130,48 +130,31 @@ internal static class ReshardingBlocks
         ReshardingOutcome[] all = [.. rows.Select(row => row.Outcome)];
         return new([
             Column.Names("", rows, row => row.Label),
-            Column.Numbers(
-                "moves\ndone",
-                all,
-                one => new Cell(
-                    $"{one.Moves.Count(move => move.Shortfall is null)} of {one.Moves.Count}",
-                    one.FirstUnfinished is null ? Tone.Plain : Tone.Doubtful
-                )
-            ),
-            Column.Numbers(
-                "took",
-                all,
-                one => Figures.Length(one.FirstUnfinished is null ? one.Duration : null)
+            Column.Numbers("moves\ndone", all, one => new Cell(
+                $"{one.Moves.Count(move => move.Shortfall is null)} of {one.Moves.Count}",
+                one.FirstUnfinished is null ? Tone.Plain : Tone.Doubtful
+            )),
+            Column.Numbers("took", all, one =>
+                Figures.Length(one.FirstUnfinished is null ? one.Duration : null)
             ),
             Column.Numbers("copied", all, one => Figures.Size(one.Moves.Sum(move => move.CopiedBytes))),
-            Column.Numbers(
-                "longest\nblock",
-                all,
-                one => Figures.Length(one.Moves.Max(move => move.LongestBlocked))
+            Column.Numbers("longest\nblock", all, one =>
+                Figures.Length(one.Moves.Max(move => move.LongestBlocked))
             ),
-            Column.Numbers(
-                "blocked\nin total",
-                all,
-                one => Figures.Length(new SimDuration(one.Moves.Sum(move => move.Blocked.Nanoseconds)))
+            Column.Numbers("blocked\nin total", all, one =>
+                Figures.Length(new SimDuration(one.Moves.Sum(move => move.Blocked.Nanoseconds)))
             ) with
             {
                 In = Formats.Full,
             },
-            Column.Numbers(
-                "failed\nin moves",
-                all,
-                one => Cell.BadIf(one.FailedRequests > 0, Figures.Count(one.FailedRequests))
+            Column.Numbers("failed\nin moves", all, one =>
+                Cell.BadIf(one.FailedRequests > 0, Figures.Count(one.FailedRequests))
             ),
-            Column.Numbers(
-                "lost\nwrites",
-                all,
-                one =>
-                    one.LostWrites is { } lost ? Cell.BadIf(lost > 0, Figures.Count(lost)) : Figures.Nothing
+            Column.Numbers("lost\nwrites", all, one =>
+                one.LostWrites is { } lost ? Cell.BadIf(lost > 0, Figures.Count(lost)) : Figures.Nothing
             ),
-            Column.Numbers(
-                "busiest\nshard",
-                all,
-                one => $"{BusiestShare(one.RequestsBefore)} to {BusiestShare(one.RequestsAfter)}"
+            Column.Numbers("busiest\nshard", all, one =>
+                $"{BusiestShare(one.RequestsBefore)} to {BusiestShare(one.RequestsAfter)}"
             ),
         ])
         {
@@ -190,15 +173,11 @@ internal static class ReshardingBlocks
             ),
             Column.Numbers("requested at", moves, move => Figures.Length(move.Requested - SimTime.Zero)),
             Column.Numbers("queued for", moves, move => Figures.Length(move.Begun - move.Requested)),
-            Column.Numbers(
-                "copied",
-                moves,
-                move => move.PlannedWith is null ? Figures.Size(move.CopiedBytes) : Figures.Nothing
+            Column.Numbers("copied", moves, move =>
+                move.PlannedWith is null ? Figures.Size(move.CopiedBytes) : Figures.Nothing
             ),
-            Column.Numbers(
-                "blocked",
-                moves,
-                move => Figures.Length(move.PlannedWith is null ? move.Blocked : null)
+            Column.Numbers("blocked", moves, move =>
+                Figures.Length(move.PlannedWith is null ? move.Blocked : null)
             ),
             Column.Text("outcome", moves, move => Describe(move)) with
             {
@@ -219,10 +198,8 @@ internal static class ReshardingBlocks
         Column Shares(string heading, IReadOnlyList<long> requests)
         {
             long total = requests.Sum();
-            return Column.Numbers(
-                heading,
-                shards,
-                shard => Figures.Share(requests.ElementAtOrDefault(shard), total)
+            return Column.Numbers(heading, shards, shard =>
+                Figures.Share(requests.ElementAtOrDefault(shard), total)
             );
         }
 

@@ -127,20 +127,16 @@ internal static class WritesBlocks
         ];
         return new ReportTable([
             Column.Names("component", components, seeds => seeds.Key),
-            Column.Numbers(
-                "acknowledged",
-                components,
-                seeds => design.PerRun(seeds.Sum(row => (long)row.Acknowledged))
+            Column.Numbers("acknowledged", components, seeds =>
+                design.PerRun(seeds.Sum(row => (long)row.Acknowledged))
             ),
             .. from column in LossCounts(report).Concat(Counts.Select(one => (one.Heading, one.Count)))
             where
                 report
                     .Runs.SelectMany(run => run.Writes)
                     .Any(row => column.Count(row) >= (column.Heading == Missed ? 1 : 0))
-            select Column.Numbers(
-                column.Heading,
-                components,
-                seeds => CellOf(design, [.. seeds], column.Heading, column.Count)
+            select Column.Numbers(column.Heading, components, seeds =>
+                CellOf(design, [.. seeds], column.Heading, column.Count)
             ),
         ]);
     }

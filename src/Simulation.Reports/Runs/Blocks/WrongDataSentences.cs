@@ -137,8 +137,7 @@ internal static class WrongDataSentences
 
     private static string OfFailedCheck(WrongDataView view)
     {
-        string? detail =
-            NamedAnomaly.Find(view.Outcome.Mechanism)?.Summary
+        string? detail = NamedAnomaly.Find(view.Outcome.Mechanism)?.Summary
             ?? (
                 view
                     is {

@@ -122,10 +122,8 @@ internal sealed class GatewayDefinition : ComponentDefinition<GatewayOptions>
         [
             .. nodes.Select(
                 (node, number) =>
-                    world.Deploy(
-                        node,
-                        $"{deployment.Name}@{node.Name}",
-                        () => new GatewayReplica(number, deployment.Name, options, behind, deployment.Find)
+                    world.Deploy(node, $"{deployment.Name}@{node.Name}", () =>
+                        new GatewayReplica(number, deployment.Name, options, behind, deployment.Find)
                     )
             ),
         ];

@@ -49,15 +49,8 @@ internal sealed class GatewayReplica(
         _meters = new GatewayMeters(World, name);
         var callContext = new CallContext((target, message) => Send(target, message), CreateTimer, Address);
         _callContext = MeshState.Intercept(callContext, Address, name);
-        var tools = new ReplicaContext(
-            World,
-            Address,
-            number,
-            name,
-            callContext,
-            Random,
-            Announce,
-            target => Connect(target)
+        var tools = new ReplicaContext(World, Address, number, name, callContext, Random, Announce, target =>
+            Connect(target)
         );
         _calls = new ServiceCalls(
             tools,

@@ -18,8 +18,7 @@ await orders.CreateTables();
 
 app.MapGet("/", (IConnectionMultiplexer cache) => cache.GetDatabase().StringIncrementAsync("visits"));
 app.MapGet("/orders", orders.Count);
-app.MapPost(
-    "/orders/{id}",
-    (long id) => usesOutbox ? orders.PlaceWithOutbox(id) : orders.PlaceWithDualWrite(id)
+app.MapPost("/orders/{id}", (long id) =>
+    usesOutbox ? orders.PlaceWithOutbox(id) : orders.PlaceWithDualWrite(id)
 );
 app.Run();

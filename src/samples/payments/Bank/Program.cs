@@ -12,29 +12,24 @@ using (IServiceScope scope = app.Services.CreateScope())
 }
 
 bool deduplicates = app.Configuration.GetValue<bool>("Deduplicate");
-app.MapPost(
-    "/payments/{order:long}",
-    async (long order, Ledger ledger) =>
-    {
-        string key = deduplicates ? $"order-{order}" : Guid.NewGuid().ToString();
-        int added = await ledger.Database.ExecuteSqlAsync(
-            $"INSERT INTO Payments (Id, OrderId) VALUES ({key}, {order}) ON CONFLICT DO NOTHING"
-        );
-        app.Logger.LogInformation("Order {Order}: {Result}", order, added == 1 ? "paid" : "already paid");
+app.MapPost("/payments/{order:long}", async (long order, Ledger ledger) =>
+{
+    string key = deduplicates ? $"order-{order}" : Guid.NewGuid().ToString();
+    int added = await ledger.Database.ExecuteSqlAsync(
+        $"INSERT INTO Payments (Id, OrderId) VALUES ({key}, {order}) ON CONFLICT DO NOTHING"
+    );
+    app.Logger.LogInformation("Order {Order}: {Result}", order, added == 1 ? "paid" : "already paid");
 
-        // The card network takes a while to confirm the payment.
-        await Task.Delay(Random.Shared.Next(100, 900));
-        return Results.Ok();
-    }
-);
-app.MapGet(
-    "/payments/duplicates",
-    (Ledger ledger) =>
-        ledger
-            .Payments.GroupBy(payment => payment.OrderId)
-            .Where(payments => payments.Count() > 1)
-            .Select(payments => payments.Key)
-            .ToListAsync()
+    // The card network takes a while to confirm the payment.
+    await Task.Delay(Random.Shared.Next(100, 900));
+    return Results.Ok();
+});
+app.MapGet("/payments/duplicates", (Ledger ledger) =>
+    ledger
+        .Payments.GroupBy(payment => payment.OrderId)
+        .Where(payments => payments.Count() > 1)
+        .Select(payments => payments.Key)
+        .ToListAsync()
 );
 app.MapGet("/payments/count", (Ledger ledger) => ledger.Payments.CountAsync());
 app.Run();

@@ -9,14 +9,11 @@ builder.Services.AddSingleton(Channel.CreateUnbounded<long>());
 builder.Services.AddHostedService<Cashier>();
 
 var app = builder.Build();
-app.MapPost(
-    "/orders/{order:long}",
-    async (long order, Channel<long> unpaid) =>
-    {
-        await unpaid.Writer.WriteAsync(order);
-        return Results.Accepted();
-    }
-);
+app.MapPost("/orders/{order:long}", async (long order, Channel<long> unpaid) =>
+{
+    await unpaid.Writer.WriteAsync(order);
+    return Results.Accepted();
+});
 app.Run();
 
 /// <summary>Pays for the accepted orders, several at a time.</summary>

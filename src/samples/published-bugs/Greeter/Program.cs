@@ -26,24 +26,21 @@ var handler = new SocketsHttpHandler
 };
 using var channel = GrpcChannel.ForAddress(backend, new GrpcChannelOptions { HttpHandler = handler });
 var app = builder.Build();
-app.MapPost(
-    "/greetings/{name}",
-    async (string name) =>
+app.MapPost("/greetings/{name}", async (string name) =>
+{
+    try
     {
-        try
-        {
-            var options = new CallOptions(deadline: DateTime.UtcNow.AddSeconds(2));
-            return Results.Ok(
-                await channel.CreateCallInvoker().AsyncUnaryCall(Greeter.Hello, null, options, name)
-            );
-        }
-        catch (RpcException failure)
-        {
-            app.Logger.LogWarning("The call failed: {Status}", failure.StatusCode);
-            return Results.StatusCode(StatusCodes.Status502BadGateway);
-        }
+        var options = new CallOptions(deadline: DateTime.UtcNow.AddSeconds(2));
+        return Results.Ok(
+            await channel.CreateCallInvoker().AsyncUnaryCall(Greeter.Hello, null, options, name)
+        );
     }
-);
+    catch (RpcException failure)
+    {
+        app.Logger.LogWarning("The call failed: {Status}", failure.StatusCode);
+        return Results.StatusCode(StatusCodes.Status502BadGateway);
+    }
+});
 app.Run();
 
 /// <summary>A gRPC service that is defined in code, so that the sample needs no protobuf compiler.</summary>

@@ -28,9 +28,8 @@ internal sealed partial class ImportedModel(string simlab, string folder)
     public async Task<Outcome[]> Predict(Condition condition, IEnumerable<Entry> entries)
     {
         string scenario = RatePattern()
-            .Replace(
-                await File.ReadAllTextAsync(Path.Combine(folder, "shop.yaml")),
-                rate => $"{decimal.Parse(rate.Value, CultureInfo.InvariantCulture) * condition.LoadFactor}"
+            .Replace(await File.ReadAllTextAsync(Path.Combine(folder, "shop.yaml")), rate =>
+                $"{decimal.Parse(rate.Value, CultureInfo.InvariantCulture) * condition.LoadFactor}"
             );
         string file = condition.Name + ".yaml";
         await File.WriteAllTextAsync(

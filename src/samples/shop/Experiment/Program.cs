@@ -7,8 +7,7 @@ int seconds = Math.Clamp(options.GetValue("seconds", 120), 1, 600);
 string[] names = (options["sample"] ?? "shop").Split(',');
 string[]? only = options["only"]?.Split(',');
 Sample[] samples = [.. Sample.All.Where(sample => names.Contains(sample.Name))];
-string? error =
-    FindUnknown("sample", names, Sample.All.Select(sample => sample.Name))
+string? error = FindUnknown("sample", names, Sample.All.Select(sample => sample.Name))
     ?? FindUnknown(
         "condition",
         only ?? [],

@@ -14,8 +14,8 @@ internal sealed class Downstream(string service, IConfiguration urls, int timeou
     private static readonly HttpClient Http = new(new SocketsHttpHandler { UseProxy = false });
     private static readonly HttpRequestOptionsKey<(string Service, int Resends)> AttemptKey = new("attempt");
 
-    private readonly string[] _replicas =
-        urls[service]?.Split(',') ?? throw new ArgumentException($"--{service} is missing", nameof(urls));
+    private readonly string[] _replicas = urls[service]?.Split(',')
+        ?? throw new ArgumentException($"--{service} is missing", nameof(urls));
     private uint _attemptCount;
 
     /// <summary>Adds the called service and the retry number to the client span of an attempt.</summary>

@@ -9,16 +9,12 @@ namespace MSTestTests;
 public sealed class TimeTests
 {
     [TestMethod]
-    public Task Delay_takes_exactly_its_simulated_time() =>
-        Simulate.Run(
-            seeds: 3,
-            static async lab =>
-            {
-                DateTime start = DateTime.UtcNow;
-                await Task.Delay(TimeSpan.FromMinutes(5));
-                Assert.AreEqual(TimeSpan.FromMinutes(5), DateTime.UtcNow - start);
-            }
-        );
+    public Task Delay_takes_exactly_its_simulated_time() => Simulate.Run(seeds: 3, static async lab =>
+        {
+            DateTime start = DateTime.UtcNow;
+            await Task.Delay(TimeSpan.FromMinutes(5));
+            Assert.AreEqual(TimeSpan.FromMinutes(5), DateTime.UtcNow - start);
+        });
 
     [TestMethod]
     public async Task Failed_assertion_reports_its_seed()

@@ -51,15 +51,12 @@ public sealed class DualWriteTests
         Sql("CREATE TABLE IF NOT EXISTS orders (id INTEGER PRIMARY KEY, published INTEGER DEFAULT 0)");
         WebApplication app = Web.CreateServer();
         app.MapGet("/orders", () => Sql("SELECT id FROM orders"));
-        app.MapPost(
-            "/orders/{order}",
-            async (long order) =>
-            {
-                Sql($"INSERT OR IGNORE INTO orders (id) VALUES ({order})");
-                Console.WriteLine($"stored order {order}");
-                await (hasOutbox ? Task.CompletedTask : Publish(http, order));
-            }
-        );
+        app.MapPost("/orders/{order}", async (long order) =>
+        {
+            Sql($"INSERT OR IGNORE INTO orders (id) VALUES ({order})");
+            Console.WriteLine($"stored order {order}");
+            await (hasOutbox ? Task.CompletedTask : Publish(http, order));
+        });
         await app.StartAsync();
         while (true)
         {

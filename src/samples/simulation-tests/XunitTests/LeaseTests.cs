@@ -39,33 +39,27 @@ public sealed class LeaseTests
         List<long> writes = [];
         WebApplication app = Web.CreateServer();
         app.MapGet("/writes", () => writes);
-        app.MapPost(
-            "/lease",
-            () =>
+        app.MapPost("/lease", () =>
+        {
+            if (DateTime.UtcNow < expiry)
             {
-                if (DateTime.UtcNow < expiry)
-                {
-                    return Results.Conflict();
-                }
-
-                expiry = DateTime.UtcNow + LeaseDuration;
-                return Results.Ok(++token);
+                return Results.Conflict();
             }
-        );
-        app.MapPost(
-            "/writes/{writer}",
-            (long writer) =>
+
+            expiry = DateTime.UtcNow + LeaseDuration;
+            return Results.Ok(++token);
+        });
+        app.MapPost("/writes/{writer}", (long writer) =>
+        {
+            if (usesFencing && writer < token)
             {
-                if (usesFencing && writer < token)
-                {
-                    return Results.Conflict();
-                }
-
-                writes.Add(writer);
-                Console.WriteLine($"accepted a write with token {writer}; the latest lease is {token}");
-                return Results.Ok();
+                return Results.Conflict();
             }
-        );
+
+            writes.Add(writer);
+            Console.WriteLine($"accepted a write with token {writer}; the latest lease is {token}");
+            return Results.Ok();
+        });
         return app.RunAsync();
     }
 

@@ -11,30 +11,22 @@ public static class ParallelPrograms
     {
         var (both, met) = (new CountdownEvent(2), 0);
         var options = new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount };
-        Parallel.For(
-            0,
-            2,
-            options,
-            _ =>
-            {
-                both.Signal();
-                Interlocked.Add(ref met, both.Wait(Limit) ? 1 : 0);
-            }
-        );
+        Parallel.For(0, 2, options, _ =>
+        {
+            both.Signal();
+            Interlocked.Add(ref met, both.Wait(Limit) ? 1 : 0);
+        });
         WriteLine($"met: {met}");
     }
 
     public static async Task ForEachAsyncOverlaps()
     {
         var (started, met) = (0, 0);
-        await Parallel.ForEachAsync(
-            Enumerable.Range(0, 2),
-            async (_, _) =>
-            {
-                Interlocked.Increment(ref started);
-                Interlocked.Add(ref met, await Eventually(() => Volatile.Read(ref started) == 2) ? 1 : 0);
-            }
-        );
+        await Parallel.ForEachAsync(Enumerable.Range(0, 2), async (_, _) =>
+        {
+            Interlocked.Increment(ref started);
+            Interlocked.Add(ref met, await Eventually(() => Volatile.Read(ref started) == 2) ? 1 : 0);
+        });
         WriteLine($"met: {met}");
     }
 
@@ -84,61 +76,48 @@ public static class ParallelPrograms
     public static void BarrierPerProcessor()
     {
         var (count, arrived) = (Environment.ProcessorCount, 0);
-        var barrier = new Barrier(
-            count,
-            _ => WriteLine($"all arrived: {Interlocked.Exchange(ref arrived, 0) == count}")
+        var barrier = new Barrier(count, _ =>
+            WriteLine($"all arrived: {Interlocked.Exchange(ref arrived, 0) == count}")
         );
-        OnThreads(
-            count,
-            3,
-            _ =>
-            {
-                Interlocked.Increment(ref arrived);
-                barrier.SignalAndWait();
-            }
-        );
+        OnThreads(count, 3, _ =>
+        {
+            Interlocked.Increment(ref arrived);
+            barrier.SignalAndWait();
+        });
     }
 
     public static void ReadersAndWriters()
     {
         var (gate, left, right, torn) = (new ReaderWriterLockSlim(), 0, 0, 0);
-        OnThreads(
-            4,
-            50,
-            _ =>
-            {
-                gate.EnterWriteLock();
-                left++;
-                Thread.Yield();
-                right++;
-                gate.ExitWriteLock();
-                gate.EnterReadLock();
-                Interlocked.Add(ref torn, left - right);
-                gate.ExitReadLock();
-            }
-        );
+        OnThreads(4, 50, _ =>
+        {
+            gate.EnterWriteLock();
+            left++;
+            Thread.Yield();
+            right++;
+            gate.ExitWriteLock();
+            gate.EnterReadLock();
+            Interlocked.Add(ref torn, left - right);
+            gate.ExitReadLock();
+        });
         WriteLine($"writes: {right}; torn: {torn}");
     }
 
     public static void Counters()
     {
         var (gate, spin, locked, spun, atomic) = (new Lock(), new SpinLock(), 0, 0, 0);
-        OnThreads(
-            4,
-            200,
-            _ =>
+        OnThreads(4, 200, _ =>
+        {
+            lock (gate)
             {
-                lock (gate)
-                {
-                    locked++;
-                }
-                var taken = false;
-                spin.Enter(ref taken);
-                spun++;
-                spin.Exit();
-                Interlocked.Increment(ref atomic);
+                locked++;
             }
-        );
+            var taken = false;
+            spin.Enter(ref taken);
+            spun++;
+            spin.Exit();
+            Interlocked.Increment(ref atomic);
+        });
         WriteLine($"{locked} {spun} {atomic}");
     }
 
@@ -164,15 +143,12 @@ public static class ParallelPrograms
             new ConcurrentDictionary<int, int>(),
             0
         );
-        OnThreads(
-            4,
-            50,
-            round =>
-                hits.AddOrUpdate(
-                    cache.GetOrAdd(round % 5, _ => new(() => Interlocked.Increment(ref created))).Value,
-                    1,
-                    (_, old) => old + 1
-                )
+        OnThreads(4, 50, round =>
+            hits.AddOrUpdate(
+                cache.GetOrAdd(round % 5, _ => new(() => Interlocked.Increment(ref created))).Value,
+                1,
+                (_, old) => old + 1
+            )
         );
         WriteLine($"created: {created}; hits: {Join(hits.Values)}");
     }

@@ -13,9 +13,11 @@ public static class WebPrograms
     public static async Task MinimalApi()
     {
         await using var app = await Serve(app =>
-            app.MapPost(
-                "/{times:int}",
-                (int times, Order order) => order with { Count = order.Count * times }
+            app.MapPost("/{times:int}", (int times, Order order) =>
+                order with
+                {
+                    Count = order.Count * times,
+                }
             )
         );
         var response = await app.Client().PostAsJsonAsync("/3", new Order("tea", 2));
@@ -64,9 +66,8 @@ public static class WebPrograms
             },
             builder =>
                 builder.Services.AddRateLimiter(limiter =>
-                    limiter.AddFixedWindowLimiter(
-                        "hourly",
-                        options => (options.PermitLimit, options.Window) = (2, TimeSpan.FromHours(1))
+                    limiter.AddFixedWindowLimiter("hourly", options =>
+                        (options.PermitLimit, options.Window) = (2, TimeSpan.FromHours(1))
                     )
                 )
         );
@@ -113,17 +114,12 @@ public static class WebPrograms
     public static async Task GracefulStop()
     {
         var (entered, release) = (new SemaphoreSlim(0), new SemaphoreSlim(0));
-        await using var app = await Serve(app =>
-            app.MapGet(
-                "/",
-                async () =>
-                {
-                    entered.Release();
-                    await release.WaitAsync();
-                    return "finished";
-                }
-            )
-        );
+        await using var app = await Serve(app => app.MapGet("/", async () =>
+            {
+                entered.Release();
+                await release.WaitAsync();
+                return "finished";
+            }));
         var response = app.Client().GetStringAsync("/");
         await entered.WaitAsync(Limit);
         var stop = app.StopAsync();

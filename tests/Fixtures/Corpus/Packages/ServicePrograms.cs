@@ -89,22 +89,15 @@ public static class ServicePrograms
             app.MapGet("/name", () => ++calls < 2 ? Results.StatusCode(503) : Results.Text("tea"))
         );
         await using var service = await Serve(
-            app =>
-                app.MapPost(
-                    "/products",
-                    async (Shop shop, IHttpClientFactory clients) =>
-                    {
-                        await shop.Database.EnsureCreatedAsync();
-                        shop.Add(
-                            new Product
-                            {
-                                Name = await clients.CreateClient("catalogue").GetStringAsync("/name"),
-                            }
-                        );
-                        await shop.SaveChangesAsync();
-                        return await shop.Products.AsNoTracking().ToListAsync();
-                    }
-                ),
+            app => app.MapPost("/products", async (Shop shop, IHttpClientFactory clients) =>
+                {
+                    await shop.Database.EnsureCreatedAsync();
+                    shop.Add(
+                        new Product { Name = await clients.CreateClient("catalogue").GetStringAsync("/name") }
+                    );
+                    await shop.SaveChangesAsync();
+                    return await shop.Products.AsNoTracking().ToListAsync();
+                }),
             builder =>
             {
                 builder.Services.AddDbContext<Shop>(options => options.UseSqlite("Data Source=service.db"));
@@ -236,26 +229,18 @@ public static class ServicePrograms
 
         public void OnServiceMethodDiscovery(ServiceMethodProviderContext<Words> context)
         {
-            context.AddUnaryMethod(
-                Shout,
-                [],
-                async (_, text, call) =>
+            context.AddUnaryMethod(Shout, [], async (_, text, call) =>
+            {
+                await Task.Delay(text == "hang" ? Timeout.Infinite : 0, call.CancellationToken);
+                return text.ToUpperInvariant();
+            });
+            context.AddServerStreamingMethod(Split, [], async (_, text, stream, _) =>
+            {
+                foreach (var word in text.Split(' '))
                 {
-                    await Task.Delay(text == "hang" ? Timeout.Infinite : 0, call.CancellationToken);
-                    return text.ToUpperInvariant();
+                    await stream.WriteAsync(word);
                 }
-            );
-            context.AddServerStreamingMethod(
-                Split,
-                [],
-                async (_, text, stream, _) =>
-                {
-                    foreach (var word in text.Split(' '))
-                    {
-                        await stream.WriteAsync(word);
-                    }
-                }
-            );
+            });
         }
     }
 }

@@ -91,10 +91,8 @@ public static class TelemetryPrograms
     {
         var bodies = new ConcurrentQueue<string>();
         await using var collector = await Serve(app =>
-            app.MapPost(
-                "/v1/traces",
-                async (HttpRequest request) =>
-                    bodies.Enqueue(await new StreamReader(request.Body).ReadToEndAsync())
+            app.MapPost("/v1/traces", async (HttpRequest request) =>
+                bodies.Enqueue(await new StreamReader(request.Body).ReadToEndAsync())
             )
         );
         using var provider = Sdk.CreateTracerProviderBuilder()

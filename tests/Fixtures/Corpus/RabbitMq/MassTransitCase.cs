@@ -19,27 +19,21 @@ internal static class MassTransitCase
         IBusControl bus = Bus.Factory.CreateUsingRabbitMq(rabbit =>
         {
             rabbit.Host(broker);
-            rabbit.ReceiveEndpoint(
-                "orders",
-                endpoint =>
-                {
-                    endpoint.UseMessageRetry(retry => retry.Immediate(1));
-                    endpoint.Handler<Placed>(one =>
-                        one.Message.Id % 5 == 0
-                            ? throw new InvalidOperationException()
-                            : Record($"handled {one.Message.Id}")
-                    );
-                    endpoint.Handler<Question>(one => one.RespondAsync(new Answer(one.Message.Number + 1)));
-                }
-            );
-            rabbit.ReceiveEndpoint(
-                "faults",
-                endpoint =>
-                {
-                    endpoint.SetQuorumQueue(3);
-                    endpoint.Handler<Fault<Placed>>(one => Record($"fault {one.Message.Message.Id}"));
-                }
-            );
+            rabbit.ReceiveEndpoint("orders", endpoint =>
+            {
+                endpoint.UseMessageRetry(retry => retry.Immediate(1));
+                endpoint.Handler<Placed>(one =>
+                    one.Message.Id % 5 == 0
+                        ? throw new InvalidOperationException()
+                        : Record($"handled {one.Message.Id}")
+                );
+                endpoint.Handler<Question>(one => one.RespondAsync(new Answer(one.Message.Number + 1)));
+            });
+            rabbit.ReceiveEndpoint("faults", endpoint =>
+            {
+                endpoint.SetQuorumQueue(3);
+                endpoint.Handler<Fault<Placed>>(one => Record($"fault {one.Message.Message.Id}"));
+            });
         });
         await bus.StartAsync(TimeSpan.FromSeconds(60));
         await bus.PublishBatch(Enumerable.Range(0, 10).Select(id => new Placed(id)));

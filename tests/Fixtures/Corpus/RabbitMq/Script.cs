@@ -104,8 +104,8 @@ internal sealed class Script(Uri broker, string name)
         }
         catch (Exception error) when (error is OperationInterruptedException or OperationCanceledException)
         {
-            ShutdownEventArgs reason =
-                (error as OperationInterruptedException)?.ShutdownReason ?? channel?.CloseReason;
+            ShutdownEventArgs reason = (error as OperationInterruptedException)?.ShutdownReason
+                ?? channel?.CloseReason;
             return $"error {reason?.ReplyCode} // {reason?.ReplyText}";
         }
     }
@@ -129,9 +129,8 @@ internal sealed class Script(Uri broker, string name)
             ["link", var source, var key, var target] => channel.ExchangeBindAsync(target, source, key),
             ["unlink", var source, var key, var target] => channel.ExchangeUnbindAsync(target, source, key),
             ["queue", var queue, ..] => DeclareAsync(channel, queue),
-            ["count", var queue] => Show(
-                channel.QueueDeclarePassiveAsync(queue),
-                ok => $"{ok.MessageCount} ready, {ok.ConsumerCount} consumers"
+            ["count", var queue] => Show(channel.QueueDeclarePassiveAsync(queue), ok =>
+                $"{ok.MessageCount} ready, {ok.ConsumerCount} consumers"
             ),
             ["bind", var source, var key, var queue, ..] => channel.QueueBindAsync(queue, source, key, Table),
             ["unbind", var source, var key, var queue, ..] => channel.QueueUnbindAsync(
@@ -155,9 +154,8 @@ internal sealed class Script(Uri broker, string name)
             ),
             ["consume", var queue, var tag, ..] => ConsumeAsync(channel, queue, tag),
             ["cancel", var tag] => channel.BasicCancelAsync(tag),
-            ["get", var queue, ..] => Show(
-                channel.BasicGetAsync(queue, Has("no-ack")),
-                got => got is null ? "empty" : $"{Describe(got)} #{got.DeliveryTag}, {got.MessageCount} left"
+            ["get", var queue, ..] => Show(channel.BasicGetAsync(queue, Has("no-ack")), got =>
+                got is null ? "empty" : $"{Describe(got)} #{got.DeliveryTag}, {got.MessageCount} left"
             ),
             ["drain", var queue] => DrainAsync(channel, queue),
             ["ack", var tag, ..] => SettleAsync(

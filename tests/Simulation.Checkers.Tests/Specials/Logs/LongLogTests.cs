@@ -35,9 +35,8 @@ public sealed class LongLogTests
 
         Verdict verdict = Judge.Check(history, "at-least-once", new JudgeOptions());
 
-        Assert.Contains(
-            Assert.IsType<Verdict.Violated>(verdict).Operations,
-            operation => operation.Argument == Value.Of(Value.Of(0), Value.Of(lost))
+        Assert.Contains(Assert.IsType<Verdict.Violated>(verdict).Operations, operation =>
+            operation.Argument == Value.Of(Value.Of(0), Value.Of(lost))
         );
         Assert.Equal(1_299_999, LogAnalysis.Of(history)[0].Counts.Polled);
     }

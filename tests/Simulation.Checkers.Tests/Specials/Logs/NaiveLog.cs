@@ -172,10 +172,8 @@ internal sealed class NaiveLog
     {
         for (int next = 0; next < _polled.Count; next++)
         {
-            int last = _polled.FindLastIndex(
-                Math.Max(next - 1, 0),
-                one =>
-                    one.Poll.Process == _polled[next].Poll.Process && one.Partition == _polled[next].Partition
+            int last = _polled.FindLastIndex(Math.Max(next - 1, 0), one =>
+                one.Poll.Process == _polled[next].Poll.Process && one.Partition == _polled[next].Partition
             );
             if (last >= 0 && last < next && !IsInterrupted(_polled[last].Poll, _polled[next].Poll))
             {

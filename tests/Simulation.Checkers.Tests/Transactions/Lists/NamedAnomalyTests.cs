@@ -176,9 +176,8 @@ public sealed class NamedAnomalyTests
     [Fact]
     public void Anomaly_kinds_name_existing_models_and_every_model_has_axioms()
     {
-        Assert.All(
-            AnomalyKind.All,
-            kind => Assert.All(kind.ForbiddenBy, model => Assert.NotNull(ConsistencyModels.Find(model)))
+        Assert.All(AnomalyKind.All, kind =>
+            Assert.All(kind.ForbiddenBy, model => Assert.NotNull(ConsistencyModels.Find(model)))
         );
         Assert.Equal(
             ConsistencyModels.All.Where(model => model.Checker == "transactions").Select(model => model.Name),

@@ -39,9 +39,8 @@ public sealed class RepeatedAppendTests
 
         Assert.Equal(anomaly, (verdict as Verdict.Violated)?.Anomaly);
         Assert.True(anomaly is not null || verdict is Verdict.Holds, $"{verdict}");
-        Assert.All(
-            (verdict as Verdict.Violated)?.Operations ?? [],
-            operation => Assert.Same(history.Operations[operation.Index], operation)
+        Assert.All((verdict as Verdict.Violated)?.Operations ?? [], operation =>
+            Assert.Same(history.Operations[operation.Index], operation)
         );
     }
 

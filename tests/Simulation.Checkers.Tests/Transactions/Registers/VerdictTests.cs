@@ -21,9 +21,8 @@ public sealed class VerdictTests
         );
 
         Assert.Equal([0, 1, 2], violated.Operations.Select(operation => operation.Index));
-        Assert.All(
-            violated.Edges.Zip([.. violated.Edges.Skip(1), violated.Edges[0]]),
-            pair => Assert.Equal(pair.First.Target, pair.Second.Source)
+        Assert.All(violated.Edges.Zip([.. violated.Edges.Skip(1), violated.Edges[0]]), pair =>
+            Assert.Equal(pair.First.Target, pair.Second.Source)
         );
         Assert.Contains("T1 wrote x=2 before T2 wrote x=3", violated.Because, StringComparison.Ordinal);
     }

@@ -146,9 +146,12 @@ public sealed class TruthTests
         bool[] isExplained = new bool[models.Count];
         foreach (GroundTruth truth in orders)
         {
-            IReadOnlyList<ModelVerdict> actual =
-                TransactionTruth.Judge(history, truth, models, options ?? JudgeOptions.Default)
-                ?? [.. models.Select(model => new ModelVerdict(model, new Verdict.Holds()))];
+            IReadOnlyList<ModelVerdict> actual = TransactionTruth.Judge(
+                history,
+                truth,
+                models,
+                options ?? JudgeOptions.Default
+            ) ?? [.. models.Select(model => new ModelVerdict(model, new Verdict.Holds()))];
             for (int i = 0; i < models.Count; i++)
             {
                 isExplained[i] |= actual[i].Verdict is Verdict.Holds;

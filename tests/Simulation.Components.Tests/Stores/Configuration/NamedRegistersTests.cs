@@ -46,10 +46,8 @@ public sealed class NamedRegistersTests
         for (int client = 0; client < requests.Length; client++)
         {
             int number = client;
-            world.Deploy(
-                AddNode(world, "c" + client),
-                "asker" + client,
-                () => new Asker(registers, number, requests[number], answers)
+            world.Deploy(AddNode(world, "c" + client), "asker" + client, () =>
+                new Asker(registers, number, requests[number], answers)
             );
         }
 

@@ -50,9 +50,8 @@ public sealed class MembershipWorldTests
         world.Group.Change(world.Nodes[3], new MembershipPlan([new MemberWish(place, IsJoining: true)]));
         world.RunTo(8.Seconds);
 
-        Assert.Contains(
-            world.World.Happenings.All,
-            what => what.Name == RaftStore.SnapshotInstalled && what.Node == "n3"
+        Assert.Contains(world.World.Happenings.All, what =>
+            what.Name == RaftStore.SnapshotInstalled && what.Node == "n3"
         );
         Assert.True(world.Replica(world.Leader()).LastApplied - world.Replica(3).LastApplied < 50);
         Assert.Contains(world.Nodes[3], world.World.Roles.NodesIn(RaftStore.ReplicaRole));

@@ -92,9 +92,8 @@ public sealed class RaftWorldTests
         world.Nodes[away].Restart();
         world.RunTo(6.Seconds);
 
-        Assert.Contains(
-            world.World.Happenings.All,
-            what => what.Name == RaftStore.SnapshotInstalled && what.Node == world.Nodes[away].Name
+        Assert.Contains(world.World.Happenings.All, what =>
+            what.Name == RaftStore.SnapshotInstalled && what.Node == world.Nodes[away].Name
         );
         Assert.True(world.Replica(world.Leader()).LastApplied - world.Replica(away).LastApplied < 50);
         Assert.Empty(LogOrderChecker.FindViolations(world.History.ToHistory(), world.Truth));

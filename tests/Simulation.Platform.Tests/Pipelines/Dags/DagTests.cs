@@ -141,9 +141,8 @@ public sealed class DagTests
     )]
     [InlineData("one: {takes: 1m}}, window: {tumbling: 1m", "'window' requires 'mode: stream'")]
     public void Invalid_DAG_options_are_rejected(string steps, string message) =>
-        Assert.Contains(
-            TestScenario.Problems(Text(steps, "")),
-            problem => problem.Contains(message, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(Text(steps, "")), problem =>
+            problem.Contains(message, StringComparison.Ordinal)
         );
 
     private static double Metric(RunResult run, string name) => FaultScenario.Metric(run, "training." + name);

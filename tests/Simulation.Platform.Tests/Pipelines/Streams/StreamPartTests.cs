@@ -151,11 +151,8 @@ public sealed class StreamPartTests
     private static List<SourceRecord> Read(GeneratedLog log, long position, int count)
     {
         List<SourceRecord> read = [];
-        log.Read(
-            ref position,
-            SimTime.Zero + 100.Seconds,
-            count,
-            (in SourceRecord record) => read.Add(record)
+        log.Read(ref position, SimTime.Zero + 100.Seconds, count, (in SourceRecord record) =>
+            read.Add(record)
         );
         return read;
     }

@@ -92,9 +92,8 @@ public sealed class StreamTests
     [InlineData("of: queue", "needs a log that it can replay")]
     [InlineData("source: {rate: 5/s}, of: snapshots", "remove either 'of' or 'source'")]
     public void Invalid_stream_options_are_rejected(string options, string message) =>
-        Assert.Contains(
-            TestScenario.Problems(Text(options, "", "")),
-            problem => problem.Contains(message, StringComparison.Ordinal)
+        Assert.Contains(TestScenario.Problems(Text(options, "", "")), problem =>
+            problem.Contains(message, StringComparison.Ordinal)
         );
 
     private static double Metric(RunResult run, string name) => FaultScenario.Metric(run, "clicks." + name);

@@ -84,9 +84,8 @@ public sealed class ReferenceTests
             Workloads = ["people"],
         };
 
-        Assert.All(
-            ExpectationForm.All,
-            form => Assert.Empty(ExpectationParser.Parse(form.Example, vocabulary).Problems)
+        Assert.All(ExpectationForm.All, form =>
+            Assert.Empty(ExpectationParser.Parse(form.Example, vocabulary).Problems)
         );
     }
 

@@ -177,8 +177,7 @@ public sealed class AttemptLawTests
         static string Line(string name, string? options, string zone) =>
             options is null ? "" : $"{name}: {{{options}{(zone == "" ? "" : $", runs-on: [{zone}]")}}}";
 
-        string operations =
-            caller.Operations
+        string operations = caller.Operations
             ?? $"mix: {{{(callee.IsBroker ? "write: 100%" : mix)}}}, keys: {{count: 100000}}";
         return $$"""
             scenario: v1

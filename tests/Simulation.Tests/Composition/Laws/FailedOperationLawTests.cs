@@ -17,9 +17,8 @@ public sealed class FailedOperationLawTests
         ),
         .. ArchitecturePart.Products,
         .. new[] { "craq", "multi-leader", "lazy-replication", "raft, raft: {forward: true}" }.Select(
-            protocol => new ArchitecturePart(
-                protocol,
-                builder => builder.Add("store", $"kind: kv-store, protocol: {protocol}")
+            protocol => new ArchitecturePart(protocol, builder =>
+                builder.Add("store", $"kind: kv-store, protocol: {protocol}")
             )
         ),
     ];
@@ -79,9 +78,8 @@ public sealed class FailedOperationLawTests
             .. operations.Where(one => one is { Outcome: Outcome.Refused, Function: not Functions.Read }),
         ];
         HashSet<int> applied = [.. record.Truth?.Changes.Select(change => change.Write) ?? []];
-        Operation? effective = Array.Find(
-            failed,
-            write => applied.Contains(write.Index) || operations.Any(read => Observes(read, write))
+        Operation? effective = Array.Find(failed, write =>
+            applied.Contains(write.Index) || operations.Any(read => Observes(read, write))
         );
         return failed.Length == 0
             ? null

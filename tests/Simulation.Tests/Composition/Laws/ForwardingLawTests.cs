@@ -67,9 +67,8 @@ public sealed class ForwardingLawTests
         return direct.CompareWith(
             BehindService(direct, strategy),
             ("the share of stale reads", run => Share(run.Workloads[0].StaleReads.Count, run, ofReads: true)),
-            (
-                "the share of lost writes",
-                run => Share(run.Workloads[0].LostWrites.Count, run, ofReads: false)
+            ("the share of lost writes", run =>
+                Share(run.Workloads[0].LostWrites.Count, run, ofReads: false)
             ),
             ("whether a request succeeded", run => Math.Sign(run.Workloads[0].Windows[0].Succeeded)),
             Violation("linearizable"),
@@ -79,10 +78,8 @@ public sealed class ForwardingLawTests
     }
 
     private static (string, Func<RunResult, double>) Violation(string model) =>
-        (
-            $"whether {model} is violated",
-            run =>
-                Judge.Check(run.Workloads[0].Whole, model, JudgeOptions.Default) is Verdict.Violated ? 1 : 0
+        ($"whether {model} is violated", run =>
+            Judge.Check(run.Workloads[0].Whole, model, JudgeOptions.Default) is Verdict.Violated ? 1 : 0
         );
 
     /// <summary>Adds a service that chooses replicas as the clients do, unless the store's driver chooses them.</summary>

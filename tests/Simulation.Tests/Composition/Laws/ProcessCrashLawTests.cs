@@ -55,9 +55,8 @@ public sealed class ProcessCrashLawTests
             ("the number of refused requests", run => Count(run, Outcome.Refused)),
             ("the number of successful requests", run => Count(run, Outcome.Succeeded)),
             ("the number of lost writes", run => run.Workloads[0].LostWrites.Count),
-            (
-                "the number of undelivered writes",
-                run => run.Writes.Sum(one => (one.Pending ?? 0) + (one.Missed ?? 0))
+            ("the number of undelivered writes", run =>
+                run.Writes.Sum(one => (one.Pending ?? 0) + (one.Missed ?? 0))
             )
         );
     }

@@ -62,9 +62,8 @@ public sealed class SessionLawTests
 
     [Fact]
     public void Every_product_is_generated() =>
-        Assert.All(
-            LabCatalog.Kinds.Models.Where(model => model.Kinds.Contains("database")),
-            model => Assert.Contains(Stores, store => store.Keys.Split(',')[0] == $"product: {model.Name}")
+        Assert.All(LabCatalog.Kinds.Models.Where(model => model.Kinds.Contains("database")), model =>
+            Assert.Contains(Stores, store => store.Keys.Split(',')[0] == $"product: {model.Name}")
         );
 
     [SlowFact]

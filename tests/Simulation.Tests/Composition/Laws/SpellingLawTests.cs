@@ -79,9 +79,8 @@ public sealed class SpellingLawTests
         number => Respell(AnyScenario(number), number / 2 % 2 == 0 ? AsDesign : WithParameter),
         number => Respell(Graph(number), WithSteps),
         number =>
-            Respell(
-                Graph(number * 3).MustReplace("nodes: [a1]", "roles: [leader]"),
-                text => text.MustReplace("[leader]", "[primary]")
+            Respell(Graph(number * 3).MustReplace("nodes: [a1]", "roles: [leader]"), text =>
+                text.MustReplace("[leader]", "[primary]")
             ),
         number =>
             (
@@ -199,18 +198,15 @@ public sealed class SpellingLawTests
             );
 
     private static (string, string) WithVendorDefaults(ProductModel product) =>
-        Respell(
-            Store($"product: {product.Name}"),
-            plain =>
-                product
-                    .Settings.Where(one =>
-                        one.Type is not (SettingType.Places or SettingType.CountsByPlace)
-                        && one.Accepts(one.Default)
-                    )
-                    .Aggregate(
-                        plain,
-                        (text, setting) => Set(text, ["components", "db", setting.Name], setting.Default)
-                    )
+        Respell(Store($"product: {product.Name}"), plain =>
+            product
+                .Settings.Where(one =>
+                    one.Type is not (SettingType.Places or SettingType.CountsByPlace)
+                    && one.Accepts(one.Default)
+                )
+                .Aggregate(plain, (text, setting) =>
+                    Set(text, ["components", "db", setting.Name], setting.Default)
+                )
         );
 
     private static (string, string) WithAlias(ProductSetting alias)

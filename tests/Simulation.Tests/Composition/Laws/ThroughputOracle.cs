@@ -18,9 +18,8 @@ internal sealed class ThroughputOracle(ExportedCall[] successes, Period period)
 
     private bool FallsBehind()
     {
-        IEnumerable<double> drops = successes.Zip(
-            successes[1..],
-            (one, next) => Math.Max(0, one.Ended + Math.Min(next.Sent - one.Sent, Interval) - next.Ended)
+        IEnumerable<double> drops = successes.Zip(successes[1..], (one, next) =>
+            Math.Max(0, one.Ended + Math.Min(next.Sent - one.Sent, Interval) - next.Ended)
         );
         double noise = 5 * Math.Sqrt(drops.Sum(drop => drop * drop) / successes.Length);
         int size = Math.Max(1, (int)Math.Min(Math.Pow(noise / Interval, 2), (_sent + _inFlight) / 12.0));

@@ -228,9 +228,8 @@ public sealed class VerdictSpellingLawTests
 
         RunResult run = TestScenario.RunWithNamedModels(cell.Measuring([.. requests]));
 
-        MeasuredRun measured = selection.Apply(
-            MeasuredRun.Of(run),
-            request => run.RequestedMetrics.FirstOrDefault(one => one.Request == request).Value
+        MeasuredRun measured = selection.Apply(MeasuredRun.Of(run), request =>
+            run.RequestedMetrics.FirstOrDefault(one => one.Request == request).Value
         );
         ComparisonSet set = ComparisonSet.AcrossInputs(
             [new("old", null) { Runs = [measured] }, new("new", null) { Runs = [measured] }],

@@ -137,9 +137,8 @@ public sealed class BenchmarkTableTests
         ];
 
         Assert.All(pages, page => Assert.Contains("simlab run b.yaml", page, StringComparison.Ordinal));
-        Assert.All(
-            pages,
-            page => Assert.DoesNotContain("time per operation", page, StringComparison.Ordinal)
+        Assert.All(pages, page =>
+            Assert.DoesNotContain("time per operation", page, StringComparison.Ordinal)
         );
     }
 

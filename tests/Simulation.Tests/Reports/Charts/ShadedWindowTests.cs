@@ -66,9 +66,8 @@ public sealed class ShadedWindowTests
         Assert.Empty(ShadedWindow.Of(apart));
         Assert.True(ShadedWindow.HasOthers(report));
         Assert.True(ShadedWindow.HasOthers(apart));
-        Assert.All(
-            ChartCatalog.Draw(apart).Where(chart => chart.File != "comparison.svg"),
-            chart => Assert.Contains(ShadedWindow.Apart, chart.Svg, StringComparison.Ordinal)
+        Assert.All(ChartCatalog.Draw(apart).Where(chart => chart.File != "comparison.svg"), chart =>
+            Assert.Contains(ShadedWindow.Apart, chart.Svg, StringComparison.Ordinal)
         );
     }
 

@@ -28,9 +28,8 @@ public sealed class ComparisonTests
 
         string page = TerminalReport.Plain(ComparisonPage.Compose(comparison));
 
-        Assert.DoesNotContain(
-            comparison.Measures.SelectMany(measure => measure.Values),
-            value => value.Contrast?.Told is Told.Better or Told.Worse
+        Assert.DoesNotContain(comparison.Measures.SelectMany(measure => measure.Values), value =>
+            value.Contrast?.Told is Told.Better or Told.Worse
         );
         Assert.Contains("not significant", page, StringComparison.Ordinal);
         Assert.Contains("fewer than 4 seeds", page, StringComparison.Ordinal);
@@ -42,9 +41,8 @@ public sealed class ComparisonTests
         ComparedDesign design = Design("session", Seeds);
         Comparison comparison = Of(design, design with { Label = "again" });
 
-        Assert.All(
-            comparison.Measures,
-            measure => Assert.True(measure.Values[1].Contrast!.Told is Told.Same or Told.CannotTell)
+        Assert.All(comparison.Measures, measure =>
+            Assert.True(measure.Values[1].Contrast!.Told is Told.Same or Told.CannotTell)
         );
         Assert.True(comparison.Conditions.IsSame);
     }

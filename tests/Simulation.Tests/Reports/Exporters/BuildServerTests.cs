@@ -56,24 +56,21 @@ public sealed class BuildServerTests
 
         Assert.Equal("testsuites", root.Name.LocalName);
         Assert.Contains(root.Descendants(), element => element.Name.LocalName == "error");
-        Assert.All(
-            root.DescendantsAndSelf(),
-            element =>
-            {
-                string[] known = Schema[element.Name.LocalName];
-                string[] has = [.. element.Attributes().Select(attribute => attribute.Name.LocalName)];
-                Assert.Empty(has.Except(known.Select(name => name.TrimEnd('*'))));
-                Assert.Empty(
-                    known.Where(name => name.EndsWith('*')).Select(name => name.TrimEnd('*')).Except(has)
-                );
-                Assert.Empty(
-                    element
-                        .Elements()
-                        .Select(inner => inner.Name.LocalName)
-                        .Except(AllowedChildren[element.Name.LocalName])
-                );
-            }
-        );
+        Assert.All(root.DescendantsAndSelf(), element =>
+        {
+            string[] known = Schema[element.Name.LocalName];
+            string[] has = [.. element.Attributes().Select(attribute => attribute.Name.LocalName)];
+            Assert.Empty(has.Except(known.Select(name => name.TrimEnd('*'))));
+            Assert.Empty(
+                known.Where(name => name.EndsWith('*')).Select(name => name.TrimEnd('*')).Except(has)
+            );
+            Assert.Empty(
+                element
+                    .Elements()
+                    .Select(inner => inner.Name.LocalName)
+                    .Except(AllowedChildren[element.Name.LocalName])
+            );
+        });
     }
 
     [Fact]

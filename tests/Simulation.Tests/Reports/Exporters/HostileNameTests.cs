@@ -31,13 +31,8 @@ public sealed class HostileNameTests
             HtmlReport.Write(Report),
         ];
 
-        Assert.All(
-            outputs,
-            output =>
-                Assert.DoesNotContain(
-                    output,
-                    letter => char.IsControl(letter) && letter is not ('\n' or '\t')
-                )
+        Assert.All(outputs, output =>
+            Assert.DoesNotContain(output, letter => char.IsControl(letter) && letter is not ('\n' or '\t'))
         );
     }
 

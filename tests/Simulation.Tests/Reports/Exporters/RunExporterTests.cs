@@ -129,9 +129,8 @@ public sealed class RunExporterTests
     {
         TraceLine sent = new(SimTime.Zero, TraceKind.Sent, "a", "b", "Hello");
 
-        Assert.All(
-            RunExporterCatalog.All,
-            exporter => Assert.EndsWith("\n", exporter.Write(Run, [sent]), StringComparison.Ordinal)
+        Assert.All(RunExporterCatalog.All, exporter =>
+            Assert.EndsWith("\n", exporter.Write(Run, [sent]), StringComparison.Ordinal)
         );
     }
 

@@ -66,9 +66,11 @@ public sealed class HtmlComparisonTests
                 label,
                 [
                     .. Design("eventual", Seeds)
-                        .Runs.Zip(
-                            writes,
-                            (run, lost) => run with { Values = [("", Measure.LostWrites, lost)] }
+                        .Runs.Zip(writes, (run, lost) =>
+                            run with
+                            {
+                                Values = [("", Measure.LostWrites, lost)],
+                            }
                         ),
                 ]
             );

@@ -18,9 +18,8 @@ public sealed class CardHealthTests
         PlayerEngine player = Play(faults);
 
         // A second has 100 requests, so three standard deviations are 15%.
-        string served = Assert.Single(
-            player.TextsAt(9),
-            text => text.EndsWith("% served", StringComparison.Ordinal)
+        string served = Assert.Single(player.TextsAt(9), text =>
+            text.EndsWith("% served", StringComparison.Ordinal)
         );
         Assert.InRange(int.Parse(served.Split('%')[0], CultureInfo.InvariantCulture), 35, 65);
         Assert.Matches(@"^users: .*\d+ waiting$", player.BadgesAt(9)[0]);

@@ -20,9 +20,8 @@ internal sealed class PlayerEngine(string playback)
         "service",
     ];
     private static readonly Lock Gate = new();
-    private static readonly Engine Shared = Modules.Aggregate(
-        new Engine(),
-        (engine, name) => engine.Execute($"Object.assign(globalThis, {ScriptBundle.Of($"player/{name}.js")})")
+    private static readonly Engine Shared = Modules.Aggregate(new Engine(), (engine, name) =>
+        engine.Execute($"Object.assign(globalThis, {ScriptBundle.Of($"player/{name}.js")})")
     );
 
     public JsonElement Json { get; } = JsonElement.Parse(playback);

@@ -14,53 +14,43 @@ internal sealed class FaultStatements(FaultWitness seen)
 
     private IEnumerable<(string Pattern, Func<Match, bool> IsTrue)> Forms =>
         [
-            (
-                $"It hits {Part} nodes? of the failover vote{Of}",
-                one => Counts(one, ProcessesOf(one).Where(IsVoter))
+            ($"It hits {Part} nodes? of the failover vote{Of}", one =>
+                Counts(one, ProcessesOf(one).Where(IsVoter))
             ),
-            (
-                $"It hits the {Role}{Of}(?<rest>.*)",
-                one => LeadersOf(one).Any(seen.HasStopped) && HasRest(one)
+            ($"It hits the {Role}{Of}(?<rest>.*)", one =>
+                LeadersOf(one).Any(seen.HasStopped) && HasRest(one)
             ),
             ($"It hits the coordinator's {Role}{Of}; .*", one => CoordinatorOf(one).Any(seen.HasStopped)),
-            (
-                $"It cuts the coordinator's {Role}{Of} off .*",
-                one => !HasMajority(CoordinatorOf(one).Single())
+            ($"It cuts the coordinator's {Role}{Of} off .*", one =>
+                !HasMajority(CoordinatorOf(one).Single())
             ),
             ($"It hits {Part} shards?{Of}(?<rest>.*)", CountsShards),
             ($@"It hits {Part} \w+{Of}(?<rest>.*)", one => Counts(one, ReplicasOf(one)) && HasRest(one)),
-            (
-                $"It also hits {Part} clients?",
-                one => Counts(one, seen.Running.Where(process => process.Node.IsClient))
+            ($"It also hits {Part} clients?", one =>
+                Counts(one, seen.Running.Where(process => process.Node.IsClient))
             ),
-            (
-                $"The {Role}{Of} (?:is in the|still reaches a) majority.*",
-                one => LeadersOf(one).All(HasMajority)
+            ($"The {Role}{Of} (?:is in the|still reaches a) majority.*", one =>
+                LeadersOf(one).All(HasMajority)
             ),
             ($"Every {Role}{Of} is in the majority", one => LeadersOf(one).All(HasMajority)),
-            (
-                $"The {Role} of {Part} shards?{Of} has no majority on its side",
-                one => LeadersOf(one).Count(term => !HasMajority(term)) == Numbers(one).Part
+            ($"The {Role} of {Part} shards?{Of} has no majority on its side", one =>
+                LeadersOf(one).Count(term => !HasMajority(term)) == Numbers(one).Part
             ),
-            (
-                $"The {Role}{Of} (?:is in the minority|reaches no majority|has half).*",
-                one => !LeadersOf(one).Any(HasMajority)
+            ($"The {Role}{Of} (?:is in the minority|reaches no majority|has half).*", one =>
+                !LeadersOf(one).Any(HasMajority)
             ),
             ($"It cuts (?:the leader|{Part} partition leaders?){Of} off from all .*", CountsIsolated),
-            (
-                $"(?i){Part} clients? (?:was|were) using .*",
-                one => CountClientsOfHitNodes() >= Numbers(one).Part
+            ($"(?i){Part} clients? (?:was|were) using .*", one =>
+                CountClientsOfHitNodes() >= Numbers(one).Part
             ),
-            (
-                "The clients still reach every node",
-                _ => !seen.Dropped.Any(one => one.Source.Node.IsClient || one.Target.Node.IsClient)
+            ("The clients still reach every node", _ =>
+                !seen.Dropped.Any(one => one.Source.Node.IsClient || one.Target.Node.IsClient)
             ),
             ($"The synchronous standbys?{Of} (?:is|are on) (?<nodes>.*)", NamesStandbys),
             ($@"Of \d+ equal successors{Of}, the model always picks (?<nodes>.*)", NamesStandbys),
             // FaultRoleTests compares the share of the keys with the keys that fail. The scenario declares the crash.
-            (
-                @"[\d%]+ of the .*keys ha(?:s|ve) a copy there.*|Unsynced writes are lost.*",
-                _ => seen.Stopped.Length > 0
+            (@"[\d%]+ of the .*keys ha(?:s|ve) a copy there.*|Unsynced writes are lost.*", _ =>
+                seen.Stopped.Length > 0
             ),
         ];
 

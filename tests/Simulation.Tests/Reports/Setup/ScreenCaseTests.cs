@@ -260,9 +260,8 @@ public sealed class ScreenCaseTests
 
     [Fact]
     public void No_built_in_kind_leads_with_more_than_four_headlines() =>
-        Assert.All(
-            LabCatalog.Kinds.Components,
-            kind => Assert.InRange(kind.Headlines.Count(one => one.LeadsAbove is not null), 0, 4)
+        Assert.All(LabCatalog.Kinds.Components, kind =>
+            Assert.InRange(kind.Headlines.Count(one => one.LeadsAbove is not null), 0, 4)
         );
 
     [SlowFact, Landing]

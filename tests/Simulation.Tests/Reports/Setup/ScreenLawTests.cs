@@ -56,9 +56,8 @@ public sealed class ScreenLawTests
     [InlineData("kafka/all", "cut a", "followers")]
     [InlineData("etcd", "cut twice", "minority")]
     public void A_statement_is_made_and_true(string subject, string fault, string words) =>
-        Assert.Contains(
-            Check(subject, fault),
-            sentence => sentence.Contains(words, StringComparison.Ordinal)
+        Assert.Contains(Check(subject, fault), sentence =>
+            sentence.Contains(words, StringComparison.Ordinal)
         );
 
     [SlowTheory, Landing]
@@ -101,13 +100,11 @@ public sealed class ScreenLawTests
         string[] clauses = reason.Sentences is [_, var second]
             ? Regex.Split(second, "; |, but (?=clients waited)")
             : [];
-        Match[] delays = Array.ConvertAll(
-            clauses,
-            one =>
-                Regex.Match(
-                    one,
-                    @"(?:over took|it took|only|expired,|monitors for|clients waited) ([\d.]+)(m?s)\b"
-                )
+        Match[] delays = Array.ConvertAll(clauses, one =>
+            Regex.Match(
+                one,
+                @"(?:over took|it took|only|expired,|monitors for|clients waited) ([\d.]+)(m?s)\b"
+            )
         );
         if (delays is [] || !Array.TrueForAll(delays, one => one.Success))
         {

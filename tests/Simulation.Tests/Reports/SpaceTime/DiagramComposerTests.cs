@@ -19,17 +19,13 @@ public sealed class DiagramComposerTests : IDisposable
         SpaceTimeDiagram diagram = Assert.Single(Diagrams("multi-leader", "a"));
 
         Assert.Equal([1, 2, 3], diagram.Numbered.Select(bar => bar.Number));
-        Assert.All(
-            diagram.Numbered,
-            bar =>
-                Assert.Contains(
-                    diagram.Arrows,
-                    arrow => arrow.IsFocal && Focus.OperationOf(arrow.Flight.Words) == bar.Operation.Index
-                )
+        Assert.All(diagram.Numbered, bar =>
+            Assert.Contains(diagram.Arrows, arrow =>
+                arrow.IsFocal && Focus.OperationOf(arrow.Flight.Words) == bar.Operation.Index
+            )
         );
-        Assert.All(
-            diagram.Numbered,
-            bar => Assert.True(bar.Start >= diagram.Start && bar.End <= diagram.End)
+        Assert.All(diagram.Numbered, bar =>
+            Assert.True(bar.Start >= diagram.Start && bar.End <= diagram.End)
         );
         Assert.Contains(diagram.Arrows, arrow => arrow.Flight.End == FlightEnd.Dropped);
         Assert.True(diagram.MessagesLeftOut > 0);

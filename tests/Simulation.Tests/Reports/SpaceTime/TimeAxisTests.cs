@@ -52,9 +52,8 @@ public sealed class TimeAxisTests
 
         Assert.True(labels.Count > 10);
         Assert.Contains(labels, label => label.Style == "event");
-        Assert.All(
-            labels.Zip(labels.Skip(1)),
-            pair => Assert.True(pair.Second.Place - pair.First.Place >= 15)
+        Assert.All(labels.Zip(labels.Skip(1)), pair =>
+            Assert.True(pair.Second.Place - pair.First.Place >= 15)
         );
     }
 

@@ -181,18 +181,15 @@ public sealed class TopologyDiagramTests
     {
         ILaboratory laboratory = Laboratory.Create();
 
-        Assert.All(
-            BundledScenarios.Names,
-            name =>
-            {
-                string text = BundledScenarios.Find(name)!;
-                Assert.Equal(
-                    Workbench.Check(laboratory, text).All(problem => problem.IsWarning),
-                    Workbench.Draw(laboratory, text, design: 0) is { } diagram
-                        && XDocument.Parse($"<div>{diagram.Html}</div>").Descendants("simlab-stage").Any()
-                );
-            }
-        );
+        Assert.All(BundledScenarios.Names, name =>
+        {
+            string text = BundledScenarios.Find(name)!;
+            Assert.Equal(
+                Workbench.Check(laboratory, text).All(problem => problem.IsWarning),
+                Workbench.Draw(laboratory, text, design: 0) is { } diagram
+                    && XDocument.Parse($"<div>{diagram.Html}</div>").Descendants("simlab-stage").Any()
+            );
+        });
     }
 
     private static Report Run() => new([.. TestScenario.Load(Variants).Select(TestScenario.Run)]);

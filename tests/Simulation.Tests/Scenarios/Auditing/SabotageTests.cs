@@ -178,13 +178,10 @@ public sealed partial class SabotageTests
             Checks.Select(check => (check, failed.Contains(check) ? Judgement.Failed : Judgement.Held)),
             Checks.Select(check => (check, VerdictOf(run, check)))
         );
-        Assert.All(
-            run.Expectations.Where(outcome => outcome.Judgement == Judgement.Failed),
-            outcome =>
-            {
-                Assert.Contains(explanation, outcome.Because, StringComparison.Ordinal);
-                Assert.NotNull(outcome.At);
-            }
-        );
+        Assert.All(run.Expectations.Where(outcome => outcome.Judgement == Judgement.Failed), outcome =>
+        {
+            Assert.Contains(explanation, outcome.Because, StringComparison.Ordinal);
+            Assert.NotNull(outcome.At);
+        });
     }
 }

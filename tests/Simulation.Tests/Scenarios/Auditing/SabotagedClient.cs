@@ -56,11 +56,8 @@ internal sealed class SabotagedClient : IComponentClient
                 ? target
                 : target with
                 {
-                    ClientFactory = context => new SabotagedClient(
-                        target,
-                        context,
-                        sabotage,
-                        () => ++writes == Victim
+                    ClientFactory = context => new SabotagedClient(target, context, sabotage, () =>
+                        ++writes == Victim
                     ),
                 };
         }

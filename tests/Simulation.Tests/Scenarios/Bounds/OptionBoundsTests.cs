@@ -47,16 +47,13 @@ public sealed class OptionBoundsTests
     public void Every_numeric_option_has_bounds_that_are_in_order()
     {
         Assert.True(Numeric.Length > 600);
-        Assert.All(
-            Numeric,
-            site =>
-            {
-                OptionBounds? bounds = OptionBounds.Of(site.Option);
-                Assert.NotNull(bounds);
-                Assert.Null(bounds.ViolationOf(SampleValues.Parse(site.Type, bounds.Min)));
-                Assert.Null(bounds.ViolationOf(SampleValues.Parse(site.Type, bounds.Max)));
-            }
-        );
+        Assert.All(Numeric, site =>
+        {
+            OptionBounds? bounds = OptionBounds.Of(site.Option);
+            Assert.NotNull(bounds);
+            Assert.Null(bounds.ViolationOf(SampleValues.Parse(site.Type, bounds.Min)));
+            Assert.Null(bounds.ViolationOf(SampleValues.Parse(site.Type, bounds.Max)));
+        });
     }
 
     [Fact]
@@ -112,25 +109,22 @@ public sealed class OptionBoundsTests
     [SlowTheory]
     [MemberData(nameof(ContainerRows))]
     public void Every_list_map_and_record_may_be_empty_without_an_internal_error(string row) =>
-        Assert.All(
-            Containers.Where(site => site.IsIn(row)),
-            site =>
-            {
-                bool isList =
-                    OptionProperty.ElementOf(site.Option.Type) is not null
-                    && OptionProperty.MapValueOf(site.Option.Type) is null;
-                JsonNode empty = isList ? new JsonArray() : new JsonObject();
-                IReadOnlyList<Func<JsonNode, string>> hosts = HostScenarios.For(site);
+        Assert.All(Containers.Where(site => site.IsIn(row)), site =>
+        {
+            bool isList =
+                OptionProperty.ElementOf(site.Option.Type) is not null
+                && OptionProperty.MapValueOf(site.Option.Type) is null;
+            JsonNode empty = isList ? new JsonArray() : new JsonObject();
+            IReadOnlyList<Func<JsonNode, string>> hosts = HostScenarios.For(site);
 
-                // If the option is the only change to a valid host, it causes any error, even one at another key.
-                Assert.True(
-                    TryValues(site, hosts, [empty])
-                        || HostScenarios.HaveRecordOf(site)
-                        || hosts.Any(host => OptionVariant.Load(site, host, empty).IsDiagnosed),
-                    $"add a scenario to tests/data/bounds that accepts or reports an empty {site}"
-                );
-            }
-        );
+            // If the option is the only change to a valid host, it causes any error, even one at another key.
+            Assert.True(
+                TryValues(site, hosts, [empty])
+                    || HostScenarios.HaveRecordOf(site)
+                    || hosts.Any(host => OptionVariant.Load(site, host, empty).IsDiagnosed),
+                $"add a scenario to tests/data/bounds that accepts or reports an empty {site}"
+            );
+        });
 
     private static (Type?, string) DeclarationOf(OptionSite site) =>
         (site.Option.Property.DeclaringType, site.Option.Key);
@@ -202,9 +196,8 @@ public sealed class OptionBoundsTests
             run.IsStalled && site.Type == typeof(SimDuration),
             $"{site} needs a minimum: {value} stalls\n{text}"
         );
-        Assert.All(
-            loaded!.Problems,
-            problem => Assert.True(problem.Where is { Line: > 0, Column: > 0 }, problem.Message)
+        Assert.All(loaded!.Problems, problem =>
+            Assert.True(problem.Where is { Line: > 0, Column: > 0 }, problem.Message)
         );
         return loaded.Cells.Count > 0;
     }

@@ -70,9 +70,8 @@ public sealed class OptionEffectTests
 
     [Fact]
     public void Every_host_scenario_is_valid() =>
-        Assert.All(
-            Directory.GetFiles(Repository.PathOf("tests", "data", "bounds")),
-            file => Assert.NotEmpty(HostScenarios.Load(File.ReadAllText(file)).Cells)
+        Assert.All(Directory.GetFiles(Repository.PathOf("tests", "data", "bounds")), file =>
+            Assert.NotEmpty(HostScenarios.Load(File.ReadAllText(file)).Cells)
         );
 
     [Theory]

@@ -71,9 +71,9 @@ internal static class OptionEffects
 
         // Only a changed run ends the search. A diagnostic in one host does not show that the others report the option.
         return candidates
-                .Where(host => host.Name == witness?.Host)
-                .Select(host => Compare(site, host, pair, Runs))
-                .FirstOrDefault(finding => finding.Effect == OptionEffect.ChangesRun)
+            .Where(host => host.Name == witness?.Host)
+            .Select(host => Compare(site, host, pair, Runs))
+            .FirstOrDefault(finding => finding.Effect == OptionEffect.ChangesRun)
             ?? Strongest(candidates.Select(host => Compare(site, host, values, Runs)));
     }
 
@@ -86,13 +86,8 @@ internal static class OptionEffects
     )
     {
         // A value is loaded only when it is needed, and an unused key is unused with any value.
-        var variants = Array.ConvertAll(
-            values,
-            value =>
-                (
-                    Value: value,
-                    Loaded: new Lazy<OptionVariant>(() => OptionVariant.Load(site, host.Write, value))
-                )
+        var variants = Array.ConvertAll(values, value =>
+            (Value: value, Loaded: new Lazy<OptionVariant>(() => OptionVariant.Load(site, host.Write, value)))
         );
         var used = variants
             .Select(one => (one.Value, Variant: one.Loaded.Value))
@@ -117,9 +112,8 @@ internal static class OptionEffects
         if (!isUnused && unreported.Length > 1 && host.IsSound)
         {
             // A conflict between two keys is reported at either. A missing key only shows that the test's record is incomplete.
-            unreported = Array.FindAll(
-                unreported,
-                one => one.Variant.Obstacles.All(problem => problem.Code == ProblemCode.MissingKey)
+            unreported = Array.FindAll(unreported, one =>
+                one.Variant.Obstacles.All(problem => problem.Code == ProblemCode.MissingKey)
             );
         }
 

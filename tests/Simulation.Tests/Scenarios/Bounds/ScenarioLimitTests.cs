@@ -82,11 +82,9 @@ public sealed class ScenarioLimitTests
     [InlineData("{kind: service, batch: {preferred: [4, 0]}}", "1 to 2147483647")]
     [InlineData("{kind: service, capacity: 0/s}", "0.001/d to 1000000000/s")]
     public void A_value_out_of_range_is_reported_with_the_range(string component, string range) =>
-        Assert.Contains(
-            HostScenarios.Load(Scenario($"c: {component}")).Problems,
-            problem =>
-                problem.Code == ProblemCode.OutOfRange
-                && $"{problem.Message} {problem.Suggestion}".Contains(range, StringComparison.Ordinal)
+        Assert.Contains(HostScenarios.Load(Scenario($"c: {component}")).Problems, problem =>
+            problem.Code == ProblemCode.OutOfRange
+            && $"{problem.Message} {problem.Suggestion}".Contains(range, StringComparison.Ordinal)
         );
 
     [Fact]
@@ -165,13 +163,11 @@ public sealed class ScenarioLimitTests
     {
         string page = File.ReadAllText(Repository.PathOf("results", "reference", "scenario.md"));
 
-        Assert.All(
-            ScenarioLimits.All,
-            limit =>
-                Assert.Contains(
-                    $"| {limit.What} | {limit.Most.ToString("N0", CultureInfo.InvariantCulture)} |",
-                    page
-                )
+        Assert.All(ScenarioLimits.All, limit =>
+            Assert.Contains(
+                $"| {limit.What} | {limit.Most.ToString("N0", CultureInfo.InvariantCulture)} |",
+                page
+            )
         );
     }
 
@@ -190,8 +186,7 @@ public sealed class ScenarioLimitTests
             """;
 
     private static Problem ErrorIn(string text) =>
-        Assert.Single(
-            HostScenarios.Load(text).Problems,
-            problem => problem.Severity == ProblemSeverity.Error
+        Assert.Single(HostScenarios.Load(text).Problems, problem =>
+            problem.Severity == ProblemSeverity.Error
         );
 }

@@ -181,9 +181,8 @@ public sealed class ExpectationEvaluatorTests
                         new FakeMeasurements { Value = new Measurement.Samples(values) }
                     );
 
-                    long p99 = Assert.Single(
-                        values.Distinct(),
-                        value => new SimDuration(value).ToString() == evaluation.Was
+                    long p99 = Assert.Single(values.Distinct(), value =>
+                        new SimDuration(value).ToString() == evaluation.Was
                     );
                     Assert.True(values.Count(value => value <= p99) * 100 >= values.Count * 99);
                     Assert.True(values.Count(value => value < p99) * 100 < values.Count * 99);

@@ -51,13 +51,11 @@ public sealed class FaultMatrixTests
 
     [SlowFact]
     public void Every_fault_is_applied_to_some_model() =>
-        Assert.All(
-            Faults,
-            fault =>
-                Assert.True(
-                    FaultHost.Models.Any(host => IsApplied(host.Load(fault))),
-                    $"{fault.Name} is applied nowhere: extend tests/data/fault-matrix"
-                )
+        Assert.All(Faults, fault =>
+            Assert.True(
+                FaultHost.Models.Any(host => IsApplied(host.Load(fault))),
+                $"{fault.Name} is applied nowhere: extend tests/data/fault-matrix"
+            )
         );
 
     [SlowFact]

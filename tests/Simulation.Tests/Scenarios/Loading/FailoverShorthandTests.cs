@@ -49,13 +49,11 @@ public sealed class FailoverShorthandTests
             ("promote: {takes: 3s}", hasTwoTiers ? "regions: {takes: 3s}" : "promotion: {takes: 3s}"),
         ];
 
-        Assert.All(
-            spellings,
-            pair =>
-                Assert.Equal(
-                    Run($"{store}, primary-backup: {{primary: West Europe, {pair.Long}}}").Fingerprint,
-                    Run($"{store}, primary: West Europe, {pair.Short}").Fingerprint
-                )
+        Assert.All(spellings, pair =>
+            Assert.Equal(
+                Run($"{store}, primary-backup: {{primary: West Europe, {pair.Long}}}").Fingerprint,
+                Run($"{store}, primary: West Europe, {pair.Short}").Fingerprint
+            )
         );
     }
 
@@ -112,9 +110,8 @@ public sealed class FailoverShorthandTests
 
     [Fact]
     public void A_primary_outside_the_store_gets_a_warning() =>
-        Assert.Contains(
-            ProblemsOf("product: patroni, runs-on: [us], primary: West Europe"),
-            problem => problem.Message.StartsWith("'primary' has no effect", StringComparison.Ordinal)
+        Assert.Contains(ProblemsOf("product: patroni, runs-on: [us], primary: West Europe"), problem =>
+            problem.Message.StartsWith("'primary' has no effect", StringComparison.Ordinal)
         );
 
     [Theory]

@@ -67,13 +67,11 @@ public sealed partial class MutationTests
         ];
 
         Assert.NotEmpty(files);
-        Assert.All(
-            files,
-            file =>
-                Assert.Contains(
-                    ScenarioFiles.Load(file, ProductName.Replace(ScenarioFiles.Text(file), "$0x")).Problems,
-                    problem => problem.Message.StartsWith("unknown product", StringComparison.Ordinal)
-                )
+        Assert.All(files, file =>
+            Assert.Contains(
+                ScenarioFiles.Load(file, ProductName.Replace(ScenarioFiles.Text(file), "$0x")).Problems,
+                problem => problem.Message.StartsWith("unknown product", StringComparison.Ordinal)
+            )
         );
     }
 

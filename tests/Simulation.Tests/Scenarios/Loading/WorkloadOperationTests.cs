@@ -39,21 +39,16 @@ public sealed class WorkloadOperationTests
         ];
 
         Assert.True(cells.Length >= 3, "Every kind accepts reads, writes and its default mix.");
-        Assert.All(
-            cells,
-            cell =>
-            {
-                WorkloadPlan plan = WorkloadPlanner.Plan(cell, cell.Workloads[0]);
-                Generator generator = plan.Kind.Create(
-                    new(plan, new RandomStream(1), new RandomStream(2), First: 0, Stride: 1)
-                );
-                IEnumerable<KvFunction> drawn = Enumerable
-                    .Range(0, 200)
-                    .Select(_ => generator.Next(0).Function);
+        Assert.All(cells, cell =>
+        {
+            WorkloadPlan plan = WorkloadPlanner.Plan(cell, cell.Workloads[0]);
+            Generator generator = plan.Kind.Create(
+                new(plan, new RandomStream(1), new RandomStream(2), First: 0, Stride: 1)
+            );
+            IEnumerable<KvFunction> drawn = Enumerable.Range(0, 200).Select(_ => generator.Next(0).Function);
 
-                Assert.Equal(drawn.Distinct().Order(), plan.Kind.OperationsOf(plan.Mix).Order());
-            }
-        );
+            Assert.Equal(drawn.Distinct().Order(), plan.Kind.OperationsOf(plan.Mix).Order());
+        });
     }
 
     [Theory]

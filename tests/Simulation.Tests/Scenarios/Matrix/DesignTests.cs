@@ -117,9 +117,8 @@ public sealed class DesignTests
             ["first 1", "first 2", "second 1", "second 2"],
             TestScenario.Load(Text).Select(cell => string.Join(' ', cell.Cell.Select(one => one.Value)))
         );
-        Assert.Contains(
-            TestScenario.Load(Text, "design=second", "workers=1").Single().Components,
-            one => one.Name == "dynamo"
+        Assert.Contains(TestScenario.Load(Text, "design=second", "workers=1").Single().Components, one =>
+            one.Name == "dynamo"
         );
     }
 

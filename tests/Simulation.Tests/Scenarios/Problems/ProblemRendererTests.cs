@@ -22,9 +22,8 @@ public sealed class ProblemRendererTests
             "write 60s, 60ms or 60m"
         );
 
-        string page = ProblemRenderer.Render(
-            problems.Sorted(),
-            _ => "duration: 60   # not yours\n  inject: partion\n"
+        string page = ProblemRenderer.Render(problems.Sorted(), _ =>
+            "duration: 60   # not yours\n  inject: partion\n"
         );
 
         Assert.Equal(

@@ -87,12 +87,10 @@ public sealed class ProductExampleTests
             .. site.EntriesIn(HostScenarios.ToHost(example))
                 .Select(
                     (_, entry) =>
-                        Array.ConvertAll(
-                            values,
-                            value =>
-                                HostScenarios.Load(
-                                    WithRealName(Write(example, site, entry), site, setting, value)
-                                )
+                        Array.ConvertAll(values, value =>
+                            HostScenarios.Load(
+                                WithRealName(Write(example, site, entry), site, setting, value)
+                            )
                         )
                 ),
         ];

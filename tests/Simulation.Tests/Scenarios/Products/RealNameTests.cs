@@ -33,21 +33,17 @@ public sealed class RealNameTests
 
     [Fact]
     public void Every_setting_refers_to_an_option_and_to_its_choices() =>
-        Assert.All(
-            Settings.Where(real => real.Setting.Option is not null),
-            real =>
-            {
-                Type type =
-                    real.Setting.Owner == "workload"
-                        ? typeof(WorkloadOptions)
-                        : LabCatalog.Kinds.FindComponent(real.Setting.Owner)!.OptionsType;
-                OptionRow row = Assert.Single(OptionTable.Of(type), row => row.Key == real.Setting.Option);
-                Assert.All(
-                    real.Setting.Values.Where(_ => row.Choices.Count > 0),
-                    pair => Assert.Contains(pair.Own, row.Choices)
-                );
-            }
-        );
+        Assert.All(Settings.Where(real => real.Setting.Option is not null), real =>
+        {
+            Type type =
+                real.Setting.Owner == "workload"
+                    ? typeof(WorkloadOptions)
+                    : LabCatalog.Kinds.FindComponent(real.Setting.Owner)!.OptionsType;
+            OptionRow row = Assert.Single(OptionTable.Of(type), row => row.Key == real.Setting.Option);
+            Assert.All(real.Setting.Values.Where(_ => row.Choices.Count > 0), pair =>
+                Assert.Contains(pair.Own, row.Choices)
+            );
+        });
 
     [Fact]
     public void Every_accepted_name_sets_its_option() =>
@@ -59,9 +55,8 @@ public sealed class RealNameTests
             real =>
             {
                 string[] steps = real.Setting.Option!.Split('.');
-                int entry = Array.FindLastIndex(
-                    steps,
-                    step => step == "NAME" || step.EndsWith("[]", StringComparison.Ordinal)
+                int entry = Array.FindLastIndex(steps, step =>
+                    step == "NAME" || step.EndsWith("[]", StringComparison.Ordinal)
                 );
                 string[] written = [.. steps[..(entry + 1)], .. real.Keys];
 
@@ -103,9 +98,8 @@ public sealed class RealNameTests
     [InlineData("linger.ms: 5", "belongs to a workload: there, write 'producer: {linger: 5ms}'")]
     [InlineData("resources: {requests: {cpu: 1, gpu: 1}}", "'resources.requests.gpu' is not a setting")]
     public void A_name_that_cannot_be_used_is_explained(string written, string expected) =>
-        Assert.Contains(
-            Load(Deployment(written)).Problems,
-            problem => $"{problem.Message}: {problem.Suggestion}".Contains(expected, StringComparison.Ordinal)
+        Assert.Contains(Load(Deployment(written)).Problems, problem =>
+            $"{problem.Message}: {problem.Suggestion}".Contains(expected, StringComparison.Ordinal)
         );
 
     [Theory]
@@ -171,12 +165,10 @@ public sealed class RealNameTests
     private static string Translated(RealSetting real, string[] keys, string value)
     {
         string entry = keys.Reverse()
-            .Aggregate(
-                value,
-                (inner, key) =>
-                    key.EndsWith("[]", StringComparison.Ordinal)
-                        ? $"{{{key[..^2]}: [{inner}]}}"
-                        : $"{{{key}: {inner}}}"
+            .Aggregate(value, (inner, key) =>
+                key.EndsWith("[]", StringComparison.Ordinal)
+                    ? $"{{{key[..^2]}: [{inner}]}}"
+                    : $"{{{key}: {inner}}}"
             );
         string text =
             real.Setting.Owner == "workload"

@@ -174,9 +174,8 @@ public sealed class KnownGapTests
         KindCatalog kinds = Load(Cases["mysql"]).Kinds;
         ModelGap[] gaps = [.. kinds.Models.SelectMany(model => model.Assumptions.Concat(model.LeftOut))];
 
-        Assert.All(
-            kinds.Products,
-            product => Assert.Equal(product.LeftOut, product.Gaps.Select(gap => gap.Text))
+        Assert.All(kinds.Products, product =>
+            Assert.Equal(product.LeftOut, product.Gaps.Select(gap => gap.Text))
         );
         Assert.DoesNotContain(kinds.Products.SelectMany(one => one.Gaps), gap => gap.Conditions.Count > 0);
         Assert.Contains(gaps, gap => gap.Decision == GapDecision.Conditional);

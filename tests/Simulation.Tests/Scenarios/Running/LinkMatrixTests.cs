@@ -32,9 +32,8 @@ public sealed class LinkMatrixTests
     {
         RunResult result = TestScenario.Run(TestScenario.Load(With(region, "matrix: aws-2016"))[0]);
 
-        Assert.All(
-            result.Workloads[0].History.Operations.Where(read => read.IsAnswered),
-            read => Assert.Equal(microseconds.Microseconds, read.Completed!.Value - read.Invoked)
+        Assert.All(result.Workloads[0].History.Operations.Where(read => read.IsAnswered), read =>
+            Assert.Equal(microseconds.Microseconds, read.Completed!.Value - read.Invoked)
         );
         Assert.True(result.Workloads[0].History.Operations.Count(read => read.IsAnswered) > 10);
     }
@@ -46,9 +45,8 @@ public sealed class LinkMatrixTests
             TestScenario.Load(With("eu-west-1", "{matrix: aws-2016, latency: 3ms}"))[0]
         );
 
-        Assert.All(
-            result.Workloads[0].History.Operations.Where(read => read.IsAnswered),
-            read => Assert.Equal(86_600.Microseconds, read.Completed!.Value - read.Invoked)
+        Assert.All(result.Workloads[0].History.Operations.Where(read => read.IsAnswered), read =>
+            Assert.Equal(86_600.Microseconds, read.Completed!.Value - read.Invoked)
         );
     }
 
@@ -85,9 +83,8 @@ public sealed class LinkMatrixTests
     {
         foreach (LinkMatrix matrix in LinkMatrix.All)
         {
-            Assert.All(
-                matrix.RoundTrips,
-                pair => Assert.Single(matrix.RoundTrips, other => other.IsOf(pair.First, pair.Second))
+            Assert.All(matrix.RoundTrips, pair =>
+                Assert.Single(matrix.RoundTrips, other => other.IsOf(pair.First, pair.Second))
             );
         }
     }

@@ -320,9 +320,8 @@ public sealed class OpenRecoveryTests
                 .Judgement;
 
         Assert.Equal(recovers ? Judgement.Held : Judgement.Failed, VerdictAfter(limit + 30));
-        Assert.All(
-            ends,
-            end => Assert.Equal(recovers ? Judgement.Unknown : Judgement.Failed, VerdictAfter(end))
+        Assert.All(ends, end =>
+            Assert.Equal(recovers ? Judgement.Unknown : Judgement.Failed, VerdictAfter(end))
         );
     }
 }

@@ -29,13 +29,11 @@ public sealed class RegressionCaseTests
             RunResult result = TestScenario.RunWithNamedModels(cell);
 
             Assert.NotEmpty(result.Expectations);
-            Assert.All(
-                result.Expectations,
-                expectation =>
-                    Assert.True(
-                        expectation.Judgement == Judgement.Held,
-                        $"{expectation.That} was {expectation.Was} with {string.Join(", ", result.Cell)}"
-                    )
+            Assert.All(result.Expectations, expectation =>
+                Assert.True(
+                    expectation.Judgement == Judgement.Held,
+                    $"{expectation.That} was {expectation.Was} with {string.Join(", ", result.Cell)}"
+                )
             );
         }
     }

@@ -54,14 +54,11 @@ public sealed class RunJudgeTests
         RunResult run = Evaluate(losses: null);
 
         Assert.Equal(9, run.Expectations.Count - 2);
-        Assert.All(
-            run.Expectations.Skip(2),
-            one =>
-            {
-                Assert.Equal(Judgement.Unknown, one.Judgement);
-                Assert.Matches("cannot see the data in a real system|only in simulated runs", one.Because);
-            }
-        );
+        Assert.All(run.Expectations.Skip(2), one =>
+        {
+            Assert.Equal(Judgement.Unknown, one.Judgement);
+            Assert.Matches("cannot see the data in a real system|only in simulated runs", one.Because);
+        });
     }
 
     [Theory]

@@ -49,12 +49,8 @@ public sealed class ScenarioSchemaTests
     {
         JsonSchema schema = await Schema;
 
-        Assert.All(
-            LabCatalog.Kinds.Products,
-            product =>
-                Assert.Empty(
-                    schema.Validate(JsonOf("scenario: v1\nname: a\nduration: 1s\n" + product.Example))
-                )
+        Assert.All(LabCatalog.Kinds.Products, product =>
+            Assert.Empty(schema.Validate(JsonOf("scenario: v1\nname: a\nduration: 1s\n" + product.Example)))
         );
     }
 

@@ -53,9 +53,8 @@ public sealed class GuidedSearchTests
     {
         // The bug needs eight steps. One mutation in four takes the next step, and each step adds coverage.
         static int Depth(TrialDraw draw) =>
-            draw.Mutations.Aggregate(
-                0,
-                (depth, number) => (number + (int)draw.Seed) % 4 == 0 ? depth + 1 : depth
+            draw.Mutations.Aggregate(0, (depth, number) =>
+                (number + (int)draw.Seed) % 4 == 0 ? depth + 1 : depth
             );
         var search = new GuidedSearch(firstSeed: 1, cells: 1);
 

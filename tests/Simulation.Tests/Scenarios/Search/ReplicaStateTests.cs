@@ -105,16 +105,14 @@ public sealed class ReplicaStateTests
 
     [Fact]
     public void The_reference_defines_every_state() =>
-        Assert.All(
-            Enum.GetNames<ReplicaStates>().Where(name => name != nameof(ReplicaStates.None)),
-            name =>
-                Assert.Contains(
-                    $"`{KebabCase.Of(name)}`",
-                    File.ReadAllText(
-                        Repository.PathOf("src", "Simulation.Cli", "Reference", "Topics", "sweep.md")
-                    ),
-                    StringComparison.Ordinal
-                )
+        Assert.All(Enum.GetNames<ReplicaStates>().Where(name => name != nameof(ReplicaStates.None)), name =>
+            Assert.Contains(
+                $"`{KebabCase.Of(name)}`",
+                File.ReadAllText(
+                    Repository.PathOf("src", "Simulation.Cli", "Reference", "Topics", "sweep.md")
+                ),
+                StringComparison.Ordinal
+            )
         );
 
     private static HashSet<string> SetOf(string names) =>

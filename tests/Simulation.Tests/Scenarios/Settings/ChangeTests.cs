@@ -71,13 +71,11 @@ public sealed class ChangeTests
         edits = Array.FindAll(edits, edit => TestScenario.Problems(Edit(edit)) is []);
 
         Assert.NotEmpty(edits);
-        Assert.All(
-            edits,
-            edit =>
-                Assert.Equal(
-                    TestScenario.Load(Edit(edit)).Single().Resolved,
-                    TestScenario.Load(text, $"components.db.{edit.Key}={edit.Value}").Single().Resolved
-                )
+        Assert.All(edits, edit =>
+            Assert.Equal(
+                TestScenario.Load(Edit(edit)).Single().Resolved,
+                TestScenario.Load(text, $"components.db.{edit.Key}={edit.Value}").Single().Resolved
+            )
         );
     }
 

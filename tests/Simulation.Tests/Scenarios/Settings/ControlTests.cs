@@ -83,9 +83,8 @@ public sealed class ControlTests
     [InlineData("components.db.consistency", "linearizable")]
     public void An_unset_option_does_not_offer_the_value_in_force(string path, string value)
     {
-        Control control = Assert.Single(
-            OfTwoRegions("db: {kind: kv-store, protocol: raft}"),
-            one => one.Path == path
+        Control control = Assert.Single(OfTwoRegions("db: {kind: kv-store, protocol: raft}"), one =>
+            one.Path == path
         );
 
         Assert.Equal(value, control.InForce);
@@ -131,9 +130,8 @@ public sealed class ControlTests
 
     [Fact]
     public void The_main_settings_of_each_product_exist() =>
-        Assert.All(
-            TestScenario.Load(Scenario)[0].Kinds.Models,
-            model => Assert.Empty(model.MainSettings.Except(model.Settings.Select(one => one.Name)))
+        Assert.All(TestScenario.Load(Scenario)[0].Kinds.Models, model =>
+            Assert.Empty(model.MainSettings.Except(model.Settings.Select(one => one.Name)))
         );
 
     private static IReadOnlyList<Control> OfTwoRegions(string components) =>

@@ -51,9 +51,8 @@ public sealed partial class ResolvedDefaultsTests
 
         Assert.Contains("components.it.disk.fsync", paths);
         Assert.Contains("components.it.loop_wait", paths);
-        Assert.All(
-            ["raft", "chain", "quorum", "crdt"],
-            section => Assert.DoesNotContain($"components.it.{section}", paths)
+        Assert.All(["raft", "chain", "quorum", "crdt"], section =>
+            Assert.DoesNotContain($"components.it.{section}", paths)
         );
     }
 

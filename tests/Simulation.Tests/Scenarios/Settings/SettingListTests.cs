@@ -37,9 +37,8 @@ public sealed class SettingListTests
             "topology.regions.eu.nodes 2 written",
         ];
         Assert.Empty(expected.Except(lines));
-        Assert.DoesNotContain(
-            lines,
-            line => line.StartsWith("components.db.raft.", StringComparison.Ordinal)
+        Assert.DoesNotContain(lines, line =>
+            line.StartsWith("components.db.raft.", StringComparison.Ordinal)
         );
     }
 

@@ -32,9 +32,8 @@ public sealed class DeltaDebuggingTests
 
         Assert.True(Fails(whole));
         Assert.True(Fails(minimal));
-        Assert.DoesNotContain(
-            Enumerable.Range(0, minimal.Count),
-            left => Fails([.. minimal.Where((_, index) => index != left)])
+        Assert.DoesNotContain(Enumerable.Range(0, minimal.Count), left =>
+            Fails([.. minimal.Where((_, index) => index != left)])
         );
     }
 

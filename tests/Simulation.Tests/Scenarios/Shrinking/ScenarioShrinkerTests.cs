@@ -150,9 +150,8 @@ public sealed class ScenarioShrinkerTests
     {
         string[] lines = text.Split('\n');
         int? Of(string key) =>
-            Array.Find(
-                lines,
-                line => line.Contains(key + ": ") && line.EndsWith("ms", StringComparison.Ordinal)
+            Array.Find(lines, line =>
+                line.Contains(key + ": ") && line.EndsWith("ms", StringComparison.Ordinal)
             )
                 is { } line
                 ? int.Parse(line[(line.IndexOf(':', StringComparison.Ordinal) + 2)..^2])

@@ -61,29 +61,25 @@ public sealed class FocusedDrawTests
 
     [Fact]
     public void All_faults_end_before_the_last_eighth_of_the_run() =>
-        Assert.All(
-            Seeds.SelectMany(seed => Load(Raft, "version: 2", seed).Faults),
-            fault =>
-                Assert.True(
-                    (fault.Every is null ? fault.At : fault.Until) + fault.Length!.Value
-                        <= SimTime.Zero + 7.Seconds
-                )
+        Assert.All(Seeds.SelectMany(seed => Load(Raft, "version: 2", seed).Faults), fault =>
+            Assert.True(
+                (fault.Every is null ? fault.At : fault.Until) + fault.Length!.Value
+                    <= SimTime.Zero + 7.Seconds
+            )
         );
 
     [Fact]
     public void The_kinds_and_the_chance_of_the_scenario_apply()
     {
         Assert.Empty(Load(Raft, "version: 2, chance: 0%", 1).Faults);
-        Assert.All(
-            Seeds.Take(10),
-            seed =>
-                Assert.Equal(
-                    ["bit-rot", "pause"],
-                    Load(Raft, "version: 2, chance: 100%, faults: [pause, bit-rot]", seed)
-                        .Faults.Select(one => one.Kind.Name)
-                        .Distinct()
-                        .Order(StringComparer.Ordinal)
-                )
+        Assert.All(Seeds.Take(10), seed =>
+            Assert.Equal(
+                ["bit-rot", "pause"],
+                Load(Raft, "version: 2, chance: 100%, faults: [pause, bit-rot]", seed)
+                    .Faults.Select(one => one.Kind.Name)
+                    .Distinct()
+                    .Order(StringComparer.Ordinal)
+            )
         );
     }
 
@@ -117,9 +113,8 @@ public sealed class FocusedDrawTests
     [InlineData("product: etcd", "version: 2", "snapshot-keep")]
     [InlineData("kind: kv-store, protocol: quorum", "version: 2", "snapshot-after")]
     public void No_setting_is_drawn_where_it_does_not_belong(string store, string swarm, string key) =>
-        Assert.All(
-            Seeds.Take(20),
-            seed => Assert.DoesNotContain(key, Load(store, swarm, seed).Resolved, StringComparison.Ordinal)
+        Assert.All(Seeds.Take(20), seed =>
+            Assert.DoesNotContain(key, Load(store, swarm, seed).Resolved, StringComparison.Ordinal)
         );
 
     [Fact]
@@ -142,9 +137,8 @@ public sealed class FocusedDrawTests
     [InlineData("3ms")]
     [InlineData("8s")]
     public void Mutated_faults_are_valid_in_a_run_of_any_length(string duration) =>
-        Assert.All(
-            Seeds,
-            seed => Assert.Equal((ulong)seed, Load(Raft, "version: 2", seed, [seed, 2, 3, 4], duration).Seed)
+        Assert.All(Seeds, seed =>
+            Assert.Equal((ulong)seed, Load(Raft, "version: 2", seed, [seed, 2, 3, 4], duration).Seed)
         );
 
     private static ScenarioCell Load(

@@ -134,9 +134,8 @@ public sealed class SwarmTests
     }
 
     private static ExpectationOutcome Liveness(RunResult run) =>
-        Assert.Single(
-            run.Expectations,
-            outcome => outcome.That.Contains("makes progress", StringComparison.Ordinal)
+        Assert.Single(run.Expectations, outcome =>
+            outcome.That.Contains("makes progress", StringComparison.Ordinal)
         );
 
     private static string Drawn(string text, int seed) => string.Join("; ", Lines(text, seed));

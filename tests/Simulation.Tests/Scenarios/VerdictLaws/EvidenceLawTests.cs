@@ -212,16 +212,11 @@ public sealed class EvidenceLawTests
                 .Expectations.Single(one => one.Judgement == Judgement.Held)
                 .Was;
 
-        Assert.All(
-            Enumerable.Range(1, 5),
-            seed =>
-                Assert.Equal(
-                    RecoveryTime(seed, ""),
-                    RecoveryTime(
-                        seed,
-                        $"{{id: blip, at: {start}s, for: 1s, inject: crash, service: spare}}, "
-                    )
-                )
+        Assert.All(Enumerable.Range(1, 5), seed =>
+            Assert.Equal(
+                RecoveryTime(seed, ""),
+                RecoveryTime(seed, $"{{id: blip, at: {start}s, for: 1s, inject: crash, service: spare}}, ")
+            )
         );
     }
 }

@@ -80,11 +80,9 @@ public sealed class MeasurementCaseTests
     {
         int capacity = workers * 1000 / milliseconds;
         (int Start, int End)[] windows = [(0, 20), (0, 4), (10, 15), (10, 12), (10, 11)];
-        Assert.All(
-            [101, 105, 110, 200],
-            percent =>
-                AssertVerdicts(
-                    $$$"""
+        Assert.All([101, 105, 110, 200], percent =>
+            AssertVerdicts(
+                $$$"""
                     duration: 20s
                     components: {api: {kind: service, workers: {{{workers}}}, service-time: {{{milliseconds}}}ms}}
                     workload:
@@ -92,16 +90,12 @@ public sealed class MeasurementCaseTests
                         * percent
                         * 36}}}/h, arrival: {{{arrival}}} }
                     """,
-                    [
-                        .. from window in windows
-                        let perMinute = (capacity * 60) + (60 / (window.End - window.Start))
-                        select (
-                            $"throughput <= {perMinute}/m",
-                            $"during: {window.Start}s..{window.End}s",
-                            Held
-                        ),
-                    ]
-                )
+                [
+                    .. from window in windows
+                    let perMinute = (capacity * 60) + (60 / (window.End - window.Start))
+                    select ($"throughput <= {perMinute}/m", $"during: {window.Start}s..{window.End}s", Held),
+                ]
+            )
         );
     }
 
@@ -397,9 +391,8 @@ public sealed class MeasurementCaseTests
             .Requests;
 
         Assert.Contains((log.Runs ?? log.Calls).Operations, one => !one.IsAnswered);
-        Assert.All(
-            log.ForRecovery().InvokedIn(default, Kernel.Time.SimTime.MaxValue),
-            one => Assert.True(one.IsAnswered)
+        Assert.All(log.ForRecovery().InvokedIn(default, Kernel.Time.SimTime.MaxValue), one =>
+            Assert.True(one.IsAnswered)
         );
         Assert.Equal(0, log.CountFrom(default).Failed);
     }
@@ -435,13 +428,11 @@ public sealed class MeasurementCaseTests
     {
         RunResult run = CheckForms.Run(system, checks.Select(one => (one.That, one.Keys)));
 
-        Assert.All(
-            checks.Zip(run.Expectations),
-            pair =>
-                Assert.True(
-                    pair.First.Verdict == pair.Second.Judgement,
-                    $"{pair.First} was {pair.Second.Judgement} with {pair.Second.Was}. {pair.Second.Because}"
-                )
+        Assert.All(checks.Zip(run.Expectations), pair =>
+            Assert.True(
+                pair.First.Verdict == pair.Second.Judgement,
+                $"{pair.First} was {pair.Second.Judgement} with {pair.Second.Was}. {pair.Second.Because}"
+            )
         );
     }
 }

@@ -38,9 +38,8 @@ public sealed class AnchorTests
             .Range(1, 70)
             .Select(level => $"k{level}: &a{level} [*a{level - 1}]");
 
-        Assert.Contains(
-            Problems(string.Join('\n', levels.Prepend("k0: &a0 leaf"))),
-            problem => problem.Message == SyntaxProblems.TooDeepMessage
+        Assert.Contains(Problems(string.Join('\n', levels.Prepend("k0: &a0 leaf"))), problem =>
+            problem.Message == SyntaxProblems.TooDeepMessage
         );
     }
 

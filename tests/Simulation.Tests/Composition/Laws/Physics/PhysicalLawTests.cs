@@ -46,15 +46,11 @@ public sealed class PhysicalLawTests
         Check(law, subject, surroundings);
 
     [Fact]
-    public void Each_exception_names_a_tested_cell_and_gives_a_reason() =>
-        Assert.All(
-            Exceptions,
-            row =>
-            {
-                Assert.Contains(Cells, cell => Matches(row, cell.Law, cell.Subject, cell.Surroundings));
-                Assert.NotEmpty(row[4]);
-            }
-        );
+    public void Each_exception_names_a_tested_cell_and_gives_a_reason() => Assert.All(Exceptions, row =>
+        {
+            Assert.Contains(Cells, cell => Matches(row, cell.Law, cell.Subject, cell.Surroundings));
+            Assert.NotEmpty(row[4]);
+        });
 
     private static void Check(PhysicalLaw law, string subject, Surroundings surroundings)
     {
