@@ -1,4 +1,3 @@
-using System.Collections;
 using System.Reflection;
 using Jint;
 using Jint.Native;
@@ -67,12 +66,9 @@ internal sealed class ActorInstance(Interpreter interpreter, JsValue type)
     /// <summary>Jint has no public way to list the fields whose names start with #.</summary>
     private IEnumerable<(string Name, JsValue? Value)> PrivateFields()
     {
-        object? table = typeof(Engine)
-            .GetField("_privateElementStore", AnyMember)!
-            .GetValue(interpreter.Engine);
-        object?[] lookup = [_instance, null];
-        table?.GetType().GetMethod("TryGetValue")!.Invoke(table, lookup);
-        return from object element in (lookup[1] as IDictionary)?.Values ?? Array.Empty<object>()
+        object? symbols = typeof(ObjectInstance).GetField("_symbols", AnyMember)!.GetValue(_instance);
+        object? elements = symbols?.GetType().GetField("PrivateElements", AnyMember)!.GetValue(symbols);
+        return from element in (elements as object?[] ?? []).OfType<object>()
             select ("#" + $"{Read(element, "Key")}".TrimStart('#'), Read(element, "Value") as JsValue);
     }
 
