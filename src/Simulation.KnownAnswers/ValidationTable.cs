@@ -129,11 +129,10 @@ public sealed class ValidationTable(
     private static string FormatNumber(double value) =>
         !double.IsFinite(value)
             ? "none"
-            : (
-                (decimal)
-                    double.Parse(
-                        value.ToString("G5", CultureInfo.InvariantCulture),
-                        CultureInfo.InvariantCulture
-                    )
-            ).ToString(CultureInfo.InvariantCulture);
+            : decimal.Parse(
+                    value.ToString("G5", CultureInfo.InvariantCulture),
+                    NumberStyles.Float,
+                    CultureInfo.InvariantCulture
+                )
+                .ToString(CultureInfo.InvariantCulture);
 }

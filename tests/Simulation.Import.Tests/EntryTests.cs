@@ -95,6 +95,17 @@ public sealed class EntryTests : ImportTestBase
     }
 
     [Fact]
+    public void A_recorded_sampling_probability_keeps_its_decimal_value()
+    {
+        string path = Write("t.json", Jaeger(Repeat(100, _ => Request.With("sampler.param", "0.1"))));
+
+        double RateAt(double? sampling) =>
+            Import(new() { Paths = [path], Sampling = sampling }).Model.Entries[0].Rate.Value;
+
+        Assert.Equal(RateAt(0.1), RateAt(null), tolerance: 1e-9);
+    }
+
+    [Fact]
     public void A_pause_between_captures_does_not_lower_the_rate() =>
         Assert.Equal(
             10,

@@ -180,7 +180,7 @@ internal sealed class RatedFailures
             new(
                 fault,
                 entry.Key,
-                (double)entry.Value.Rate.PerYear,
+                entry.Value.Rate.PerYear.ToStoredDouble(),
                 entry.Value.Repair.GetValueOrDefault(),
                 InjectedFor(fault)
             )

@@ -3,6 +3,7 @@ using Simulation.Experiments.Surveys;
 using Simulation.Reports.Surveys;
 using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Availability;
 
@@ -66,7 +67,7 @@ internal sealed class YearlySurveyor(DerivedRuns runs, FaultFilter filter)
             [
                 .. options.Failures.Select(one => new YearlyAssumption(
                     one.Key,
-                    (double)one.Value.Rate.PerYear,
+                    one.Value.Rate.PerYear.ToStoredDouble(),
                     one.Value.Repair,
                     rated?.Counts.GetValueOrDefault(one.Key) ?? 0
                 )),

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Simulation.Import.Input;
 using Simulation.Import.Model;
 using Simulation.Import.Traces;
@@ -166,8 +167,9 @@ internal sealed class Capture
             span = parent;
         }
 
-        // The decimal conversion undoes the rounding to single precision.
-        return float.IsNaN(span.SamplingProbability) ? double.NaN : (double)(decimal)span.SamplingProbability;
+        // Seven significant digits undo the rounding to single precision.
+        string digits = span.SamplingProbability.ToString("G7", CultureInfo.InvariantCulture);
+        return double.Parse(digits, CultureInfo.InvariantCulture);
     }
 
     /// <summary>Marks each call that repeats a failed call with the same target and arguments.</summary>

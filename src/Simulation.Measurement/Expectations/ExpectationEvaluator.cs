@@ -128,11 +128,11 @@ public static class ExpectationEvaluator
                 Measurement.AtLeast least => MetricValue.Missing(least.Because) with
                 {
                     AtLeast = QuantityOf(call, least, metric.Unit, window) is { } bound
-                        ? (double)(bound.Numerator / bound.Denominator)
+                        ? bound.ToDouble()
                         : null,
                 },
                 var known => QuantityOf(call, known, metric.Unit, window) is { } value
-                    ? new MetricValue((double)(value.Numerator / value.Denominator))
+                    ? new MetricValue(value.ToDouble())
                     : MetricValue.Missing(
                         $"No data for {Describe(call)} between {window.Start} and {window.End}."
                     ),

@@ -33,7 +33,7 @@ internal sealed class ExpectationEvidence(RunMeasurements measurements)
         {
             Evidence = Examine(claim, window),
             InRestart = RestartWindow.FindOutage(claim, measurements, window) is var (_, value)
-                ? (double)(value.Numerator / value.Denominator)
+                ? value.ToDouble()
                 : null,
         };
 

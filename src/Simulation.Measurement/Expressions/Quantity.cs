@@ -43,5 +43,7 @@ public sealed record Quantity(MetricUnit Unit, decimal Numerator, decimal Denomi
     /// </summary>
     public override string ToString() => ToObserved().ToString();
 
+    internal double ToDouble() => (Numerator / Denominator).ToStoredDouble();
+
     internal ObservedValue ToObserved() => new(Unit, Numerator / Denominator);
 }

@@ -30,7 +30,7 @@ internal sealed class HeadlineDoubts(ScenarioCell cell, RunResult run)
                 value with
                 {
                     HasFailed = true,
-                    DecidingValue = (double)number.Value,
+                    DecidingValue = number.Value.ToStoredDouble(),
                 },
             { Objection: Objection.None } => value with { HasFailed = true },
             _ => value with { HasFailed = true, IsInDoubt = true, IsDoubtOfFailures = false },

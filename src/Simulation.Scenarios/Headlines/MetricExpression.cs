@@ -98,6 +98,6 @@ internal sealed record MetricExpression(MetricCall Call, MetricUnit Unit)
             value = Measure(Divisor).Quantity is { } whole ? value.DividedBy(whole, ResultUnit) : null;
         }
 
-        return (value is null ? null : (double)(value.Numerator / value.Denominator), source);
+        return (value is null ? null : value.ToDouble(), source);
     }
 }

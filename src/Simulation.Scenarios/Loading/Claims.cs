@@ -30,7 +30,7 @@ internal static class Claims
 
     public static Claim Of(Expectation.Compare compare)
     {
-        double limit = (double)(compare.Limit.Numerator / compare.Limit.Denominator);
+        double limit = compare.Limit.ToDouble();
         bool isAll = compare.Limit.Unit == MetricUnit.Ratio && limit is 1;
         return Of(compare.Metric, compare.Unit, compare.Divisor) with
         {

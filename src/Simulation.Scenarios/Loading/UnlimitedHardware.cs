@@ -206,7 +206,7 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
     /// <summary>Returns whether a comparison is a lower bound on a rate, or on a count that implies one.</summary>
     private bool DemandsRate(Expectation.Compare compare)
     {
-        double limit = (double)(compare.Limit.Numerator / compare.Limit.Denominator);
+        double limit = compare.Limit.ToDouble();
         return compare
                 is {
                     Divisor: null,
