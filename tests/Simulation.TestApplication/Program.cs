@@ -40,6 +40,10 @@ switch (args[0])
     case "orders":
         ServerCases.ServeOrders(args[1]);
         break;
+    case "background-exit-0":
+        // Microsoft.Extensions.Hosting 10 and earlier do not rethrow the exception.
+        await HostingCases.FailInBackgroundAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        break;
     case "background":
         await HostingCases.FailInBackgroundAsync();
         break;

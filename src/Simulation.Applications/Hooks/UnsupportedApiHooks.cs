@@ -34,7 +34,7 @@ internal static class UnsupportedApiHooks
     private static void DuplicatedSocket() => Refuse("sockets that are passed between processes");
 
     [Hook(ProcessType, "Start()", Assembly = ProcessType, RunsBefore = true)]
-    [Hook(ProcessHandle, "Start(ProcessStartInfo", Assembly = ProcessType, RunsBefore = true)]
+    [Hook(ProcessHandle, "Start", Assembly = ProcessType, RunsBefore = true)]
     [Hook(Interop + ".UnixProcessStartArguments", "Start", Assembly = ProcessType, RunsBefore = true)]
     [Hook(Interop + ".WindowsProcessStartArguments", "Start", Assembly = ProcessType, RunsBefore = true)]
     private static void ChildProcess() => Refuse("child processes (Process.Start)");

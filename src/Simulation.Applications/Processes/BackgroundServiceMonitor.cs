@@ -1,8 +1,8 @@
 namespace Simulation.Applications.Processes;
 
 /// <summary>
-/// Detects that the generic host stops because a <c>BackgroundService</c> has thrown. The process then exits with
-/// code 0, so only its log shows the failure.
+/// Detects that the generic host stops because a <c>BackgroundService</c> has thrown. With a hosting package before
+/// version 11, the process then exits with code 0, so only its log shows the failure.
 /// </summary>
 internal sealed class BackgroundServiceMonitor
 {

@@ -152,8 +152,9 @@ public sealed class ApplicationRunTests : IDisposable
 
     [SlowTheory]
     [InlineData("args: [throw]", Judgement.Failed, "InvalidOperationException: out of stock")]
+    [InlineData("args: [background]", Judgement.Failed, "InvalidOperationException: queue is gone")]
     [InlineData(
-        "args: [background]",
+        "args: [background-exit-0]",
         Judgement.Failed,
         "BackgroundService: System.InvalidOperationException"
     )]

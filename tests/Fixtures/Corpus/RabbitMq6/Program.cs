@@ -53,3 +53,16 @@ catch (OperationInterruptedException error)
         $"client6: {error.ShutdownReason.ReplyText} in {error.ShutdownReason.ClassId}.{error.ShutdownReason.MethodId}"
     );
 }
+
+// RabbitMQ.Client 7 refuses this itself, so only this client gets the broker's answer.
+using IModel second = connection.CreateModel();
+string empty = second.QueueDeclare().QueueName;
+second.BasicConsume(empty, autoAck: false, consumerTag: "c", new EventingBasicConsumer(second));
+try
+{
+    second.BasicConsume(empty, autoAck: false, consumerTag: "c", new EventingBasicConsumer(second));
+}
+catch (OperationInterruptedException error)
+{
+    WriteLine($"client6: a consumer tag that is in use -> error {error.ShutdownReason.ReplyCode}");
+}
