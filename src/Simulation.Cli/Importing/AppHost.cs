@@ -55,8 +55,10 @@ internal sealed class AppHost(Shell shell, string file)
         string[] publish = ["--", "--publisher", "manifest", "--output-path", manifest];
         try
         {
+            // The hook cannot load on an earlier .NET than that of simlab.
             string hook = "DOTNET_STARTUP_HOOKS=" + typeof(StartupHook).Assembly.Location;
-            Model = AppHostModel.Parse(Dotnet([.. run, "--environment", hook, .. publish]));
+            string[] variables = ["--environment", hook, "--environment", "DOTNET_ROLL_FORWARD=LatestMajor"];
+            Model = AppHostModel.Parse(Dotnet([.. run, .. variables, .. publish]));
         }
         catch (ImportException failure)
             when (failure.Message.Contains("'System.Runtime, Version=", StringComparison.Ordinal))
@@ -84,10 +86,11 @@ internal sealed class AppHost(Shell shell, string file)
     private ConcurrentQueue<string> Dotnet(params string[] arguments)
     {
         ConcurrentQueue<string> lines = [];
-        using ChildProcess child = Start(
-            new("dotnet", arguments) { WorkingDirectory = Folder },
-            lines.Enqueue
-        );
+        ProcessStartInfo start = new("dotnet", arguments) { WorkingDirectory = Folder };
+
+        // Otherwise Aspire 17 replaces 'dotnet run' with 'aspire run', which is for starting the application.
+        start.Environment["ASPIRE_SUPPRESS_CLI_RUN_HOOK"] = "true";
+        using ChildProcess child = Start(start, lines.Enqueue);
         child.CloseInput();
         Thread reader = new(() =>
         {
