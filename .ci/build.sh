@@ -13,7 +13,7 @@ stage_lint() {
     for file in src/Simulation.Applications/Servers/Native/*.c; do
         cc -O2 -Wall -Wextra -Werror -fPIC -c -o "$scratch/native.o" "$file"
     done
-    if ! command -v npm >/dev/null && is_allowed_missing node; then
+    if ! command -v npm >/dev/null && ! is_required node; then
         note_skipped "the JavaScript checks, because Node.js is not installed"
     else
         .ci/javascript/check

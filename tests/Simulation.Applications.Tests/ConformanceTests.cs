@@ -1,5 +1,3 @@
-using Simulation.Runtime;
-
 namespace Simulation.Applications.Tests;
 
 /// <summary>Runs one program for real and in the simulation, so that simlab does not invent behaviour.</summary>
@@ -16,9 +14,7 @@ public sealed class ConformanceTests
     public void Simulation_gives_the_output_and_exit_code_of_a_real_process(string suite, int lineCount)
     {
         Requirement.Linux("the real system as its reference");
-        string real = RealProcess
-            .Run(DotnetInstallation.Current, TestCluster.ConformancePath, suite)
-            .ToString();
+        string real = RealProcess.Run(TestCluster.ConformancePath, suite).ToString();
         Assert.Equal(lineCount, real.Count(letter => letter == '\n'));
 
         foreach (int seed in (int[])[1, 2, 3])

@@ -23,23 +23,18 @@ public sealed class CorpusTests
     [InlineData("Framework", 80)]
     [InlineData("Packages", 28)]
     public void Programs_behave_as_real_processes_do(string project, int countMin) =>
-        Compare(DotnetInstallation.Current, Build(project, "Release"), countMin, Rounds);
+        Compare(Build(project, "Release"), countMin, Rounds);
 
     [SlowFact]
     [RealTime]
     public void Programs_without_async_state_machines_behave_as_real_processes_do() =>
-        Compare(DotnetInstallation.Current, Build("Framework", "RuntimeAsync"), countMin: 80, Rounds[1..2]);
+        Compare(Build("Framework", "RuntimeAsync"), countMin: 80, Rounds[1..2]);
 
-    private static void Compare(
-        DotnetInstallation runtime,
-        string app,
-        int countMin,
-        (int Nodes, int Seed)[] rounds
-    )
+    private static void Compare(string app, int countMin, (int Nodes, int Seed)[] rounds)
     {
         Requirement.Linux("the real system as its reference");
         string[] programs = RealProcess
-            .Run(runtime, app, "--list")
+            .Run(app, "--list")
             .Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
         Assert.InRange(programs.Length, countMin, int.MaxValue);
         string filter = Environment.GetEnvironmentVariable("SIMLAB_PROGRAMS") ?? "";
@@ -47,11 +42,11 @@ public sealed class CorpusTests
         [
             .. from name in programs
             where name.Contains(filter, StringComparison.Ordinal)
-            select (name, RealProcess.Run(runtime, app, name).ToString()),
+            select (name, RealProcess.Run(app, name).ToString()),
         ];
 
         Assert.SkipWhen(expected.Length == 0, "SIMLAB_PROGRAMS selects no program of this project.");
-        using var worker = new Worker(runtime);
+        using var worker = new Worker();
         var report = new StringBuilder();
         Dictionary<string, string> fingerprints = [];
         foreach ((int nodes, int seed) in rounds)

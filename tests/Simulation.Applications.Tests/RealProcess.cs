@@ -7,10 +7,10 @@ namespace Simulation.Applications.Tests;
 internal sealed record RealProcess(string Output, int ExitCode)
 {
     /// <summary>Runs an application with an empty folder as its current, home and temporary folder.</summary>
-    public static RealProcess Run(DotnetInstallation runtime, string app, params string[] arguments)
+    public static RealProcess Run(string app, params string[] arguments)
     {
         using var folder = new TemporaryFolder();
-        string host = Path.Combine(runtime.Root, DotnetInstallation.HostName);
+        string host = Path.Combine(DotnetInstallation.Current.Root, DotnetInstallation.HostName);
         return Run(
             new ProcessStartInfo(host, ["exec", "--roll-forward", "Major", app, .. arguments])
             {

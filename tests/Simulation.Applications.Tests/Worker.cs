@@ -15,12 +15,12 @@ internal sealed class Worker : IDisposable
     private readonly Lock _gate = new();
     private readonly Process _process;
 
-    public Worker(DotnetInstallation? runtime = null)
+    public Worker()
     {
         string assembly = typeof(Worker).Assembly.Location;
         var cache = new RuntimeCache(Path.Combine(AppContext.BaseDirectory, "cache"));
         ProcessStartInfo start = PatchedRuntime
-            .Prepare(runtime ?? DotnetInstallation.Current, ApplicationRuntime.Hooks, cache)
+            .Prepare(DotnetInstallation.Current, ApplicationRuntime.Hooks, cache)
             .CreateStartInfo(assembly, [], usesCultures: true);
         start.Environment["DOTNET_STARTUP_HOOKS"] = assembly;
         start.Environment["DOTNET_TieredCompilation"] = "1";

@@ -38,7 +38,7 @@ internal sealed class RemoteRun(WorkerPool pool, ScenarioCell cell, RunRequest r
     public BlameScope Blame { get; init; }
 
     /// <summary>Returns the runtime on which a cell's applications can run.</summary>
-    public static RuntimeNeeds NeedsOf(ScenarioCell cell) =>
+    private static RuntimeNeeds NeedsOf(ScenarioCell cell) =>
         RuntimeNeeds.Of(cell.Programs.Select(program => program.Path));
 
     /// <summary>Starts the worker that the run will use, and returns its process id.</summary>

@@ -1,5 +1,6 @@
 using Simulation.Cli.Invocation;
 using Simulation.Experiments.Surveys;
+using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
 using Simulation.Reports;

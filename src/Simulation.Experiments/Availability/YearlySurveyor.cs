@@ -1,9 +1,9 @@
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
+using Simulation.Kernel.Quantities;
 using Simulation.Reports.Surveys;
 using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Availability;
 

@@ -11,7 +11,8 @@ namespace Simulation.Experiments.Lab;
 /// <param name="Folder">The folder of a run or matrix.</param>
 /// <param name="Version">The version in <c>meta.json</c>, or null if that file is missing.</param>
 /// <param name="WrittenAt">The time of storing in ISO 8601, or empty if it is unknown.</param>
-internal sealed partial record StoredOrigin(string Folder, string? Version, string WrittenAt)
+/// <param name="Runtime">The version of .NET that stored it, or null if it is unknown.</param>
+internal sealed partial record StoredOrigin(string Folder, string? Version, string WrittenAt, string? Runtime)
 {
     /// <summary>The option with which a command uses a repeat that differs from the stored run.</summary>
     public const string AllowOption = "--allow-changed";
@@ -22,7 +23,7 @@ internal sealed partial record StoredOrigin(string Folder, string? Version, stri
         // The runs of a matrix share the metadata file two levels above them.
         DirectoryInfo own = new(folder.Length == 0 ? "." : folder);
         DirectoryInfo result = own.Parent is { Name: "runs", Parent: { } above } ? above : own;
-        return Read(own) ?? Read(result) ?? new StoredOrigin(folder, null, "");
+        return Read(own) ?? Read(result) ?? new StoredOrigin(folder, null, "", null);
 
         StoredOrigin? Read(DirectoryInfo place) =>
             StoredJson.Read(Path.Combine(place.FullName, "meta.json"), meta => new StoredOrigin(
@@ -30,7 +31,8 @@ internal sealed partial record StoredOrigin(string Folder, string? Version, stri
                 meta.TryGetProperty("version", out JsonElement version)
                     ? version.GetString()
                     : "an earlier version that did not record its number",
-                meta.TryGetProperty("written_at", out JsonElement time) ? time.GetString() ?? "" : ""
+                meta.TryGetProperty("written_at", out JsonElement time) ? time.GetString() ?? "" : "",
+                meta.TryGetProperty("runtime", out JsonElement runtime) ? runtime.GetString() : null
             ));
     }
 
@@ -75,10 +77,14 @@ internal sealed partial record StoredOrigin(string Folder, string? Version, stri
             return "";
         }
 
-        // That version may target an earlier .NET, which need not be installed.
+        // Most runs also repeat on a later .NET, but those of applications do not.
+        string install =
+            System.Version.TryParse(Runtime, out Version? stored) && stored.Major != Environment.Version.Major
+                ? $"\nIt ran on .NET {stored.Major}. Install that runtime if the run differs without it."
+                : "";
         string folder = $"../simlab-{name}";
         string program = $"{folder}/bin/simlab";
-        return $"\nTo build {which}, run this in a clone of simlab:\n"
+        return $"{install}\nTo build {which}, run this in a clone of simlab:\n"
             + $"  git worktree add --detach {folder} {revision}\n"
             + $"  dotnet build {folder}/src/Simulation.Cli -c Release -p:RollForward=Major -o {folder}/bin\n"
             + (

@@ -3,6 +3,7 @@ using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Experiments.Surveys;
 using Simulation.Experiments.Variations;
+using Simulation.Kernel.Quantities;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 
@@ -184,7 +185,7 @@ internal sealed class TrialPlan
         ScenarioDocument WithRate(double rate) =>
             new StretchedScenario(Layout.Run).WithRates(
                 scenario,
-                Math.Max(0.0001m, Math.Round((decimal)(rate / Scenarios.Rate), 4))
+                Math.Max(0.0001m, Math.Round((rate / Scenarios.Rate).ToShortDecimal(), 4))
             );
         return trial.Load switch
         {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Simulation.Kernel.Quantities;
 
 namespace Simulation.Import.Model;
 
@@ -22,8 +23,9 @@ internal static class Numbers
     public static string Percent(double fraction, int decimals = 2)
     {
         decimal step = new(1, 0, 0, false, (byte)decimals);
-        return Text(Math.Max(decimal.Round(ToDecimal(fraction) * 100, decimals), fraction > 0 ? step : 0))
-            + "%";
+        return Text(
+                Math.Max(decimal.Round(fraction.ToShortDecimal() * 100, decimals), fraction > 0 ? step : 0)
+            ) + "%";
     }
 
     /// <summary>Formats a rate with three significant digits. A scenario allows at most three decimal places.</summary>
@@ -33,7 +35,8 @@ internal static class Numbers
             perSecond >= 0.1 ? (1, "/s")
             : perSecond * 60 >= 0.1 ? (60, "/m")
             : (3600, "/h");
-        return Text(Math.Max(decimal.Round(Round(ToDecimal(perSecond * seconds), 3), 3), 0.001m)) + unit;
+        return Text(Math.Max(decimal.Round(Round((perSecond * seconds).ToShortDecimal(), 3), 3), 0.001m))
+            + unit;
     }
 
     /// <summary>Formats a count with its noun, which gets an "s" in the plural.</summary>
@@ -60,14 +63,6 @@ internal static class Numbers
     public static decimal Round(decimal value, int digits) =>
         decimal.Parse(
             value.ToString("G" + digits.ToString(CultureInfo.InvariantCulture), CultureInfo.InvariantCulture),
-            NumberStyles.Float,
-            CultureInfo.InvariantCulture
-        );
-
-    /// <summary>Keeps 15 digits, because a cast keeps the binary error, which would decide ties.</summary>
-    private static decimal ToDecimal(double value) =>
-        decimal.Parse(
-            value.ToString("G15", CultureInfo.InvariantCulture),
             NumberStyles.Float,
             CultureInfo.InvariantCulture
         );

@@ -52,7 +52,7 @@ internal sealed class ThreadPoolPump : IDisposable
             pool?.GetType().GetField("highPriorityWorkItems", AnyMember)?.GetValue(pool)
             as ConcurrentQueue<object>;
 
-        // .NET 11 has the second name.
+        // .NET 11 has the second name. A user's program can also run this library on .NET 10.
         MethodInfo? execute = typeof(Task).GetMethod("ExecuteFromThreadPool", AnyMember)
             ?? typeof(Task).GetMethod("ExecuteDirectly", AnyMember);
         if (items is null || urgent is null || execute is null)

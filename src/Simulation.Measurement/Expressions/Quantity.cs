@@ -1,4 +1,5 @@
 using Simulation.Kernel.Metrics;
+using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Running;
 

@@ -1,3 +1,4 @@
+using Simulation.Kernel.Quantities;
 using Simulation.Scenarios.Recovery;
 using Simulation.Scenarios.Running;
 

@@ -1,3 +1,4 @@
+using Simulation.Kernel.Quantities;
 using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;

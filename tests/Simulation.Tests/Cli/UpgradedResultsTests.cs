@@ -81,6 +81,7 @@ public sealed partial class UpgradedResultsTests : IDisposable
 
         Assert.Equal((2, "", false), (exit, output, hasWritten));
         Assert.Contains(BuildCommand, error, StringComparison.Ordinal);
+        Assert.Contains("It ran on .NET 10.", error, StringComparison.Ordinal);
         Assert.Equal(0, allowed);
         Assert.Contains("this is not the run that was stored", warning, StringComparison.Ordinal);
     }

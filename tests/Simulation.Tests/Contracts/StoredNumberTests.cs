@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Running;
+using Simulation.Kernel.Quantities;
 
 namespace Simulation.Tests.Contracts;
 
@@ -15,4 +15,7 @@ public sealed class StoredNumberTests
         int whole,
         double stored
     ) => Assert.Equal(stored, ((decimal)part / whole).ToStoredDouble());
+
+    [Fact]
+    public void A_tie_stays_a_tie() => Assert.Equal(0.00625m, (50.0 / 8000).ToShortDecimal());
 }

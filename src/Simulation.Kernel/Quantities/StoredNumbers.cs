@@ -1,8 +1,8 @@
 using System.Globalization;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Kernel.Quantities;
 
-/// <summary>Converts exact numbers to those that results store.</summary>
+/// <summary>Converts between decimal and double as stored results require.</summary>
 internal static class StoredNumbers
 {
     private const double TwoToThe64 = 18446744073709551616.0;
@@ -24,4 +24,12 @@ internal static class StoredNumbers
         double digits = (((ulong)middle << 32) | low) + (high * TwoToThe64);
         return (decimal.IsNegative(number) ? -digits : digits) / PowersOfTen[number.Scale];
     }
+
+    /// <summary>Keeps 15 digits, because a cast keeps the binary error, which would decide ties.</summary>
+    public static decimal ToShortDecimal(this double number) =>
+        decimal.Parse(
+            number.ToString("G15", CultureInfo.InvariantCulture),
+            NumberStyles.Float,
+            CultureInfo.InvariantCulture
+        );
 }
