@@ -11,7 +11,11 @@ public sealed class ImportTests
     [
         ("Simulation.Kernel", [], ["Akka", "HdrHistogram"]),
         ("Simulation.Histories", ["Kernel"], []),
-        ("Simulation.Components", ["Kernel", "Histories"], ["Akka", "Polly.Core", "Polly.RateLimiting"]),
+        (
+            "Simulation.Components",
+            ["Kernel", "Histories"],
+            ["Akka", "Polly.Core", "Polly.RateLimiting", "System.Threading.RateLimiting"]
+        ),
         (
             "Simulation.Services",
             ["Kernel", "Histories", "Components"],
