@@ -238,7 +238,7 @@ public sealed class ConnectionTests
         ConnectionProcess.On(test, "a", self =>
         {
             Connection connection = self.Call(target);
-            self.In(2.Seconds, () => connection.Send("anybody?"));
+            self.In(2.Seconds, () => connection.Send("ping"));
         });
         test.RunTo(1.Seconds);
 
