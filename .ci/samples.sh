@@ -73,10 +73,6 @@ test_package() {
             -p:RestoreAdditionalProjectSources="$scratch/layers" -p:RestoreFallbackFolders="$HOME/.nuget/packages"
         "$scratch/tool/simlab" run notes.yaml
     )
-
-    # Build and run a program that was written for 9ca0a2c, with the installed tool's compatibility file.
-    cp -r tests/data/programs/of-9ca0a2c "$scratch/shop"
-    SimlabFolder=$(tool_folder) dotnet run --project "$scratch/shop"
 }
 
 # Builds the guide's application in a new folder, and changes to that folder.

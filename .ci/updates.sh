@@ -4,35 +4,6 @@ build_simlab() {
     dotnet build src/Simulation.Cli -c Release --nologo -v quiet
 }
 
-# Lists in each PublicAPI.Unshipped.txt the public symbols that PublicAPI.Shipped.txt lacks.
-update-api() {
-    local project
-    for project in src/*/*.csproj; do
-        echo '#nullable enable' >"$(dirname "$project")/PublicAPI.Unshipped.txt"
-    done
-    for project in src/Simulation.Cli src/Simlab.Testing; do
-        dotnet build "$project" -c PublicApi --nologo -v quiet \
-            -clp:ErrorsOnly "-flp:WarningsOnly;Append;LogFile=$scratch/api.log"
-    done
-    for project in src/*/*.csproj; do
-        sed -n "s|.* RS0016: Symbol '\(.*\)' is not part of .*/$(basename "$project")]$|\1|p" "$scratch/api.log" |
-            LC_ALL=C sort -u >>"$(dirname "$project")/PublicAPI.Unshipped.txt"
-    done
-    if grep RS0017 "$scratch/api.log"; then
-        fail "these released symbols were removed or changed: restore them"
-    fi
-}
-
-# Marks the listed public symbols as released, so that update-api refuses their removal.
-release-api() {
-    local unshipped shipped
-    for unshipped in src/*/PublicAPI.Unshipped.txt; do
-        shipped=${unshipped/Unshipped/Shipped}
-        LC_ALL=C sort -u -o "$shipped" "$shipped" "$unshipped"
-        echo '#nullable enable' >"$unshipped"
-    done
-}
-
 update-fingerprints() {
     dotnet build tests/Simulation.Tests --nologo -v quiet
     GOLDEN=update SIMLAB_TESTS=full SIMLAB_SCENARIOS="$*" tests/Simulation.Tests/bin/Debug/net11.0/Simulation.Tests \

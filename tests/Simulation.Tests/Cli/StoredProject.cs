@@ -22,11 +22,7 @@ internal sealed partial class StoredProject : IDisposable
 
     private static readonly string Data = Repository.PathOf("tests", "data", "project-of-f0f00816");
 
-    public StoredProject()
-    {
-        Copy(Data, Site.PathOf(""));
-        Copy(Repository.PathOf("tests", "data", "libraries", "of-9ca0a2c"), Site.PathOf("lib"));
-    }
+    public StoredProject() => Copy(Data, Site.PathOf(""));
 
     /// <summary>Copies what a release wrote for <c>tests/data/stored/stale.yaml</c> instead.</summary>
     public StoredProject(string release)
@@ -36,7 +32,17 @@ internal sealed partial class StoredProject : IDisposable
     }
 
     public static TheoryData<string> Releases =>
-        ["9ca0a2c", "bac3203", "f0f00816", "34a67d38", "a91a040b", "7ebf9f9f", "d017478d", "a77aa22e"];
+        [
+            "9ca0a2c",
+            "bac3203",
+            "f0f00816",
+            "34a67d38",
+            "a91a040b",
+            "7ebf9f9f",
+            "d017478d",
+            "a77aa22e",
+            "9cf8b0b0",
+        ];
 
     /// <summary>The exports of the release. The workload is empty for all workloads.</summary>
     public static IEnumerable<(string Run, string Format, string Workload, string Hash)> Exports =>

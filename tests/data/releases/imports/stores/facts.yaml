@@ -1,3 +1,0 @@
-services:
-  postgresql: {workers: 10}
-  mongodb: {workers: 10, replicas: 3}
