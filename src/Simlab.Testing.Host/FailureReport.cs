@@ -6,7 +6,8 @@ using Simulation.Kernel.Time;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
 

@@ -1,8 +1,8 @@
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
+using Simulation.Language.Shrinking;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
-using Simulation.Scenarios.Shrinking;
-using Simulation.Scenarios.Yaml;
 
 namespace Simlab.Testing.Host;
 

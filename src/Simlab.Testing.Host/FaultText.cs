@@ -1,8 +1,9 @@
 using System.Globalization;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Yaml;
 
 namespace Simlab.Testing.Host;
 

@@ -1,9 +1,9 @@
 using Simulation.Checkers;
 using Simulation.Histories;
 using Simulation.Histories.Reading;
+using Simulation.Language.Problems;
 using Simulation.Reports;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simlab.Testing.Host;
 

@@ -4,13 +4,14 @@ using System.Text.RegularExpressions;
 using Simulation.Applications.Kinds;
 using Simulation.Applications.Processes;
 using Simulation.Applications.Workers;
+using Simulation.Catalogue;
 using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simlab.Testing.Host;
 

@@ -3,6 +3,7 @@ using Simulation.Applications.Servers;
 using Simulation.Applications.Workers;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;

@@ -4,7 +4,7 @@ using Simulation.Applications.Servers;
 using Simulation.Applications.Workers;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simlab.Testing.Host;
 

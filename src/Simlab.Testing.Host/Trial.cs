@@ -1,7 +1,8 @@
 using Simulation.Applications.Workers;
 using Simulation.Cli.Lab;
+using Simulation.Language.Problems;
+using Simulation.Results.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 
 namespace Simlab.Testing.Host;
 

@@ -22,7 +22,7 @@ namespace Simulation.Campaigns;
 [JsonSerializable(typeof(AskProgress))]
 [JsonSerializable(typeof(Progress))]
 [JsonSerializable(typeof(AskResults))]
-[JsonSerializable(typeof(Results))]
+[JsonSerializable(typeof(CampaignResults))]
 [JsonSerializable(typeof(Hello))]
 [JsonSerializable(typeof(Beat))]
 [JsonSerializable(typeof(Alive))]
@@ -36,4 +36,4 @@ namespace Simulation.Campaigns;
 [JsonSerializable(typeof(Standing))]
 [JsonSerializable(typeof(TrialResult))]
 [JsonSerializable(typeof(string))]
-public sealed partial class CampaignJson : JsonSerializerContext;
+internal sealed partial class CampaignJson : JsonSerializerContext;

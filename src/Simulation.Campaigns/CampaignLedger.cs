@@ -188,7 +188,7 @@ internal sealed class CampaignLedger(int crashesMax = 2)
     /// <summary>
     /// Returns one page of the results in a range of trials, with the start of the next page.
     /// </summary>
-    public Results GetResultsPage(int from, int count)
+    public CampaignResults GetResultsPage(int from, int count)
     {
         var recorded = new List<TrialResult>();
         long bytes = 0;
@@ -208,7 +208,7 @@ internal sealed class CampaignLedger(int crashesMax = 2)
         }
 
         next = Math.Max(next, from + 1);
-        return new Results([.. recorded], [.. _contradictedTrials.GetViewBetween(from, next - 1)])
+        return new CampaignResults([.. recorded], [.. _contradictedTrials.GetViewBetween(from, next - 1)])
         {
             Next = next,
         };

@@ -10,7 +10,7 @@ namespace Simulation.Campaigns;
 /// Serializes campaign messages and events as JSON with a short, versioned manifest, so that later versions
 /// of simlab can read them.
 /// </summary>
-public sealed class CampaignSerializer(ExtendedActorSystem system) : SerializerWithStringManifest(system)
+internal sealed class CampaignSerializer(ExtendedActorSystem system) : SerializerWithStringManifest(system)
 {
     private static readonly (string Manifest, JsonTypeInfo Form)[] Formats =
     [
@@ -27,7 +27,7 @@ public sealed class CampaignSerializer(ExtendedActorSystem system) : SerializerW
         ("ask-progress-1", CampaignJson.Default.AskProgress),
         ("progress-2", CampaignJson.Default.Progress),
         ("ask-results-2", CampaignJson.Default.AskResults),
-        ("results-2", CampaignJson.Default.Results),
+        ("results-2", CampaignJson.Default.CampaignResults),
         ("hello-1", CampaignJson.Default.Hello),
         ("beat-1", CampaignJson.Default.Beat),
         ("alive-1", CampaignJson.Default.Alive),

@@ -1,7 +1,7 @@
 namespace Simulation.Campaigns;
 
 /// <summary>A process that takes part in a sweep, as a coordinator or a worker.</summary>
-public interface IClusterNode : IAsyncDisposable
+internal interface IClusterNode : IAsyncDisposable
 {
     /// <summary>Whether the node has permanently left its cluster. Rejoining requires a new node.</summary>
     bool IsOver { get; }

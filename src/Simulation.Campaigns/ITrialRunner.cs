@@ -1,7 +1,7 @@
 namespace Simulation.Campaigns;
 
 /// <summary>Runs the trials of one campaign for a slot, one at a time.</summary>
-public interface ITrialRunner : IDisposable
+internal interface ITrialRunner : IDisposable
 {
     /// <summary>Runs the trials of a lease. A trial that hangs or crashes also gets a result.</summary>
     /// <param name="trials">The trial numbers.</param>

@@ -8,7 +8,7 @@ namespace Simulation.Campaigns;
 /// <summary>The network address of a cluster node.</summary>
 /// <param name="Host">The IP address. Nodes identify each other by this exact string.</param>
 /// <param name="Port">The TCP port, or 0 for any free port.</param>
-public sealed record NodeAddress(string Host, int Port)
+internal sealed record NodeAddress(string Host, int Port)
 {
     /// <summary>The loopback address with any free port.</summary>
     public static NodeAddress Loopback { get; } = new(IPAddress.Loopback.ToString(), 0);

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Simulation.Campaigns;
 
 /// <summary>The outcome of a trial.</summary>
-public enum TrialVerdict
+internal enum TrialVerdict
 {
     /// <summary>Every expectation held.</summary>
     Held,
@@ -29,7 +29,7 @@ public enum TrialVerdict
 /// <param name="Because">A description of the failure. If the trial held, it is a warning or empty.</param>
 /// <param name="Events">The number of simulation events, a measure of how much there is to
 /// investigate.</param>
-public sealed record TrialResult(
+internal sealed record TrialResult(
     int Trial,
     TrialVerdict Verdict,
     string RunId,
@@ -69,7 +69,7 @@ public sealed record TrialResult(
 /// sorted.</param>
 /// <param name="Happened">The names of the component events that occurred, sorted.</param>
 /// <param name="Coverage">The encoded coverage map for a guided sweep. Empty in other sweeps.</param>
-public sealed record TrialReach(string[] Injected, string[] InForce, string[] Happened, string Coverage)
+internal sealed record TrialReach(string[] Injected, string[] InForce, string[] Happened, string Coverage)
 {
     /// <summary>The kinds of faults that had an effect, or null if an older version stored the trial.</summary>
     public string[]? Affected { get; init; }

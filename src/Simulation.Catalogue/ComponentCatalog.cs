@@ -1,27 +1,29 @@
-using Simulation.Components.Caches;
-using Simulation.Components.Clusters;
-using Simulation.Components.Delivery;
-using Simulation.Components.Derived;
-using Simulation.Components.Dissemination;
-using Simulation.Components.Events;
-using Simulation.Components.Membership;
-using Simulation.Components.ModelRegistry;
-using Simulation.Components.Operators;
-using Simulation.Components.Pipelines;
-using Simulation.Components.Routing;
-using Simulation.Components.Routing.Gateways;
-using Simulation.Components.Routing.KeyRouting;
-using Simulation.Components.Sagas;
+using Simulation.Components;
 using Simulation.Components.Scripts;
-using Simulation.Components.Services;
-using Simulation.Components.Services.Mesh;
-using Simulation.Components.Stores;
-using Simulation.Components.Transactions.Deployment;
+using Simulation.DataTier.Caches;
+using Simulation.DataTier.Derived;
+using Simulation.DataTier.Transactions.Deployment;
+using Simulation.Messaging;
+using Simulation.Messaging.Events;
+using Simulation.Messaging.Sagas;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Delivery;
+using Simulation.Platform.ModelRegistry;
+using Simulation.Platform.Operators;
+using Simulation.Platform.Pipelines;
+using Simulation.Services;
+using Simulation.Services.Dissemination;
+using Simulation.Services.Membership;
+using Simulation.Services.Mesh;
+using Simulation.Services.Routing;
+using Simulation.Services.Routing.Gateways;
+using Simulation.Services.Routing.KeyRouting;
+using Simulation.Stores;
 
-namespace Simulation.Components;
+namespace Simulation.Catalogue;
 
 /// <summary>The catalogue of built-in component kinds.</summary>
-public static partial class ComponentCatalog
+internal static partial class ComponentCatalog
 {
     /// <summary>All built-in component kinds, in the order in which the CLI and the reference list them.</summary>
     public static IReadOnlyList<ComponentKind> All { get; } =
@@ -42,7 +44,7 @@ public static partial class ComponentCatalog
         Gateway.Kind,
         KeyRouter.Kind,
         Cluster.Kind,
-        Monitoring.Monitoring.Kind,
+        Simulation.Platform.Monitoring.Monitoring.Kind,
         Pipeline.Kind,
         Registry.Kind,
         Operator.Kind,

@@ -1,11 +1,12 @@
-using Simulation.Components.Faults;
-using Simulation.Components.Products;
-using Simulation.Components.Workloads;
+using Simulation.Catalogue.Faults;
+using Simulation.Catalogue.Products;
+using Simulation.Catalogue.Workloads;
+using Simulation.Components;
 
-namespace Simulation.Components;
+namespace Simulation.Catalogue;
 
 /// <summary>The combined catalogue of built-in kinds, which the scenario reader uses.</summary>
-public static class LabCatalog
+internal static class LabCatalog
 {
     /// <summary>All built-in component, workload and fault kinds.</summary>
     public static KindCatalog Kinds { get; } =

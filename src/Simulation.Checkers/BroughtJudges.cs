@@ -4,7 +4,7 @@ namespace Simulation.Checkers;
 /// The registry of models and checkers from extension assemblies. Like the assemblies, they stay loaded until
 /// the process exits. The scenario reader lets a scenario use only those from the assemblies that it lists.
 /// </summary>
-public static class BroughtJudges
+internal static class BroughtJudges
 {
     private static Registry _registry = new([], []);
 

@@ -33,7 +33,7 @@ public sealed record Inquiry(History History, IReadOnlyList<string> Models, Judg
 /// The catalogue of checkers. They are listed and run in this order, with cheap checkers before those that
 /// search.
 /// </summary>
-public static class CheckerCatalog
+internal static class CheckerCatalog
 {
     internal const string Transactions = "transactions";
 

@@ -39,7 +39,7 @@ public sealed record ConsistencyModel(
 /// <summary>
 /// The catalogue of consistency models, ordered from strongest to weakest within each scope.
 /// </summary>
-public static class ConsistencyModels
+internal static class ConsistencyModels
 {
     /// <summary>The name that selects every model that applies to a history.</summary>
     public const string AllOfThem = "all";

@@ -4,7 +4,7 @@ using Simulation.Kernel;
 namespace Simulation.Checkers;
 
 /// <summary>The entry point for checking a history against consistency models.</summary>
-public static class Judge
+internal static class Judge
 {
     private const string NoChecker = "";
 
@@ -123,4 +123,4 @@ public static class Judge
 }
 
 /// <summary>The verdict for one consistency model.</summary>
-public sealed record ModelVerdict(ConsistencyModel Model, Verdict Verdict);
+internal sealed record ModelVerdict(ConsistencyModel Model, Verdict Verdict);

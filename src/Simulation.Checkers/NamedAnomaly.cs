@@ -5,7 +5,7 @@ namespace Simulation.Checkers;
 /// <summary>A kind of consistency violation, identified by the name that verdicts use.</summary>
 /// <param name="Name">The name from the literature if there is one, and otherwise a kebab-case name.</param>
 /// <param name="Summary">A one-sentence description without a final period.</param>
-public sealed record NamedAnomaly(string Name, string Summary)
+internal sealed record NamedAnomaly(string Name, string Summary)
 {
     private static readonly NamedAnomaly[] NonTransactional =
     [

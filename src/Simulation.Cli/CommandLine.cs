@@ -4,7 +4,6 @@ using System.CommandLine.Invocation;
 using Simulation.Cli.Commands;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Serving;
 using Simulation.Components.Extensions;
 using Simulation.Experiments.Invocation;
@@ -12,12 +11,12 @@ using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Reports;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Cli;
 
 /// <summary>Parses the <c>simlab</c> command line, runs the command and reports errors.</summary>
-public static class CommandLine
+internal static class CommandLine
 {
     private const string Description =
         "A deterministic simulator for distributed systems, with fault injection and consistency checking.";

@@ -1,7 +1,7 @@
 namespace Simulation.Components;
 
 /// <summary>A topological order of named items, such as components or pipeline steps.</summary>
-public sealed class DependencyOrder
+internal sealed class DependencyOrder
 {
     private DependencyOrder(IReadOnlyList<int> order, IReadOnlyList<int> cycle) =>
         (Order, Cycle) = (order, cycle);

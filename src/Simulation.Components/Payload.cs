@@ -8,7 +8,7 @@ namespace Simulation.Components;
 /// 8 or the size of the value it represents, a list 8 plus its items, and nil 0. Each log entry, version or clock
 /// entry adds <see cref="Mark"/>.
 /// </summary>
-public static class Payload
+internal static class Payload
 {
     /// <summary>The size of a number, hash or position.</summary>
     public const int Number = sizeof(long);

@@ -8,7 +8,7 @@ namespace Simulation.Histories;
 /// Records the invocations and completions of client operations during a run. A long history is archived page
 /// by page, so memory use barely grows with the length of the run.
 /// </summary>
-public sealed class HistoryRecorder(string name)
+internal sealed class HistoryRecorder(string name)
 {
     /// <summary>The maximum number of operations at which the history is not archived.</summary>
     private const int MaxUnarchivedCount = 1 << 16;

@@ -4,7 +4,7 @@ namespace Simulation.Histories;
 /// Allocates short, long-lived lists as slices of larger arrays. This reduces the number of objects for the
 /// garbage collector and improves memory locality for checkers.
 /// </summary>
-public sealed class ListSlab
+internal sealed class ListSlab
 {
     private const int MinLength = 16;
     private const int MaxLength = 4_096;

@@ -8,7 +8,7 @@ namespace Simulation.Histories;
 /// Serializes names and values for an archive. Repeated names are replaced by numbers. Long flat lists stay
 /// in memory, because many operations may share them.
 /// </summary>
-public sealed class PackedValues
+internal sealed class PackedValues
 {
     /// <summary>
     /// The maximum number of interned keys, functions and errors. Further names are written in full.
@@ -60,9 +60,6 @@ public sealed class PackedValues
             writer.Text(name!);
         }
     }
-
-    /// <summary>Returns false only if the name was never written.</summary>
-    public bool MayHaveName(string name) => _names.Count == MaxNames || _numberByName.ContainsKey(name);
 
     /// <summary>Reads a name written by <see cref="WriteName"/>.</summary>
     public string? ReadName(ref PackedReader reader) => NameOf((int)reader.Count(), ref reader);

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace Simulation.Kernel;
 
 /// <summary>Assertions that fail only because of a bug in simlab. They are also checked in Release builds.</summary>
-public static class Invariant
+internal static class Invariant
 {
     /// <summary>Stops the run if <paramref name="condition"/> is false.</summary>
     /// <exception cref="InvariantViolation">The condition is false, which is a bug in simlab and not a user
@@ -28,4 +28,4 @@ public static class Invariant
 }
 
 /// <summary>Thrown when an invariant fails. This is a bug in simlab, and the run's results cannot be trusted.</summary>
-public sealed class InvariantViolation(string claim) : Exception("Invariant broken: " + claim);
+internal sealed class InvariantViolation(string claim) : Exception("Invariant broken: " + claim);

@@ -1,7 +1,7 @@
 namespace Simulation.Kernel;
 
 /// <summary>Lets Ctrl+C and time limits stop the run on the calling thread, including its checkers.</summary>
-public static class RunCancellation
+internal static class RunCancellation
 {
     [ThreadStatic]
     private static Func<bool>? _isRequested;

@@ -1,7 +1,22 @@
+using Simulation.KnownAnswers.Caching;
+using Simulation.KnownAnswers.Consensus;
+using Simulation.KnownAnswers.Gossip;
+using Simulation.KnownAnswers.Kubernetes;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.KnownAnswers.Messaging;
+using Simulation.KnownAnswers.Monitoring;
+using Simulation.KnownAnswers.Networking;
+using Simulation.KnownAnswers.Pipelines;
+using Simulation.KnownAnswers.Queueing;
+using Simulation.KnownAnswers.Replication;
+using Simulation.KnownAnswers.Services;
+using Simulation.KnownAnswers.Storage;
+using Simulation.KnownAnswers.Transactions;
+
 namespace Simulation.KnownAnswers;
 
 /// <summary>The experiments of <c>simlab validate-models</c>.</summary>
-public static class ValidationCatalog
+internal static class ValidationCatalog
 {
     /// <summary>The rows in listing order. Running a row also runs its negative controls.</summary>
     public static IReadOnlyList<ValidationRow> All { get; } =

@@ -1,12 +1,13 @@
 using System.Globalization;
 using System.Text;
+using Simulation.KnownAnswers.Measuring;
 using Simulation.Reports.Files;
 
 namespace Simulation.KnownAnswers;
 
 /// <summary>Formats the published and the simulated values side by side.</summary>
 /// <param name="rows">The rows that were run, each with its cases.</param>
-public sealed class ValidationTable(
+internal sealed class ValidationTable(
     IReadOnlyList<(ValidationRow Row, IReadOnlyList<KnownAnswer> Answers)> rows
 )
 {

@@ -1,21 +1,22 @@
 using System.Globalization;
-using Simulation.Components.Consumers;
-using Simulation.Components.Logs;
+using Simulation.Components;
 using Simulation.Components.Placement;
-using Simulation.Components.Queues.Clients;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
+using Simulation.Messaging.Consumers;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Queues.Clients;
 
-namespace Simulation.Components;
+namespace Simulation.Messaging;
 
 /// <summary>
 /// The <c>consumers</c> component: a consumer group that reads and processes messages from a broker.
 /// </summary>
-public static class ConsumerGroup
+internal static class ConsumerGroup
 {
     /// <summary>The catalogue entry.</summary>
     public static ComponentKind Kind { get; } = new ConsumerGroupDefinition().ToKind();

@@ -1,10 +1,11 @@
-using Simulation.Components.Consumers;
-using Simulation.Components.Queues;
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Consumers;
+using Simulation.Messaging.Queues;
 
-namespace Simulation.Components;
+namespace Simulation.Messaging;
 
 /// <summary>Validates and resolves the components that a consumer group writes to.</summary>
 internal static class ConsumerTargets

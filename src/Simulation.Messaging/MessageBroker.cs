@@ -1,12 +1,7 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Cluster;
 using Simulation.Components.Placement;
-using Simulation.Components.Producers;
 using Simulation.Components.Products;
-using Simulation.Components.Queues;
-using Simulation.Components.Queues.Brokers;
-using Simulation.Components.Queues.Clients;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Components.Workloads;
@@ -15,13 +10,19 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Cluster;
+using Simulation.Messaging.Producers;
+using Simulation.Messaging.Queues;
+using Simulation.Messaging.Queues.Brokers;
+using Simulation.Messaging.Queues.Clients;
 
-namespace Simulation.Components;
+namespace Simulation.Messaging;
 
 /// <summary>
 /// The <c>message-broker</c> component: a Kafka topic or a RabbitMQ queue with its brokers.
 /// </summary>
-public static class MessageBroker
+internal static class MessageBroker
 {
     /// <summary>The catalogue entry.</summary>
     public static ComponentKind Kind { get; } = new MessageBrokerDefinition().ToKind();

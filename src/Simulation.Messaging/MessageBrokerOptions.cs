@@ -1,15 +1,15 @@
-using Simulation.Components.Logs;
 using Simulation.Components.Placement;
-using Simulation.Components.Queues.State;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Queues.State;
 
-namespace Simulation.Components;
+namespace Simulation.Messaging;
 
 /// <summary>The type of message broker.</summary>
-public enum BrokerMode
+internal enum BrokerMode
 {
     /// <summary>A partitioned log, like a Kafka topic.</summary>
     Log,
@@ -22,7 +22,7 @@ public enum BrokerMode
 }
 
 /// <summary>An increase of a topic's partition count during a run.</summary>
-public sealed record AddPartitionsOptions
+internal sealed record AddPartitionsOptions
 {
     [Option("The time at which the partitions are added.", Min = "1ms")]
     public required SimDuration At { get; init; }
@@ -32,7 +32,7 @@ public sealed record AddPartitionsOptions
 }
 
 /// <summary>The options of <c>kind: message-broker</c>, which describe one topic or queue.</summary>
-public sealed record MessageBrokerOptions : IValidatedOptions
+internal sealed record MessageBrokerOptions : IValidatedOptions
 {
     [Option("The nodes that brokers can run on.", Names = NameKind.Place, Default = "all nodes")]
     public IReadOnlyList<string> RunsOn { get; init; } = [];

@@ -1,8 +1,9 @@
-using Simulation.Components.Logs;
 using Simulation.Components.Queues.State;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Queues.State;
 
-namespace Simulation.Components;
+namespace Simulation.Messaging;
 
 /// <summary>Validates the options of a message broker and applies their defaults.</summary>
 internal static class MessageBrokerRules

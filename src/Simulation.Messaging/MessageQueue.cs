@@ -1,14 +1,15 @@
 using System.Globalization;
+using Simulation.Components;
 using Simulation.Components.Placement;
-using Simulation.Components.Queues;
-using Simulation.Components.Queues.Brokers;
-using Simulation.Components.Queues.Clients;
 using Simulation.Components.Queues.State;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Queues;
+using Simulation.Messaging.Queues.Brokers;
+using Simulation.Messaging.Queues.Clients;
 
-namespace Simulation.Components;
+namespace Simulation.Messaging;
 
 /// <summary>Deploys the brokers of a queue.</summary>
 internal static class MessageQueue

@@ -5,10 +5,10 @@ using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Components;
+namespace Simulation.Messaging;
 
 /// <summary>The workloads that produce messages.</summary>
-public static class MessageWorkloads
+internal static class MessageWorkloads
 {
     /// <summary>The workload kinds in display order.</summary>
     public static IReadOnlyList<WorkloadKind> All { get; } =

@@ -1,16 +1,17 @@
 using System.Globalization;
-using Simulation.Components.Groups;
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Cluster;
-using Simulation.Components.LogTransactions;
+using Simulation.Components;
 using Simulation.Components.Placement;
-using Simulation.Components.Producers;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Groups;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Cluster;
+using Simulation.Messaging.LogTransactions;
+using Simulation.Messaging.Producers;
 
-namespace Simulation.Components;
+namespace Simulation.Messaging;
 
 /// <summary>Deploys the brokers and controllers of a log.</summary>
 internal static class PartitionedLog

@@ -1,5 +1,6 @@
 using Simulation.Kernel.Time;
 using Simulation.Real.Loads;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
@@ -10,7 +11,7 @@ namespace Simulation.Real;
 /// Reports the load generator's scheduling lag, and marks verdicts as unknown if it was too large. Otherwise
 /// an overloaded test machine would make a real system look slow.
 /// </summary>
-public static class Honesty
+internal static class Honesty
 {
     /// <summary>Latencies are trusted only if they are at least this many times the lag.</summary>
     private const int LatencyToLagRatioMin = 10;

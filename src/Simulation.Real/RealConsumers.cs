@@ -1,6 +1,6 @@
-using Simulation.Components.Consumers;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Consumers;
 using Simulation.Real.Adapters;
 using Simulation.Real.Faults;
 using Simulation.Real.Loads;

@@ -1,11 +1,11 @@
 using System.Globalization;
 using Simulation.Components.Workloads;
+using Simulation.Language.Format;
+using Simulation.Language.Problems;
 using Simulation.Real.Adapters;
 using Simulation.Real.Guarding;
 using Simulation.Real.Targets;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Real;
 

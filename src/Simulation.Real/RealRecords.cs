@@ -3,9 +3,10 @@ using Simulation.Histories;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.Measurement.Facts;
 using Simulation.Real.Adapters;
 using Simulation.Real.Loads;
-using Simulation.Scenarios.Facts;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

@@ -4,19 +4,20 @@ using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.Language.Format;
+using Simulation.Language.Problems;
 using Simulation.Real.Adapters;
 using Simulation.Real.Faults;
 using Simulation.Real.Loads;
 using Simulation.Real.Targets;
-using Simulation.Scenarios.Format;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Real;
 
 /// <summary>A real-time run of a scenario against the systems in its <c>real:</c> section.</summary>
-public sealed class RealRun
+internal sealed class RealRun
 {
     /// <summary>The value of <c>world</c> in the results of a real run.</summary>
     public const string World = "real";
@@ -231,4 +232,4 @@ public sealed class RealRun
 /// <summary>The outcome of a real run.</summary>
 /// <param name="Result">The checked result, or null if nothing was measured.</param>
 /// <param name="Problems">The problems that prevented or ended the run.</param>
-public sealed record RealOutcome(RunResult? Result, IReadOnlyList<Problem> Problems);
+internal sealed record RealOutcome(RunResult? Result, IReadOnlyList<Problem> Problems);

@@ -3,10 +3,10 @@ using Simulation.Components.Placement;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
 using Simulation.Real.Guarding;
 using Simulation.Real.Targets;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real;
 

@@ -1,13 +1,13 @@
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
+using Simulation.Language.Format;
+using Simulation.Language.Problems;
 using Simulation.Real.Adapters;
 using Simulation.Real.Faults;
 using Simulation.Real.Loads;
 using Simulation.Real.Targets;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Real;
 

@@ -1,7 +1,8 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
+using Simulation.Measurement.Facts;
 using Simulation.Real.Loads;
-using Simulation.Scenarios.Facts;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace Simulation.Real;
 
 /// <summary>The options of a real run.</summary>
-public sealed record RealWishes
+internal sealed record RealWishes
 {
     /// <summary>
     /// Returns the command for the guard process, which must pass its standard input and output to

@@ -1,14 +1,14 @@
-using Simulation.Components;
-using Simulation.Components.Consumers;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
+using Simulation.Language.Format;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
+using Simulation.Messaging;
+using Simulation.Messaging.Consumers;
 using Simulation.Real.Adapters;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.Real;
 

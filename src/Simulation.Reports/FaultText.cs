@@ -1,5 +1,6 @@
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports;

@@ -5,7 +5,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Reports;
 
 /// <summary>Formats numbers for display, independently of culture and platform.</summary>
-public static class Figures
+internal static class Figures
 {
     /// <summary>The placeholder for a value that was not measured.</summary>
     public const string Nothing = "-";

@@ -3,7 +3,7 @@ using Simulation.Kernel.Tracing;
 namespace Simulation.Reports;
 
 /// <summary>Converts scenario and design names to portable file names.</summary>
-public static class FileName
+internal static class FileName
 {
     /// <summary>The file name limit of common file systems.</summary>
     private const int LengthMax = 255;

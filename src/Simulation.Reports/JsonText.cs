@@ -1,12 +1,12 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Encodings.Web;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Reports;
 
 /// <summary>Builds a JSON object whose keys are written in ordinal order.</summary>
-public sealed class JsonMap
+internal sealed class JsonMap
 {
     private readonly SortedDictionary<string, object?> _members = new(StringComparer.Ordinal);
 
@@ -33,7 +33,7 @@ internal sealed record RawJson(string Text);
 /// <summary>
 /// Serializes JSON deterministically, with sorted keys, a fixed number format and line feeds.
 /// </summary>
-public static class JsonText
+internal static class JsonText
 {
     /// <summary>The depth value that disables line breaks and indentation.</summary>
     private const int SingleLineDepth = -1;

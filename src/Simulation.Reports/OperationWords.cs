@@ -3,7 +3,7 @@ using Simulation.Histories;
 namespace Simulation.Reports;
 
 /// <summary>Formats an operation and its result for display.</summary>
-public static class OperationWords
+internal static class OperationWords
 {
     /// <summary>Names a client by its node, if that is known, and by the number that explanations use.</summary>
     internal static string ClientOf(Operation operation, string? node) =>

@@ -1,5 +1,5 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports;

@@ -1,7 +1,7 @@
 namespace Simulation.Reports;
 
 /// <summary>Searches for whole words, so that key-1 does not match key-17.</summary>
-public static class WordSearch
+internal static class WordSearch
 {
     /// <summary>Returns whether the text contains the word, delimited by non-word characters.</summary>
     public static bool Holds(string? text, string word)

@@ -1,5 +1,5 @@
 namespace Simulation.Runtime;
 
 /// <summary>Thrown when applications cannot run on this machine. The message is written for the user.</summary>
-public sealed class RuntimeSetupException(string message, Exception? cause = null)
+internal sealed class RuntimeSetupException(string message, Exception? cause = null)
     : Exception(message, cause);

@@ -21,7 +21,7 @@ namespace Simulation.Server;
 /// The web server for a results folder, which shows stored runs, live sweeps and comparisons. It is read-only
 /// unless a workbench lets local browsers run scenarios.
 /// </summary>
-public sealed class LabServer : IAsyncDisposable
+internal sealed class LabServer : IAsyncDisposable
 {
     /// <summary>How long responses in flight may take to finish during shutdown.</summary>
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(2);

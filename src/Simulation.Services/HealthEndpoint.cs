@@ -1,8 +1,11 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Routing;
+using Simulation.Components.Services;
 using Simulation.Kernel.Nodes;
+using Simulation.Services.Options;
+using Simulation.Services.Routing;
+using Simulation.Services.Workers;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services;
 
 /// <summary>Answers the health checks that a replica's callers and routers send.</summary>
 internal sealed class HealthEndpoint(

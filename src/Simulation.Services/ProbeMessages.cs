@@ -1,4 +1,4 @@
-namespace Simulation.Components.Services;
+namespace Simulation.Services;
 
 /// <summary>A kubelet's startup, readiness or liveness probe of a container.</summary>
 internal sealed record ProbeRequest;

@@ -3,7 +3,7 @@ using Simulation.Components.Scrapes;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services;
 
 /// <summary>
 /// The metrics that a service replica exposes to scrapes, which are its responses since start-up and its

@@ -1,21 +1,26 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Placement;
-using Simulation.Components.Services.Policies;
-using Simulation.Components.Services.Rpc;
-using Simulation.Components.Services.Scaling;
+using Simulation.Components.Services;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Handlers;
+using Simulation.Services.Options;
+using Simulation.Services.Policies;
+using Simulation.Services.Rpc;
+using Simulation.Services.Scaling;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services;
 
 /// <summary>
 /// A stateless service whose replicas process requests and call other components. Without <c>calls</c>, every
 /// request succeeds and reads return no value.
 /// </summary>
-public static class Service
+internal static class Service
 {
     /// <summary>The event emitted when a circuit breaker opens, so that calls fail immediately.</summary>
     public const string CircuitOpened = PolicyPipeline.CircuitOpened;

@@ -1,8 +1,9 @@
-using Simulation.Components.Services.Rpc;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
+using Simulation.Services.Options;
+using Simulation.Services.Rpc;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services;
 
 /// <summary>Describes a service for the setup of reports.</summary>
 internal static class ServiceFacts

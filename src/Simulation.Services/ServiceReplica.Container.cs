@@ -1,7 +1,8 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Workers;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services;
 
 /// <content>The state that a replica exposes to its container runtime.</content>
 internal sealed partial class ServiceReplica

@@ -1,10 +1,10 @@
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Rpc;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Services.Jobs;
+using Simulation.Services.Rpc;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services;
 
 /// <content>Handles incoming and outgoing connections.</content>
 internal sealed partial class ServiceReplica

@@ -1,8 +1,10 @@
-using Simulation.Components.Services.Scaling;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Scaling;
+using Simulation.Services.Workers;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services;
 
 /// <content>Starts and stops the replica as the autoscaler directs.</content>
 internal sealed partial class ServiceReplica : IServiceProcess

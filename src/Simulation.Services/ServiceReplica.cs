@@ -1,11 +1,5 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Routing;
 using Simulation.Components.Scrapes;
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Mesh.Sidecars;
-using Simulation.Components.Services.Policies;
-using Simulation.Components.Services.Rpc;
-using Simulation.Components.Services.Scaling;
 using Simulation.Components.Spans;
 using Simulation.Components.Stores;
 using Simulation.Components.Transactions;
@@ -14,8 +8,18 @@ using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Handlers;
+using Simulation.Services.Jobs;
+using Simulation.Services.Mesh.Sidecars;
+using Simulation.Services.Options;
+using Simulation.Services.Policies;
+using Simulation.Services.Routing;
+using Simulation.Services.Rpc;
+using Simulation.Services.Scaling;
+using Simulation.Services.Workers;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services;
 
 /// <summary>
 /// A service replica. Each request waits for a worker, is processed and then calls the dependencies. The

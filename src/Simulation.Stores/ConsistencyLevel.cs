@@ -1,10 +1,10 @@
-namespace Simulation.Components.Stores;
+namespace Simulation.Stores;
 
 /// <summary>A consistency level and the protocols that provide it.</summary>
 /// <param name="Name">The value of <c>consistency:</c>.</param>
 /// <param name="Aliases">Other accepted names.</param>
 /// <param name="Protocols">The protocols that provide the level. The first is the default.</param>
-public sealed record ConsistencyLevel(
+internal sealed record ConsistencyLevel(
     string Name,
     IReadOnlyList<string> Aliases,
     IReadOnlyList<string> Protocols

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Stores;
+namespace Simulation.Stores;
 
 /// <summary>Marks a decision among all consistency levels.</summary>
 [AttributeUsage(AttributeTargets.Property)]

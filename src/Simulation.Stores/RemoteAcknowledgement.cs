@@ -1,9 +1,9 @@
 using Simulation.Components.Placement;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Stores;
+namespace Simulation.Stores;
 
 /// <summary>Checks that <c>replication.ack-across</c> has an effect and that the topology can satisfy it.</summary>
 internal static class RemoteAcknowledgement

@@ -1,11 +1,12 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Sharding;
-using Simulation.Components.Stores.Quorum;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.Components.Stores;
+namespace Simulation.Stores;
 
 /// <summary>Prepares a quorum store for faults that add and remove its nodes.</summary>
 internal static class RingPlan

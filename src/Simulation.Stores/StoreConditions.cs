@@ -1,6 +1,7 @@
+using Simulation.Components;
 using static Simulation.Components.OptionCondition;
 
-namespace Simulation.Components.Stores;
+namespace Simulation.Stores;
 
 /// <summary>The conditions under which the protocol settings of a store have an effect.</summary>
 internal static class StoreConditions

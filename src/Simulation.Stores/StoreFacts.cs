@@ -1,12 +1,12 @@
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Components.Stores.Quorum;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
+using Simulation.Stores.PrimaryBackup;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.Components.Stores;
+namespace Simulation.Stores;
 
 /// <summary>Describes the replica group of a store, or of each of its shards, for the setup of reports.</summary>
 internal static class StoreFacts

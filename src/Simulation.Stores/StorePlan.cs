@@ -1,15 +1,17 @@
+using Simulation.Components;
 using Simulation.Components.Products;
-using Simulation.Components.Stores.Failover;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Components.Stores.Products;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
+using Simulation.Stores.Failover;
+using Simulation.Stores.PrimaryBackup;
+using Simulation.Stores.Products;
 
-namespace Simulation.Components.Stores;
+namespace Simulation.Stores;
 
 /// <summary>The engine that a store's options select. Validation, faults and deployment all read the plan.</summary>
 /// <param name="Protocol">The protocol that runs. It is Raft if the options select no known protocol.</param>
@@ -78,7 +80,8 @@ internal sealed record StorePlan(
                 ?? options.Raft with
                 {
                     DiskDependence =
-                        options.Product?.ProtocolRules as Raft.DiskDependence ?? options.Raft.DiskDependence,
+                        options.Product?.ProtocolRules as Simulation.Components.Stores.Raft.DiskDependence
+                        ?? options.Raft.DiskDependence,
                     Preset = product ?? options.Raft.Preset,
                     AnnouncesCommits =
                         options.Product?.Model?.Order is not null || options.Raft.AnnouncesCommits,
@@ -121,9 +124,9 @@ internal sealed record StorePlan(
     public Assurance? Assures(RequestConsistency? requested) =>
         Settings
             is {
-                Raft.Planted: Raft.PlantedRaftBug.None,
-                Causal.Planted: Causal.PlantedCausalBug.None,
-                BoundedStaleness.Planted: FollowerReads.PlantedStalenessBug.None,
+                Raft.Planted: Simulation.Components.Stores.Raft.PlantedRaftBug.None,
+                Causal.Planted: Simulation.Stores.Causal.PlantedCausalBug.None,
+                BoundedStaleness.Planted: Simulation.Components.Stores.FollowerReads.PlantedStalenessBug.None,
             }
             ? Protocol.AssuranceOf(Settings, requested)
             : null;

@@ -1,27 +1,29 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
-using Simulation.Components.Stores.Causal;
-using Simulation.Components.Stores.Chain;
-using Simulation.Components.Stores.Crdt;
-using Simulation.Components.Stores.FollowerReads;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.MultiLeader;
-using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Components.Stores.Protocols;
-using Simulation.Components.Stores.Quorum;
-using Simulation.Components.Stores.Raft;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
+using Simulation.Stores.Causal;
+using Simulation.Stores.Chain;
+using Simulation.Stores.Crdt;
+using Simulation.Stores.FollowerReads;
+using Simulation.Stores.MultiLeader;
+using Simulation.Stores.PrimaryBackup;
+using Simulation.Stores.Protocols;
+using Simulation.Stores.Quorum;
+using Simulation.Stores.Raft;
 
-namespace Simulation.Components.Stores;
+namespace Simulation.Stores;
 
 /// <summary>A replication protocol that a key-value store can run.</summary>
 /// <param name="Name">The value of <c>protocol:</c>.</param>
 /// <param name="Summary">A short description.</param>
 /// <param name="Deploy">Deploys the protocol's replicas.</param>
 /// <param name="Happenings">The names of the events that its replicas emit.</param>
-public sealed record StoreProtocol(
+internal sealed record StoreProtocol(
     string Name,
     string Summary,
     Func<StoreDeployment, KvStoreOptions, IReadOnlyList<ProcessRef>> Deploy,

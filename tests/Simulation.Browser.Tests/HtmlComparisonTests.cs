@@ -1,5 +1,5 @@
 using Simulation.Reports.Comparisons;
-using Simulation.Reports.Html;
+using Simulation.Reports.Rendering;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
@@ -81,7 +81,10 @@ public sealed class HtmlComparisonTests(Browser browser) : IClassFixture<Browser
     private async Task<OpenReport> OpenAsync(bool isDark = false)
     {
         string file = Path.Combine(Path.GetTempPath(), $"simlab-compared-{Environment.ProcessId}.html");
-        await File.WriteAllTextAsync(file, HtmlComparison.Write([Compared()], "simlab compare"));
+        await File.WriteAllTextAsync(
+            file,
+            HtmlRenderer.Render(ComparisonDocument.Of([Compared()], "simlab compare"))
+        );
         return await browser.OpenAsync("file://" + file, isDark);
     }
 

@@ -27,7 +27,7 @@ public sealed class RecoveryTests : IDisposable
 
         // Delete the events that the snapshot covers, so that recovery must use the snapshot.
         Execute("DELETE FROM journal WHERE sequence_number <= (SELECT max(sequence_number) FROM snapshot)");
-        Results results = await RunAsync(until: null);
+        CampaignResults results = await RunAsync(until: null);
 
         Assert.Equal(Enumerable.Range(0, Trials).Select(InstantRunner.Of), results.Recorded);
         Assert.Empty(results.Contradicted);
@@ -110,7 +110,7 @@ public sealed class RecoveryTests : IDisposable
         CampaignNode.CoordinateAsync(CampaignStore.Open(Store), NodeAddress.Loopback, [], WaitLimit);
 
     /// <summary>Runs trials until the condition holds or all trials are done.</summary>
-    private async Task<Results> RunAsync(Func<bool>? until)
+    private async Task<CampaignResults> RunAsync(Func<bool>? until)
     {
         CampaignNode node = await OpenAsync();
         await using (node)

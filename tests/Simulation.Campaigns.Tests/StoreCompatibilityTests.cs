@@ -27,13 +27,13 @@ public sealed class StoreCompatibilityTests : IDisposable
         await using (node)
         {
             Progress found = await node.PlanAsync(Campaign, new Plan("tiny", 1, "unread"));
-            Results before = await node.ResultsAsync(Campaign);
+            CampaignResults before = await node.ResultsAsync(Campaign);
             node.AddSlot(_ => new RemainingTrialRunner());
             Cluster.WaitFor(
                 () => node.ProgressAsync(Campaign).Result.Done == 400,
                 "the campaign does not go on"
             );
-            Results after = await node.ResultsAsync(Campaign);
+            CampaignResults after = await node.ResultsAsync(Campaign);
 
             Assert.Equal((400, 336, 0, 0), (found.Trials, found.Done, found.Failed, found.Unknown));
             Assert.Equal(336, before.Recorded.Length);

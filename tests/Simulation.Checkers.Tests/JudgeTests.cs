@@ -56,7 +56,10 @@ public sealed class JudgeTests
     [Fact]
     public void Checker_exception_gives_an_undecided_verdict()
     {
-        JudgeOptions options = JudgeOptions.Default with { Specification = SpecificationCatalog.Find("kv") };
+        JudgeOptions options = JudgeOptions.Default with
+        {
+            Specification = SpecificationCatalog.All.Single(one => one.Name == "kv"),
+        };
 
         Verdict verdict = Judge.Check(Valid, "linearizable", options);
 

@@ -1,8 +1,8 @@
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Causal;
 using Simulation.Components.Stores.Raft;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
+using Simulation.Stores.Causal;
 
 namespace Simulation.Components.Tests;
 

@@ -1,9 +1,9 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Import.Input;
 using Simulation.Import.Model;
 using Simulation.Import.Writing;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Testing;
 
 namespace Simulation.Import.Tests;

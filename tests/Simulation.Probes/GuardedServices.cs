@@ -1,7 +1,6 @@
 using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Services;
-using Simulation.Components.Services.Policies;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel;
@@ -10,6 +9,9 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.Services;
+using Simulation.Services.Options;
+using Simulation.Services.Policies;
 
 namespace Simulation.Probes;
 

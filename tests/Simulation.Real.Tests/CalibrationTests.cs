@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
+using Simulation.Language.Format;
 using Simulation.Real.Calibration;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 using Simulation.Testing;
 
@@ -26,7 +26,9 @@ public sealed class CalibrationTests
 
         Calibrated calibrated = await Calibrator.Run(
             cell,
-            new RealWishes { Guard = Server.GuardProcess, ServerFolder = Targets.MemoryFolder.Find() }
+            new RealWishes { Guard = Server.GuardProcess, ServerFolder = Targets.MemoryFolder.Find() },
+            findsLimit: false,
+            measuresCpu: false
         );
 
         Assert.Empty(calibrated.Problems);
@@ -48,7 +50,7 @@ public sealed class CalibrationTests
 
         Calibrated calibrated = await Calibrator.Run(cell, options, findsLimit: false, measuresCpu: true);
 
-        var store = (Components.Stores.KvStoreOptions)
+        var store = (Simulation.Stores.KvStoreOptions)
             TestScenario.Load(calibrated.Text!)[0].Components[0].Options;
         Assert.True(store.Cpu!.Read > 3.Microseconds && store.Cpu.Write > store.Cpu.Read, calibrated.Text);
         Assert.Equal(Environment.ProcessorCount, store.Cpu.Threads);
@@ -66,7 +68,7 @@ public sealed class CalibrationTests
 
         ScenarioCell copy = TestScenario.Load(CalibratedScenario.Write(cell, [measured]))[0];
 
-        var store = (Components.Stores.KvStoreOptions)copy.Components[0].Options;
+        var store = (Simulation.Stores.KvStoreOptions)copy.Components[0].Options;
         Assert.Equal(1_400.Milliseconds, store.Raft.ElectionTimeoutMax);
     }
 
@@ -108,7 +110,12 @@ public sealed class CalibrationTests
             """;
         RealWishes options = new() { Guard = Server.GuardProcess };
 
-        Calibrated calibrated = await Calibrator.Run(TestScenario.Load(Text)[0], options, findsLimit: true);
+        Calibrated calibrated = await Calibrator.Run(
+            TestScenario.Load(Text)[0],
+            options,
+            findsLimit: true,
+            measuresCpu: false
+        );
 
         ScenarioCell copy = TestScenario.Load(calibrated.Text!)[0];
         double limit = 1 / copy.Options.Topology.MessageCost.TotalSeconds;

@@ -1,6 +1,6 @@
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
 using Simulation.Real.Targets;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Tests;
 

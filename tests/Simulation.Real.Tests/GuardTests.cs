@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Net;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
 using Simulation.Real.Guarding;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Tests;
 

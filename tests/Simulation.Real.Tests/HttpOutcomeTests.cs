@@ -3,8 +3,8 @@ using System.Net.Sockets;
 using System.Text;
 using Simulation.Components.Stores;
 using Simulation.Histories;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Tests;
 

@@ -2,8 +2,8 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
-using Simulation.Scenarios.Format;
 using Simulation.Testing;
 
 namespace Simulation.Real.Tests;

@@ -3,8 +3,8 @@ using Npgsql;
 using Simulation.Components.Transactions;
 using Simulation.Components.Workloads.Generators;
 using Simulation.Histories;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
-using Simulation.Scenarios.Format;
 using static Simulation.Real.Tests.TestAdapters;
 
 namespace Simulation.Real.Tests;

@@ -1,5 +1,5 @@
+using Simulation.Language.Format;
 using Simulation.Real.Guarding;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Tests;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
 namespace Simulation.Real.Tests;
 

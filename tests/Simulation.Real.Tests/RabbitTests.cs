@@ -1,6 +1,6 @@
 using System.Text.Json;
+using Simulation.Language.Format;
 using Simulation.Real.Targets;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Tests;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
 namespace Simulation.Real.Tests;
 

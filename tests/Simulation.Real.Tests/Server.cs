@@ -1,7 +1,7 @@
 using System.Diagnostics;
+using Simulation.Language.Format;
 using Simulation.Real.Guarding;
 using Simulation.Real.Targets;
-using Simulation.Scenarios.Format;
 using Simulation.Testing;
 
 namespace Simulation.Real.Tests;

@@ -2,8 +2,8 @@ using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
-using Simulation.Scenarios.Format;
 using static Simulation.Real.Tests.TestAdapters;
 
 namespace Simulation.Real.Tests;

@@ -2,8 +2,8 @@ using System.Net;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Tests;
 

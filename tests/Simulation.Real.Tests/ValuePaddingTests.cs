@@ -3,8 +3,8 @@ using Npgsql;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Quantities;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Tests;
 

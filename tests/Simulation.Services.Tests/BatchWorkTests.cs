@@ -1,11 +1,13 @@
 using System.Globalization;
 using Simulation.Components.Services;
-using Simulation.Components.Services.Jobs;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Jobs;
+using Simulation.Services.Options;
+using Simulation.Services.Workers;
 
 namespace Simulation.Services.Tests;
 

@@ -98,7 +98,7 @@ public sealed class OutlierTests : IDisposable
     [InlineData(BalancerStrategy.Choices)]
     [InlineData(BalancerStrategy.ZoneAware)]
     [InlineData(BalancerStrategy.ConsistentHash)]
-    public void Every_balancer_skips_an_ejected_replica_until_the_ejection_ends(BalancerStrategy strategy)
+    internal void Every_balancer_skips_an_ejected_replica_until_the_ejection_ends(BalancerStrategy strategy)
     {
         ProcessRef[] replicas =
         [

@@ -1,4 +1,4 @@
-using Simulation.Components.Services;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

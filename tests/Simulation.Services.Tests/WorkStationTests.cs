@@ -4,7 +4,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
-using Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Queueing;
 using Simulation.Testing;
 
 namespace Simulation.Services.Tests;

@@ -1,10 +1,10 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
+using Simulation.Language.Shrinking;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
-using Simulation.Scenarios.Shrinking;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests;

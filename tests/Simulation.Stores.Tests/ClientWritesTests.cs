@@ -1,7 +1,7 @@
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Quorum;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Stores.Quorum;
 
 namespace Simulation.Stores.Tests;
 

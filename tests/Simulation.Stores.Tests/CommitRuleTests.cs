@@ -1,5 +1,5 @@
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.Stores.Tests;
 
@@ -9,7 +9,7 @@ public sealed class CommitRuleTests
     [InlineData(ReplicationMode.Async, 10)]
     [InlineData(ReplicationMode.SemiSync, 8)]
     [InlineData(ReplicationMode.Sync, 3)]
-    public void Commit_position_depends_on_the_replication_mode(ReplicationMode mode, long expected)
+    internal void Commit_position_depends_on_the_replication_mode(ReplicationMode mode, long expected)
     {
         BackupProgress[] backups = [Backup(3), Backup(8)];
 

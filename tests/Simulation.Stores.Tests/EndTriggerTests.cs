@@ -1,7 +1,7 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Kernel.Time;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

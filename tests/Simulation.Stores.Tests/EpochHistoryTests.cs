@@ -1,5 +1,5 @@
 using CsCheck;
-using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.Stores.Tests;
 

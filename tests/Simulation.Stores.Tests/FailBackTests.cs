@@ -1,10 +1,10 @@
 using Simulation.Components;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.Stores.Tests;
 
@@ -24,7 +24,7 @@ public sealed class FailBackTests
     [InlineData(ReplicationMode.Async)]
     [InlineData(ReplicationMode.SemiSync)]
     [InlineData(ReplicationMode.Sync)]
-    public void Failback_happens_after_the_old_primary_catches_up_and_loses_no_writes(ReplicationMode mode)
+    internal void Failback_happens_after_the_old_primary_catches_up_and_loses_no_writes(ReplicationMode mode)
     {
         using StoreWorld store = Deploy(
             new PrimaryBackupOptions

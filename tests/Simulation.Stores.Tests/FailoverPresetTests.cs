@@ -1,4 +1,4 @@
-using Simulation.Components.Stores.Failover;
+using Simulation.Stores.Failover;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests;
@@ -25,7 +25,7 @@ public sealed class FailoverPresetTests
     [Fact]
     public void Option_description_lists_every_preset()
     {
-        string summary = typeof(Simulation.Components.Stores.KvStoreOptions)
+        string summary = typeof(Simulation.Stores.KvStoreOptions)
             .GetProperty("Failover")!
             .GetCustomAttributes(false)
             .OfType<Simulation.Kernel.Options.OptionAttribute>()

@@ -1,4 +1,4 @@
-using Simulation.Components.Stores.Quorum;
+using Simulation.Stores.Quorum;
 
 namespace Simulation.Stores.Tests;
 
@@ -13,7 +13,7 @@ public sealed class HashRingTests
 
         for (int key = 0; key < 100; key++)
         {
-            Assert.Equal([0, 1, 2, 3, 4], ring.PreferenceList($"k{key}").Order());
+            Assert.Equal([0, 1, 2, 3, 4], ring.NodesInRingOrder(ring.TokenIndexOf($"k{key}")).Order());
         }
     }
 
@@ -26,7 +26,7 @@ public sealed class HashRingTests
         [
             .. Enumerable
                 .Range(0, 10_000)
-                .GroupBy(key => ring.PreferenceList($"k{key}")[0])
+                .GroupBy(key => ring.NodesInRingOrder(ring.TokenIndexOf($"k{key}"))[0])
                 .Select(group => group.Count()),
         ];
 
@@ -43,9 +43,9 @@ public sealed class HashRingTests
         int moved = 0;
         for (int key = 0; key < 1_000; key++)
         {
-            int home = after.PreferenceList($"k{key}")[0];
+            int home = after.NodesInRingOrder(after.TokenIndexOf($"k{key}"))[0];
             moved += home == 5 ? 1 : 0;
-            Assert.True(home == 5 || home == before.PreferenceList($"k{key}")[0]);
+            Assert.True(home == 5 || home == before.NodesInRingOrder(before.TokenIndexOf($"k{key}"))[0]);
         }
 
         Assert.InRange(moved, 50, 350);

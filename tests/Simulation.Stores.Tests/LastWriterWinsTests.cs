@@ -1,6 +1,6 @@
 using CsCheck;
-using Simulation.Components.Stores.MultiLeader;
 using Simulation.Histories;
+using Simulation.Stores.MultiLeader;
 
 namespace Simulation.Stores.Tests;
 

@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
 using Simulation.Testing;
 

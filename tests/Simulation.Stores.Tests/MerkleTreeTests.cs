@@ -1,6 +1,6 @@
 using CsCheck;
-using Simulation.Components.Stores.Quorum;
 using Simulation.Histories;
+using Simulation.Stores.Quorum;
 
 namespace Simulation.Stores.Tests;
 

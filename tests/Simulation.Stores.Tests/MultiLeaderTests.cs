@@ -1,9 +1,9 @@
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.MultiLeader;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
+using Simulation.Stores.MultiLeader;
 
 namespace Simulation.Stores.Tests;
 
@@ -49,7 +49,7 @@ public sealed class MultiLeaderTests
     [Theory]
     [InlineData(WriteSync.EachWrite, 1)]
     [InlineData(WriteSync.Background, Applied.Nothing)]
-    public void An_acknowledged_write_survives_a_crash_only_if_it_was_synced_first(
+    internal void An_acknowledged_write_survives_a_crash_only_if_it_was_synced_first(
         WriteSync sync,
         int expected
     )

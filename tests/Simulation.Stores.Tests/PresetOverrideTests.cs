@@ -1,10 +1,10 @@
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
+using Simulation.Stores.PrimaryBackup;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests;

@@ -1,6 +1,6 @@
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.Stores.Tests;
 

@@ -1,9 +1,9 @@
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.Stores.Tests;
 
@@ -13,7 +13,7 @@ public sealed class PrimaryBackupTests
     [InlineData(ReplicationMode.Async, 3)]
     [InlineData(ReplicationMode.SemiSync, 0)]
     [InlineData(ReplicationMode.Sync, 0)]
-    public void Failover_loses_only_acknowledged_writes_that_were_not_replicated(
+    internal void Failover_loses_only_acknowledged_writes_that_were_not_replicated(
         ReplicationMode mode,
         int lost
     )

@@ -1,8 +1,8 @@
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.Stores.Tests;
 

@@ -1,10 +1,10 @@
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Quorum;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.Stores.Quorum;
 
 namespace Simulation.Stores.Tests;
 
@@ -22,7 +22,7 @@ public sealed class QuorumTests
     [Theory]
     [InlineData(VersionOrder.VectorClocks)]
     [InlineData(VersionOrder.LastWriterWins)]
-    public void Overlapping_strict_quorums_have_no_stale_reads_without_faults(VersionOrder versions)
+    internal void Overlapping_strict_quorums_have_no_stale_reads_without_faults(VersionOrder versions)
     {
         using StoreWorld store = Deploy(Plain with { Versions = versions }, nodes: 5);
         store.World.Topology.SetLinks((_, _) => true, Slow);
@@ -84,16 +84,15 @@ public sealed class QuorumTests
     [Theory]
     [InlineData(QuorumKind.Strict, false)]
     [InlineData(QuorumKind.Sloppy, true)]
-    public void Sloppy_quorum_accepts_writes_while_two_of_three_replicas_are_unreachable(
+    internal void Sloppy_quorum_accepts_writes_while_two_of_three_replicas_are_unreachable(
         QuorumKind kind,
         bool isTaken
     )
     {
         using StoreWorld store = Deploy(Plain with { Quorum = kind, HintedHandoff = true }, nodes: 5);
         TestClient client = store.Client(1);
-        IReadOnlyList<int> list = new HashRing([.. store.Nodes.Select(node => node.Name)]).PreferenceList(
-            "k"
-        );
+        HashRing ring = new HashRing([.. store.Nodes.Select(node => node.Name)]);
+        int[] list = ring.NodesInRingOrder(ring.TokenIndexOf("k"));
         PacketRule cut = store.Isolate(store.Nodes[list[1]], store.Nodes[list[2]]);
 
         int write = client.Write(store.Replicas[list[0]], "k", 1);
@@ -132,7 +131,9 @@ public sealed class QuorumTests
     [Theory]
     [InlineData(VersionOrder.VectorClocks)]
     [InlineData(VersionOrder.LastWriterWins)]
-    public void A_write_that_missed_its_quorum_succeeds_when_resent_and_keeps_its_place(VersionOrder versions)
+    internal void A_write_that_missed_its_quorum_succeeds_when_resent_and_keeps_its_place(
+        VersionOrder versions
+    )
     {
         using StoreWorld store = Deploy(Plain with { Versions = versions });
         (TestClient first, TestClient second) = (store.Client(1), store.Client(2));
@@ -253,7 +254,7 @@ public sealed class QuorumTests
     [InlineData(2, VersionOrder.LastWriterWins)]
     [InlineData(3, VersionOrder.VectorClocks)]
     [InlineData(4, VersionOrder.LastWriterWins)]
-    public void Strict_quorum_converges_without_stale_reads_under_random_faults(
+    internal void Strict_quorum_converges_without_stale_reads_under_random_faults(
         ulong seed,
         VersionOrder versions
     )

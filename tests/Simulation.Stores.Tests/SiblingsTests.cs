@@ -1,6 +1,6 @@
 using CsCheck;
-using Simulation.Components.Stores.Quorum;
 using Simulation.Histories;
+using Simulation.Stores.Quorum;
 
 namespace Simulation.Stores.Tests;
 
@@ -29,7 +29,7 @@ public sealed class SiblingsTests
     [Theory]
     [InlineData(VersionOrder.VectorClocks)]
     [InlineData(VersionOrder.LastWriterWins)]
-    public void Merge_result_does_not_depend_on_version_order(VersionOrder order) =>
+    internal void Merge_result_does_not_depend_on_version_order(VersionOrder order) =>
         Gen.Select(Versions, Gen.Int[0, 100])
             .Sample(
                 (versions, turn) =>

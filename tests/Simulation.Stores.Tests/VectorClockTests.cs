@@ -1,5 +1,5 @@
 using CsCheck;
-using Simulation.Components.Stores.Quorum;
+using Simulation.Stores.Quorum;
 
 namespace Simulation.Stores.Tests;
 
@@ -52,7 +52,7 @@ public sealed class VectorClockTests
     [InlineData(1, 2, 1, 3, ClockOrder.Before)]
     [InlineData(1, 2, 1, 2, ClockOrder.Equal)]
     [InlineData(1, 2, 2, 2, ClockOrder.Concurrent)]
-    public void Clocks_compare_as_before_equal_or_concurrent(
+    internal void Clocks_compare_as_before_equal_or_concurrent(
         long actor,
         long count,
         long other,

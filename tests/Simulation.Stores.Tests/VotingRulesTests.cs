@@ -1,4 +1,4 @@
-using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.Stores.Tests;
 

@@ -1,4 +1,4 @@
-using Simulation.Components.Stores;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

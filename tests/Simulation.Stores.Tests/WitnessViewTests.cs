@@ -1,6 +1,6 @@
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.Stores.Tests;
 
@@ -9,7 +9,7 @@ public sealed class WitnessViewTests
     [Theory]
     [InlineData(ReplicationMode.Sync)]
     [InlineData(ReplicationMode.SemiSync)]
-    public void Last_replica_keeps_accepting_writes_with_a_witness(ReplicationMode mode)
+    internal void Last_replica_keeps_accepting_writes_with_a_witness(ReplicationMode mode)
     {
         using StoreWorld store = Deploy(mode);
         TestClient client = store.Client(1);

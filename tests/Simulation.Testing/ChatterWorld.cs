@@ -31,7 +31,7 @@ public sealed class ChatterWorld : IDisposable
     public static PlannedFault Plan(FaultKind kind, object options, string id = "fault") =>
         new(id, kind, options, SimTime.Zero + 1.Seconds, 1.Seconds, null, SimDuration.Zero);
 
-    public ScheduledFault Schedule(
+    internal ScheduledFault Schedule(
         FaultKind kind,
         object options,
         string id = "fault",

@@ -2,8 +2,8 @@ using Simulation.Applications.Amqp;
 using Simulation.Applications.Amqp.Routing;
 using Simulation.Components;
 using Simulation.Kernel.Nodes;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Applications.Kinds;
 

@@ -3,7 +3,7 @@ using System.Text;
 using Simulation.Applications.Processes;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Applications.Kinds;

@@ -1,5 +1,6 @@
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

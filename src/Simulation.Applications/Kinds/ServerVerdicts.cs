@@ -1,4 +1,5 @@
 using Simulation.Applications.Servers;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

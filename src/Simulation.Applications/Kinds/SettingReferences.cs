@@ -4,7 +4,7 @@ using Simulation.Applications.Amqp;
 using Simulation.Applications.Servers;
 using Simulation.Components;
 using Simulation.Kernel.Options;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 
 namespace Simulation.Applications.Kinds;
 

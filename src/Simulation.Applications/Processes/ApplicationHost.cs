@@ -4,8 +4,8 @@ using Simulation.Kernel;
 using Simulation.Kernel.Actors;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Runtime;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Applications.Processes;
 

@@ -1,9 +1,9 @@
 using Simulation.Applications.Servers.Native;
 using Simulation.Kernel.Actors;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Runtime;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Applications.Servers;
 

@@ -4,7 +4,7 @@ using Simulation.Components.Calls;
 using Simulation.Components.Placement;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 
 namespace Simulation.Applications.Servers;
 

@@ -12,8 +12,9 @@ using Simulation.Kernel.Events;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Blame;
-using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

@@ -1,5 +1,6 @@
 using Simulation.Components;
 using Simulation.Kernel.Tracing;
+using Simulation.Results.Running;
 using Simulation.Runtime;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;

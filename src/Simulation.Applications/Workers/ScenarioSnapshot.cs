@@ -1,6 +1,6 @@
 using Simulation.Components;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Applications.Workers;
 

@@ -1,6 +1,7 @@
 using Simulation.Components.Scripts;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Applications.Workers;

@@ -6,8 +6,8 @@ using Simulation.Applications.Storage;
 using Simulation.Components;
 using Simulation.Components.Scripts;
 using Simulation.Kernel.Determinism;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Applications.Workers;
 

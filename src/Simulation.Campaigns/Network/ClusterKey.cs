@@ -10,7 +10,7 @@ namespace Simulation.Campaigns.Network;
 /// The key that all nodes of a cluster share, from a secret or from a certificate with its private key.
 /// Connections use mutual TLS, in which both sides prove that they hold the key.
 /// </summary>
-public sealed class ClusterKey
+internal sealed class ClusterKey
 {
     private const int SecretLengthMin = 16;
     private const int Pbkdf2Iterations = 200_000;

@@ -192,7 +192,7 @@ internal static class CoordinatorConnector
 }
 
 /// <summary>A coordinator refused to admit this node. Retrying will not help.</summary>
-public sealed class EntryRefusal(string message, Exception cause) : IOException(message, cause);
+internal sealed class EntryRefusal(string message, Exception cause) : IOException(message, cause);
 
 /// <summary>The reason why a connection attempt failed, from least to most informative.</summary>
 internal enum ConnectFailureKind

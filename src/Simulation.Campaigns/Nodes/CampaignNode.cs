@@ -12,7 +12,7 @@ namespace Simulation.Campaigns.Nodes;
 /// A coordinator, which is a cluster member that hosts and stores campaigns. It accepts workers and may also
 /// run slots itself.
 /// </summary>
-public sealed class CampaignNode : IClusterNode
+internal sealed class CampaignNode : IClusterNode
 {
     private const string CampaignType = "campaign";
     private const int ShardCount = 20;
@@ -169,21 +169,24 @@ public sealed class CampaignNode : IClusterNode
         await AskAsync<Progress>(campaign, new AskProgress()).ConfigureAwait(false);
 
     /// <summary>Returns all results that a campaign has recorded so far.</summary>
-    public async Task<Results> ResultsAsync(string campaign)
+    public async Task<CampaignResults> ResultsAsync(string campaign)
     {
         Progress progress = await ProgressAsync(campaign).ConfigureAwait(false);
         (List<TrialResult> recorded, List<int> contradicted) = ([], []);
         int next = 0;
         while (next < progress.Trials)
         {
-            Results part = await AskAsync<Results>(campaign, new AskResults(next, ResultsPageSize))
+            CampaignResults part = await AskAsync<CampaignResults>(
+                    campaign,
+                    new AskResults(next, ResultsPageSize)
+                )
                 .ConfigureAwait(false);
             recorded.AddRange(part.Recorded);
             contradicted.AddRange(part.Contradicted);
             next = part.Next;
         }
 
-        return new Results([.. recorded], [.. contradicted]);
+        return new CampaignResults([.. recorded], [.. contradicted]);
     }
 
     /// <inheritdoc/>

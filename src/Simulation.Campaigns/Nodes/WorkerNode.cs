@@ -8,7 +8,7 @@ namespace Simulation.Campaigns.Nodes;
 /// A worker, which only runs slots and needs no database. It makes only outgoing connections, so it can be
 /// behind a firewall or NAT.
 /// </summary>
-public sealed class WorkerNode : IClusterNode
+internal sealed class WorkerNode : IClusterNode
 {
     /// <summary>
     /// The longest time spent reconnecting after a disconnect. Trials keep running meanwhile.

@@ -8,7 +8,7 @@ namespace Simulation.Campaigns.Storage;
 /// reads only the new events.
 /// </summary>
 /// <param name="path">The database file, which may be created, deleted or replaced between polls.</param>
-public sealed class CampaignJournal(string path)
+internal sealed class CampaignJournal(string path)
 {
     private const string PersistenceIdPrefix = "campaign-";
 

@@ -11,7 +11,7 @@ namespace Simulation.Campaigns.Storage;
 /// <param name="Unknown">The number of trials with an unknown verdict.</param>
 /// <param name="Contradicted">The number of trials whose fingerprint changed when they ran again.</param>
 /// <param name="StoredAt">The time at which the plan or the latest result was stored.</param>
-public sealed record CampaignStanding(
+internal sealed record CampaignStanding(
     string Id,
     string Name,
     int Trials,

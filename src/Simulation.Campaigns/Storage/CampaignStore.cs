@@ -9,7 +9,7 @@ namespace Simulation.Campaigns.Storage;
 /// The journal has a unique index on persistence id and sequence number, so one of two concurrent writers
 /// fails. Akka's replay filter is disabled because it would drop the events of the successful writer.
 /// </remarks>
-public abstract partial class CampaignStore
+internal abstract partial class CampaignStore
 {
     /// <summary>The linq2db provider name.</summary>
     private protected abstract string Provider { get; }

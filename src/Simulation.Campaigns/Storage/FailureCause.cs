@@ -8,7 +8,7 @@ namespace Simulation.Campaigns.Storage;
 /// <param name="Count">The number of trials.</param>
 /// <param name="Cheapest">Up to 12 trials with the fewest events, in ascending order. They are the easiest to
 /// investigate.</param>
-public sealed record FailureCause(
+internal sealed record FailureCause(
     TrialVerdict Verdict,
     string Signature,
     int Count,

@@ -1,6 +1,7 @@
+using Simulation.Components.Products;
 using static Simulation.Components.Products.ModelGap;
 
-namespace Simulation.Components.Products;
+namespace Simulation.Catalogue.Products;
 
 /// <summary>The known differences between the model of a partitioned log and Kafka.</summary>
 internal static class KafkaGaps

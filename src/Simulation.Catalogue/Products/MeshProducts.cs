@@ -1,7 +1,8 @@
+using Simulation.Components.Products;
+using static Simulation.Catalogue.Products.Settings;
 using static Simulation.Components.Products.ModelGap;
-using static Simulation.Components.Products.Settings;
 
-namespace Simulation.Components.Products;
+namespace Simulation.Catalogue.Products;
 
 /// <summary>The settings of service meshes and proxies.</summary>
 internal static class MeshProducts

@@ -1,4 +1,6 @@
-namespace Simulation.Components.Products;
+using Simulation.Components.Products;
+
+namespace Simulation.Catalogue.Products;
 
 /// <summary>The real products whose setting names scenarios and <c>simlab explain</c> understand.</summary>
 internal static class ProductCatalog

@@ -1,4 +1,6 @@
-namespace Simulation.Components.Products;
+using Simulation.Components.Products;
+
+namespace Simulation.Catalogue.Products;
 
 /// <summary>Shorthand for the rows of the product tables.</summary>
 internal static class Settings

@@ -9,7 +9,7 @@ namespace Simulation.Checkers.Convergence;
 /// <param name="Unresolved">The divergent keys that never converged, in ordinal order.</param>
 /// <param name="Longest">The time until the last key first converged. Zero if no key diverged, and null if a
 /// key never converged.</param>
-public sealed record ConvergenceResult(
+internal sealed record ConvergenceResult(
     IReadOnlyList<string> Divergent,
     IReadOnlyList<string> Unresolved,
     SimDuration? Longest
@@ -19,7 +19,7 @@ public sealed record ConvergenceResult(
 /// Measures from the ground truth how long replicas take to converge after an event, such as a healed
 /// partition.
 /// </summary>
-public static class ConvergenceTime
+internal static class ConvergenceTime
 {
     /// <summary>
     /// Measures the time until all replicas first hold the same write, for each key on which they disagree at

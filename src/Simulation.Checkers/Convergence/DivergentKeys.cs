@@ -5,7 +5,7 @@ namespace Simulation.Checkers.Convergence;
 /// <summary>
 /// Uses the ground truth to find keys on which a derived store differs from its source database.
 /// </summary>
-public static class DivergentKeys
+internal static class DivergentKeys
 {
     /// <summary>Returns the keys whose last write differs between the two stores, in ordinal order.</summary>
     /// <param name="history">The client operations on the derived store.</param>

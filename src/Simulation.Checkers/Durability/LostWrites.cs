@@ -6,7 +6,7 @@ namespace Simulation.Checkers.Durability;
 /// <param name="Acknowledged">The number of acknowledged writes.</param>
 /// <param name="Lost">The acknowledged writes that are neither in the final state nor predecessors of a write
 /// that is, in invocation order.</param>
-public sealed record LostWritesResult(int Acknowledged, IReadOnlyList<Operation> Lost)
+internal sealed record LostWritesResult(int Acknowledged, IReadOnlyList<Operation> Lost)
 {
     /// <summary>The number of lost writes.</summary>
     public int Count => Lost.Count;
@@ -18,7 +18,7 @@ public sealed record LostWritesResult(int Acknowledged, IReadOnlyList<Operation>
 /// overwrites are lost. In a store that merges updates, a replica must have the update itself.
 /// If the run has a settling phase (<see cref="GroundTruth.Aftermath"/>), only the state after it counts.
 /// </summary>
-public static class LostWrites
+internal static class LostWrites
 {
     /// <summary>
     /// Finds the writes that are lost at the end of a run, in time linear in the number of changes.

@@ -1,7 +1,7 @@
 namespace Simulation.Checkers.Durability;
 
 /// <summary>The final state of a write. <c>simlab explain lost-writes</c> defines the terms.</summary>
-public enum WriteFate
+internal enum WriteFate
 {
     /// <summary>The write survives, or has a chain in which every displacement is ordered.</summary>
     Kept,

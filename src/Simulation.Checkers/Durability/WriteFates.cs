@@ -12,7 +12,7 @@ namespace Simulation.Checkers.Durability;
 /// <param name="replicas">The replicas that are live at the end, or null for all replicas.</param>
 /// <param name="startedAgain">The replicas that are live after the settling phase, or null to use
 /// <paramref name="replicas"/>.</param>
-public sealed class WriteFates(
+internal sealed class WriteFates(
     int count,
     GroundTruth truth,
     IReadOnlyCollection<int>? replicas,

@@ -9,7 +9,7 @@ namespace Simulation.Checkers.Linearizability;
 /// Checks whether each operation could have taken effect atomically between its invocation and completion.
 /// </summary>
 /// <remarks>Source: Herlihy and Wing, "Linearizability: a correctness condition", TOPLAS 1990.</remarks>
-public static class LinearizabilityChecker
+internal static class LinearizabilityChecker
 {
     private const int StepsPerRound = 4_096;
 

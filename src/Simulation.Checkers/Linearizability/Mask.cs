@@ -7,9 +7,6 @@ namespace Simulation.Checkers.Linearizability;
 internal interface IMask<TMask>
     where TMask : struct, IMask<TMask>
 {
-    /// <summary>The number of bits.</summary>
-    static abstract int Capacity { get; }
-
     bool IsEmpty { get; }
 
     /// <summary>The lowest set bit. The mask must not be empty.</summary>

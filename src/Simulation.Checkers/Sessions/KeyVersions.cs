@@ -110,19 +110,6 @@ internal sealed class KeyVersions
     /// <summary>Returns whether one version of a key is known to precede another.</summary>
     public bool Precedes(string? key, int earlier, int later) => Of(key).Precedes(earlier, later);
 
-    /// <summary>Returns the newer versions that were applied before a given time, oldest first.</summary>
-    public IEnumerable<int> NewerAppliedBefore(string? key, int number, SimTime time)
-    {
-        VersionSequence versions = Of(key);
-        for (int newer = number + 1; newer <= versions.Count; newer++)
-        {
-            if (versions.AppliedAt(newer) < time && versions.Precedes(number, newer))
-            {
-                yield return newer;
-            }
-        }
-    }
-
     private VersionSequence Of(string? key) => _byKey.GetValueOrDefault(key ?? "", _noVersions);
 
     private static Value? WrittenValue(Operation operation) =>

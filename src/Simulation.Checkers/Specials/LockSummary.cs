@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Checkers.Specials;
 
 /// <summary>The verdicts and counts for all locks of a history.</summary>
-public sealed class LockSummary
+internal sealed class LockSummary
 {
     private readonly LockHistory[] _locks;
 

@@ -10,21 +10,11 @@ namespace Simulation.Checkers.Specials;
 /// <param name="Because">An explanation of the first occurrence.</param>
 /// <param name="Operations">The operations that demonstrate the first occurrence, in invocation
 /// order.</param>
-public sealed record LogAnomaly(string Name, int Count, string Because, IReadOnlyList<Operation> Operations);
-
-/// <summary>The anomalies and record counts of a log history.</summary>
-/// <param name="Anomalies">One entry per kind of anomaly, the most severe first.</param>
-/// <param name="Polled">The number of records that a consumer received.</param>
-/// <param name="Unread">The number of acknowledged records beyond the last polled offset.</param>
-/// <param name="Effective">The number of records that were processed.</param>
-/// <param name="Pending">The number of acknowledged records that are not yet processed or covered by a
-/// committed offset.</param>
-public sealed record LogResult(
-    IReadOnlyList<LogAnomaly> Anomalies,
-    int Polled,
-    int Unread,
-    int Effective,
-    int Pending
+internal sealed record LogAnomaly(
+    string Name,
+    int Count,
+    string Because,
+    IReadOnlyList<Operation> Operations
 );
 
 /// <summary>
@@ -36,7 +26,7 @@ public sealed record LogResult(
 /// polled, the first record acknowledged there. Gaps between offsets are allowed, because transaction markers
 /// occupy offsets and compaction removes records.
 /// </remarks>
-public static class LogCheck
+internal static class LogCheck
 {
     /// <summary>Returns a verdict for each requested model, in linear time per consumer group.</summary>
     internal static IReadOnlyList<Verdict> Check(Inquiry inquiry)
@@ -62,27 +52,6 @@ public static class LogCheck
         ];
     }
 
-    /// <summary>
-    /// Finds all anomalies and counts the records. The result is empty if the history is not a log history.
-    /// </summary>
-    /// <param name="group">The consumer group whose processing is checked, or null if there is only
-    /// one.</param>
-    public static LogResult Measure(History history, string? group = null)
-    {
-        LogAnalysis analysis = LogAnalysis.Of(history, group is null ? Value.Nil : Value.Of(group));
-        return new LogResult(
-            [
-                .. Enum.GetValues<LogAnomalyKind>()
-                    .Where(fault => analysis.Findings[fault] > 0)
-                    .Select(fault => Describe(history, analysis.Findings, fault)),
-            ],
-            analysis.Counts.Polled,
-            analysis.Counts.Unread,
-            analysis.Counts.Processed,
-            analysis.Counts.Pending
-        );
-    }
-
     private static Verdict CheckModel(History history, string model, LogAnalysis analysis)
     {
         LogGuarantee guarantee = LogGuarantee.Of(model, analysis.HasEffects);
@@ -105,7 +74,7 @@ public static class LogCheck
             : new Verdict.Holds();
     }
 
-    private static LogAnomaly Describe(History history, LogFindings findings, LogAnomalyKind fault)
+    internal static LogAnomaly Describe(History history, LogFindings findings, LogAnomalyKind fault)
     {
         Operation[] operations = [.. findings.EvidenceOf(fault).Select(index => history.Operations[index])];
         LogLocation spot = findings.LocationOf(fault);

@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Checkers.Specials;
 
 /// <summary>The final state of a set element.</summary>
-public enum ElementFate
+internal enum ElementFate
 {
     /// <summary>No read returned the element, and none was required to.</summary>
     NeverRead,
@@ -26,24 +26,17 @@ public enum ElementFate
 /// element: the last such read if it is stable, or the first read after it disappeared if it is lost. Zero if
 /// no read missed it, and null if it was never read.</param>
 /// <param name="LastAbsent">The last invoked read that missed the element, or null if there is none.</param>
-public sealed record SetElement(
+internal sealed record SetElement(
     Operation Add,
     ElementFate Fate,
     SimTime? Known,
     SimDuration? Latency,
     Operation? LastAbsent
-)
-{
-    /// <summary>
-    /// Whether a read missed the element after it was known to be in the set, although later reads returned
-    /// it.
-    /// </summary>
-    public bool IsStale => Fate == ElementFate.Stable && Latency > SimDuration.Zero;
-}
+) { }
 
 /// <summary>Tracks every element of a set from its add to the last reads.</summary>
 /// <remarks>Source: Jepsen's set-full checker.</remarks>
-public static class SetFullCheck
+internal static class SetFullCheck
 {
     /// <summary>
     /// Returns a verdict for each requested model. Lost, unexpected and duplicate elements are violations.

@@ -12,7 +12,7 @@ namespace Simulation.Checkers.Specials;
 /// <param name="Duplicated">The dequeues of values that had already been dequeued as often as they were
 /// enqueued.</param>
 /// <param name="Recovered">The indeterminate enqueues whose values were dequeued.</param>
-public sealed record TotalQueueResult(
+internal sealed record TotalQueueResult(
     IReadOnlyList<Operation> Lost,
     IReadOnlyList<Operation> Left,
     IReadOnlyList<Operation> Unexpected,
@@ -27,7 +27,7 @@ public sealed record TotalQueueResult(
 /// Source: Jepsen's total-queue checker, which allows duplicates because many queues guarantee only
 /// at-least-once delivery.
 /// </remarks>
-public static class TotalQueueCheck
+internal static class TotalQueueCheck
 {
     private const string Enqueue = "enqueue";
     private const string Dequeue = "dequeue";

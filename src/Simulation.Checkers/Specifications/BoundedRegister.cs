@@ -11,7 +11,7 @@ namespace Simulation.Checkers.Specifications;
 /// <remarks>
 /// Source: Aiyer, Alvisi and Bazzi, "On the availability of non-strict quorum systems", DISC 2005.
 /// </remarks>
-public sealed class BoundedRegister(int versions) : Specification
+internal sealed class BoundedRegister(int versions) : Specification
 {
     private readonly Register _register = new(hasCas: false);
 

@@ -4,7 +4,7 @@ using Simulation.Kernel;
 namespace Simulation.Checkers.Specifications;
 
 /// <summary>The order in which a container returns its values.</summary>
-public enum ContainerOrder
+internal enum ContainerOrder
 {
     /// <summary>First in, first out: a queue.</summary>
     FirstIn,
@@ -21,7 +21,7 @@ public enum ContainerOrder
 /// returns nil. An indeterminate removal may have removed the next value.
 /// </summary>
 /// <param name="order">The order in which values are removed.</param>
-public sealed class Container(ContainerOrder order) : Specification
+internal sealed class Container(ContainerOrder order) : Specification
 {
     private static readonly Value PutTag = Value.Of("put");
     private static readonly Value TakeTag = Value.Of("take");

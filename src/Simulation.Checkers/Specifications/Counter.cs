@@ -4,7 +4,7 @@ using Simulation.Kernel;
 namespace Simulation.Checkers.Specifications;
 
 /// <summary>A counter with add and read operations, initially zero.</summary>
-public sealed class Counter : Specification
+internal sealed class Counter : Specification
 {
     /// <inheritdoc/>
     public override string Name => "counter";

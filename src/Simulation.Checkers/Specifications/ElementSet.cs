@@ -7,7 +7,7 @@ namespace Simulation.Checkers.Specifications;
 /// A set with add, remove and contains operations, initially empty. Each element is checked as an independent
 /// object.
 /// </summary>
-public sealed class ElementSet : Specification
+internal sealed class ElementSet : Specification
 {
     private static readonly Value PresentState = Value.Of("true");
 

@@ -7,7 +7,7 @@ namespace Simulation.Checkers.Specifications;
 /// list of <c>[function, key, value]</c> steps.
 /// </summary>
 /// <param name="initial">The initial value of every register.</param>
-public sealed class MultiRegister(Value initial) : Specification
+internal sealed class MultiRegister(Value initial) : Specification
 {
     /// <inheritdoc/>
     public override string Name => "multi-register";

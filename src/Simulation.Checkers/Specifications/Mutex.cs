@@ -4,7 +4,7 @@ using Simulation.Kernel;
 namespace Simulation.Checkers.Specifications;
 
 /// <summary>A mutual exclusion lock, initially free.</summary>
-public sealed class Mutex : Specification
+internal sealed class Mutex : Specification
 {
     internal const string Acquire = Histories.Functions.Acquire;
 

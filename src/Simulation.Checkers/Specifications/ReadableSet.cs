@@ -4,7 +4,7 @@ using Simulation.Kernel;
 namespace Simulation.Checkers.Specifications;
 
 /// <summary>A set whose reads return all its elements in any order. It is initially empty.</summary>
-public sealed class ReadableSet : Specification
+internal sealed class ReadableSet : Specification
 {
     /// <inheritdoc/>
     public override string Name => "readable-set";

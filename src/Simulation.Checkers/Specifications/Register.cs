@@ -4,7 +4,7 @@ using Simulation.Kernel;
 namespace Simulation.Checkers.Specifications;
 
 /// <summary>A register with read, write, delete and optionally compare-and-set. It is initially nil.</summary>
-public sealed class Register(bool hasCas) : Specification
+internal sealed class Register(bool hasCas) : Specification
 {
     /// <inheritdoc/>
     public override string Name => hasCas ? "cas-register" : "register";

@@ -3,7 +3,7 @@ using Simulation.Histories;
 namespace Simulation.Checkers.Specifications;
 
 /// <summary>The catalogue of sequential specifications.</summary>
-public static class SpecificationCatalog
+internal static class SpecificationCatalog
 {
     /// <summary>All specifications, in the order in which they are matched against a history.</summary>
     public static IReadOnlyList<Specification> All { get; } =
@@ -20,10 +20,6 @@ public static class SpecificationCatalog
         new Container(ContainerOrder.LastIn),
         new Container(ContainerOrder.Least),
     ];
-
-    /// <summary>Returns the specification with the given name, or null if there is none.</summary>
-    public static Specification? Find(string name) =>
-        All.FirstOrDefault(specification => specification.Name == name);
 
     /// <summary>Returns the first specification that supports a history, or null if none does.</summary>
     public static Specification? For(History history) =>

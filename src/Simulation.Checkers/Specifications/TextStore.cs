@@ -6,7 +6,7 @@ namespace Simulation.Checkers.Specifications;
 /// <summary>
 /// A string with get, put, append and delete, like Porcupine's key-value model. It is initially empty.
 /// </summary>
-public sealed class TextStore : Specification
+internal sealed class TextStore : Specification
 {
     /// <inheritdoc/>
     public override string Name => "kv";

@@ -12,13 +12,13 @@ namespace Simulation.Checkers.Staleness;
 /// <param name="Age">Delta: the minimum time by which reads must start earlier to make the history
 /// linearizable. Null if it cannot be determined. Measured in events if the history has no
 /// timestamps.</param>
-public sealed record AtomicityResult(int? VersionsLeast, int? VersionsMost, SimDuration? Age);
+internal sealed record AtomicityResult(int? VersionsLeast, int? VersionsMost, SimDuration? Age);
 
 /// <summary>
 /// Measures the smallest k and delta for which a client history is k-atomic and delta-atomic.
 /// </summary>
 /// <remarks>Sources: Golab, Li and Shah, PODC 2011 (delta); Golab, Hurwitz and Li, ICDCS 2013 (k).</remarks>
-public static class Atomicity
+internal static class Atomicity
 {
     private static readonly Register ReadWriteRegister = new(hasCas: false);
 

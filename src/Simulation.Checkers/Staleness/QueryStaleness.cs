@@ -9,7 +9,7 @@ namespace Simulation.Checkers.Staleness;
 /// <param name="Write">The write that the query missed, which was acknowledged before the query began. Null
 /// if the returned value was never written.</param>
 /// <param name="Age">A lower bound on how long the result had been stale when the query began.</param>
-public sealed record StaleAnswer(
+internal sealed record StaleAnswer(
     Operation Query,
     string Key,
     StaleKind Kind,
@@ -19,7 +19,7 @@ public sealed record StaleAnswer(
 );
 
 /// <summary>The kind of error in a query's result for one key.</summary>
-public enum StaleKind
+internal enum StaleKind
 {
     /// <summary>The query omitted a key that definitely matched.</summary>
     Misses,
@@ -34,7 +34,7 @@ public enum StaleKind
 /// <summary>The stale query results in a history.</summary>
 /// <param name="Queries">The number of successful queries and scans.</param>
 /// <param name="Stale">The stale results, ordered by invocation and then by key.</param>
-public sealed record QueryStalenessResult(int Queries, IReadOnlyList<StaleAnswer> Stale);
+internal sealed record QueryStalenessResult(int Queries, IReadOnlyList<StaleAnswer> Stale);
 
 /// <summary>
 /// Finds attribute queries and range scans with stale results. Each key must behave as a regular register,
@@ -42,7 +42,7 @@ public sealed record QueryStalenessResult(int Queries, IReadOnlyList<StaleAnswer
 /// the client history. The attribute is the first element of a two-element value.
 /// </summary>
 /// <remarks>Source: Lamport, "On Interprocess Communication", 1986 (regular registers).</remarks>
-public static class QueryStaleness
+internal static class QueryStaleness
 {
     /// <summary>Returns whether an operation is a multi-key query or scan.</summary>
     public static bool IsQuery(Operation operation) =>

@@ -9,14 +9,14 @@ namespace Simulation.Checkers.Staleness;
 /// acknowledged before the read.</param>
 /// <param name="Age">The time from that write's acknowledgement to the read's invocation. Never
 /// negative.</param>
-public sealed record StaleRead(Operation Read, int Overwrite, SimDuration Age);
+internal sealed record StaleRead(Operation Read, int Overwrite, SimDuration Age);
 
 /// <summary>The stale reads in a history.</summary>
 /// <param name="Reads">The total number of successful reads.</param>
 /// <param name="Unknown">The number of reads whose staleness is unknown because their value was written more
 /// than once or never.</param>
 /// <param name="Stale">The stale reads, in invocation order.</param>
-public sealed record StaleReadsResult(int Reads, int Unknown, IReadOnlyList<StaleRead> Stale);
+internal sealed record StaleReadsResult(int Reads, int Unknown, IReadOnlyList<StaleRead> Stale);
 
 /// <summary>
 /// Finds stale reads from the client history alone. A read is stale if another write began after the write of
@@ -26,7 +26,7 @@ public sealed record StaleReadsResult(int Reads, int Unknown, IReadOnlyList<Stal
 /// <remarks>
 /// Source: Golab, Li and Shah, "Analyzing Consistency Properties for Fun and Profit", PODC 2011.
 /// </remarks>
-public static class StaleReads
+internal static class StaleReads
 {
     /// <summary>Checks all successful reads in O(n log n).</summary>
     public static StaleReadsResult Find(History history)

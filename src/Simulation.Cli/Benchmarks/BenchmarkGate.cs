@@ -1,7 +1,7 @@
 using Simulation.Cli.Invocation;
 using Simulation.Reports;
 using Simulation.Reports.Benchmarks;
-using Simulation.Reports.Terminal;
+using Simulation.Reports.Comparisons;
 
 namespace Simulation.Cli.Benchmarks;
 
@@ -30,7 +30,7 @@ internal static class BenchmarkGate
         );
         foreach (BenchmarkContrast one in slower)
         {
-            string message = $"{one.Figure.Name} is slower by {ComparisonPage.Change(one.Contrast!.Change)}";
+            string message = $"{one.Figure.Name} is slower by {ComparisonText.Change(one.Contrast!.Change)}";
             int launches = Math.Max(2 * one.Figure.Nanoseconds.Count, 10);
             shell.Say(
                 one.IsSlowerBy(threshold)

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 using Simulation.Reports.Benchmarks;
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 
 namespace Simulation.Cli.Benchmarks;

@@ -1,6 +1,7 @@
 using System.Reflection;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Output;
+using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 using Simulation.Reports.Files;
 

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Levels;
 using Simulation.Cli.Output;
 using Simulation.Cli.Ycsb;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Kernel.Determinism;
 using Simulation.Reports;

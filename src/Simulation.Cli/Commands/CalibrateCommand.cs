@@ -4,11 +4,13 @@ using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Problems;
 using Simulation.Real;
 using Simulation.Real.Calibration;
 using Simulation.Reports;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Cli.Commands;
 

@@ -4,17 +4,18 @@ using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Experiments.Capacity;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Kernel.Determinism;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Language.Problems;
 using Simulation.Reports;
 using Simulation.Reports.Capacity;
 using Simulation.Reports.Documents;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Commands;
 

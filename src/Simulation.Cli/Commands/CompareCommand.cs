@@ -14,7 +14,7 @@ using Simulation.Reports;
 using Simulation.Reports.Comparisons;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Exporters;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Cli.Commands;
 

@@ -5,6 +5,7 @@ using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Reference;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 
 namespace Simulation.Cli.Commands;
 

@@ -5,6 +5,7 @@ using Simulation.Applications.Processes;
 using Simulation.Applications.Servers;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 using Simulation.Runtime;
 

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Cli.Stored;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Histories;
 using Simulation.Histories.Writing;

@@ -1,8 +1,9 @@
 using System.CommandLine;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Cli.Stored;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel.Determinism;
 using Simulation.Reports;
 using Simulation.Reports.Files;

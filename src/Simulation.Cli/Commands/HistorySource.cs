@@ -2,6 +2,7 @@ using System.IO.Enumeration;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Stored;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Histories;
 using Simulation.Reports;

@@ -2,15 +2,16 @@ using System.CommandLine;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Importing;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Import;
 using Simulation.Import.Aspire;
 using Simulation.Import.Writing;
 using Simulation.Kernel.Quantities;
+using Simulation.Language.Format;
 using Simulation.Reports;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Cli.Commands;
 

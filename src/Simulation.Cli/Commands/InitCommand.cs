@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Reports;
 
 namespace Simulation.Cli.Commands;

@@ -5,6 +5,8 @@ using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Learning;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Reports;
 
 namespace Simulation.Cli.Commands;

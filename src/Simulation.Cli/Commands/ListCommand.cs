@@ -3,8 +3,10 @@ using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Cli.Reference;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Reports;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Cli.Commands;
 

@@ -4,11 +4,12 @@ using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Cli.Runs;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel.Determinism;
+using Simulation.Language.Problems;
 using Simulation.Real.Guarding;
 using Simulation.Reports;
 using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Cli.Commands;
 

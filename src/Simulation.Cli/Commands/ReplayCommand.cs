@@ -4,6 +4,7 @@ using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Cli.Replays;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Kernel.Determinism;
 using Simulation.Kernel.Time;

@@ -7,6 +7,7 @@ using Simulation.Cli.Output;
 using Simulation.Cli.Runs;
 using Simulation.Cli.Surveys;
 using Simulation.Cli.Verification;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Kernel.Determinism;
@@ -14,7 +15,7 @@ using Simulation.Reports;
 using Simulation.Reports.Charts;
 using Simulation.Reports.Files;
 using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Cli.Commands;
 

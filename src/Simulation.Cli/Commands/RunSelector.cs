@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Stored;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;

@@ -2,6 +2,7 @@ using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Reports;
 using Simulation.Reports.Files;
 

@@ -2,6 +2,8 @@ using System.CommandLine;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Components.Scripts;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Reports;
 
 namespace Simulation.Cli.Commands;

@@ -4,11 +4,13 @@ using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Cli.Sweeps;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Experiments.Sweeps;
+using Simulation.Language.Shrinking;
 using Simulation.Reports;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Shrinking;
 
 namespace Simulation.Cli.Commands;
 

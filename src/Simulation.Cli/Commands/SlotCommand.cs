@@ -5,8 +5,8 @@ using System.Globalization;
 using System.Text.Json;
 using Simulation.Campaigns;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Sweeps;
 using Simulation.Reports;
 

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Simulation.Cli.Invocation;
 using Simulation.Experiments.Lab;
+using Simulation.Language.Format;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Cli.Commands;
 

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Experiments.Comparisons;
 using Simulation.Experiments.Invocation;

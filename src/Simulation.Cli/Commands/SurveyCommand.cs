@@ -5,15 +5,16 @@ using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Cli.Surveys;
 using Simulation.Experiments.Availability;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Determinism;
+using Simulation.Language.Problems;
 using Simulation.Reports;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Rendering;
 using Simulation.Reports.Surveys;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Cli.Commands;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Sweeps;
 using Simulation.Reports;
 

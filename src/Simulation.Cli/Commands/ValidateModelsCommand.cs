@@ -2,9 +2,11 @@ using System.CommandLine;
 using System.Globalization;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Output;
+using Simulation.Experiments.Invocation;
 using Simulation.Kernel;
 using Simulation.Kernel.Events;
 using Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Measuring;
 using Simulation.Reports;
 using Simulation.Reports.Files;
 

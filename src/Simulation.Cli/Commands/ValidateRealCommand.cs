@@ -1,15 +1,15 @@
 using System.CommandLine;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Cli.Runs;
 using Simulation.Cli.Validation;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Problems;
 using Simulation.Real;
 using Simulation.Real.Adapters;
 using Simulation.Real.Targets;
 using Simulation.Reports;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Commands;

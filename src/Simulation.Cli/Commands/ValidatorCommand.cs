@@ -3,8 +3,8 @@ using System.CommandLine;
 using System.Text.Json;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Serving;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Sweeps;
 using Simulation.Reports;
 

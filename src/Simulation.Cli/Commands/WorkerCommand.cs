@@ -4,8 +4,8 @@ using Simulation.Campaigns.Network;
 using Simulation.Campaigns.Nodes;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Sweeps;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Sweeps;
 using Simulation.Kernel.Time;
 

@@ -2,8 +2,7 @@ using Simulation.Cli.Invocation;
 using Simulation.Experiments.Comparisons;
 using Simulation.Reports;
 using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Cli.Comparisons;
 

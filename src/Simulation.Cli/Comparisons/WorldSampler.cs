@@ -1,9 +1,11 @@
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Runs;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Problems;
 using Simulation.Real;
 using Simulation.Reports.Comparisons;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Comparisons;

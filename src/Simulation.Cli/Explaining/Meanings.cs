@@ -3,10 +3,11 @@ using System.Globalization;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Reference;
 using Simulation.Components;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Options;
+using Simulation.Language.Products;
 using Simulation.Reports;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Cli.Explaining;
 

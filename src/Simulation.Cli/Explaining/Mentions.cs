@@ -1,5 +1,6 @@
 using Simulation.Cli.Lab;
 using Simulation.Cli.Reference;
+using Simulation.Experiments.Lab;
 
 namespace Simulation.Cli.Explaining;
 

@@ -1,6 +1,7 @@
 using Simulation.Cli.Lab;
 using Simulation.Experiments.Invocation;
-using Simulation.Scenarios.Options;
+using Simulation.Language.Options;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Explaining;

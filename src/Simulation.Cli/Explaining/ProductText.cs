@@ -3,8 +3,8 @@ using Simulation.Cli.Reference;
 using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Components.Workloads;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Products;
+using Simulation.Language.Options;
+using Simulation.Language.Products;
 
 namespace Simulation.Cli.Explaining;
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 
 namespace Simulation.Cli.Flags;

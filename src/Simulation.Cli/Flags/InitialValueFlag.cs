@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Simulation.Checkers;
-using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Histories;
 
 namespace Simulation.Cli.Flags;

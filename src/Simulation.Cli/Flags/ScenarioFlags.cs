@@ -1,6 +1,8 @@
 using System.CommandLine;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 
 namespace Simulation.Cli.Flags;
 

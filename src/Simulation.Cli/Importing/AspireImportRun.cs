@@ -1,14 +1,15 @@
 using System.Text;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Import.Aspire;
 using Simulation.Import.Input;
 using Simulation.Import.Writing;
+using Simulation.Language.Problems;
 using Simulation.Reports;
 using Simulation.Reports.Files;
 using Simulation.Runtime;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Cli.Importing;
 

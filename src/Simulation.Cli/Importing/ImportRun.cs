@@ -1,6 +1,7 @@
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Histories;
 using Simulation.Import;
 using Simulation.Import.Checking;
@@ -9,8 +10,8 @@ using Simulation.Import.Model;
 using Simulation.Import.Requests;
 using Simulation.Import.Writing;
 using Simulation.Kernel.Time;
+using Simulation.Language.Problems;
 using Simulation.Reports;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Importing;

@@ -1,8 +1,10 @@
 using Simulation.Applications.Processes;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Import.Aspire;
 using Simulation.Reports;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Importing;

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Simulation.Experiments.Invocation;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
 

@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Cli.Invocation;
 
 /// <summary>Parses durations and times on the command line, such as <c>500ms</c> or <c>1m30s</c>.</summary>
-public static class Lengths
+internal static class Lengths
 {
     /// <summary>Returns the duration, or null if the text is negative or not a duration with a unit.</summary>
     public static SimDuration? Parse(string text) =>

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Simulation.Reports.Terminal;
+using Simulation.Reports.Documents;
 
 namespace Simulation.Cli.Invocation;
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 
 namespace Simulation.Cli.Invocation;

@@ -5,8 +5,9 @@ using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Runs;
 using Simulation.Kernel.Determinism;
 using Simulation.Reports;
+using Simulation.Reports.Documents;
 using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 using Spectre.Console;
 
 namespace Simulation.Cli.Invocation;
@@ -14,7 +15,7 @@ namespace Simulation.Cli.Invocation;
 /// <summary>
 /// A command's environment: standard streams, terminal, environment variables, clock and Ctrl+C.
 /// </summary>
-public sealed class Shell : IDisposable
+internal sealed class Shell : IDisposable
 {
     /// <summary>
     /// If this variable is <c>always</c>, the progress bar is drawn even when standard error is redirected.

@@ -1,14 +1,15 @@
 using Simulation.Checkers;
 using Simulation.Cli.Reference;
 using Simulation.Components;
-using Simulation.Components.Stores.Failover;
 using Simulation.Components.Workloads;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Products;
+using Simulation.Measurement.Measuring;
 using Simulation.Reports.Charts;
 using Simulation.Reports.Exporters;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Products;
+using Simulation.Stores.Failover;
 
 namespace Simulation.Cli.Lab;
 

@@ -4,17 +4,19 @@ using Simulation.Cli.Reference;
 using Simulation.Components;
 using Simulation.Components.Extensions;
 using Simulation.Components.Scripts;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
+using Simulation.Experiments.Reference;
 using Simulation.Experiments.Runs;
 using Simulation.Kernel;
 using Simulation.Kernel.Events;
 using Simulation.Kernel.Nodes;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Reports;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Schema;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Lab;
 

@@ -1,7 +1,8 @@
 using System.Security.Cryptography;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Lab;
 

@@ -1,5 +1,5 @@
 using Simulation.Components;
-using Simulation.Scenarios.Options;
+using Simulation.Language.Options;
 
 namespace Simulation.Cli.Lab;
 

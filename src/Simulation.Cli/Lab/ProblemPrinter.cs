@@ -2,7 +2,8 @@ using Simulation.Cli.Invocation;
 using Simulation.Components.Scripts;
 using Simulation.Experiments.Lab;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Cli.Lab;
 

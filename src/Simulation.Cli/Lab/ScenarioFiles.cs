@@ -1,5 +1,6 @@
 using System.IO.Enumeration;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 
 namespace Simulation.Cli.Lab;
 

@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using Simulation.Experiments.Invocation;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Lab;
 

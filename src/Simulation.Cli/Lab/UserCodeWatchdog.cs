@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Runtime.ExceptionServices;
 using Simulation.Cli.Invocation;
 using Simulation.Components.Extensions;
+using Simulation.Experiments.Invocation;
 using Simulation.Kernel;
 
 namespace Simulation.Cli.Lab;

@@ -1,7 +1,9 @@
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Reports;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Learning;

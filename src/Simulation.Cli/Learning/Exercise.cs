@@ -1,5 +1,6 @@
 using System.Globalization;
 using Simulation.Experiments.Invocation;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Learning;

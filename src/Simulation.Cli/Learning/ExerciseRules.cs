@@ -1,5 +1,6 @@
 using System.Globalization;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Learning;

@@ -1,11 +1,13 @@
 using System.Runtime.ExceptionServices;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Kernel.Determinism;
+using Simulation.Language.Problems;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Learning;

@@ -1,4 +1,4 @@
-using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 
 namespace Simulation.Cli.Learning;
 

@@ -1,6 +1,7 @@
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Kernel.Determinism;
 using Simulation.Reports;

@@ -1,10 +1,10 @@
-using Simulation.Components.Stores;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Comparisons;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Throughput;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
+using Simulation.Stores;
 
 namespace Simulation.Cli.Levels;
 

@@ -1,4 +1,4 @@
-using Simulation.Components.Transactions.Deployment;
+using Simulation.DataTier.Transactions.Deployment;
 
 namespace Simulation.Cli.Levels;
 

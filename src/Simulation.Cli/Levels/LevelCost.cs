@@ -1,6 +1,7 @@
 using Simulation.Components.Stores.Raft;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 

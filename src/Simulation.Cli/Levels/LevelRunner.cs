@@ -1,8 +1,8 @@
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
+using Simulation.Language.Problems;
 using Simulation.Reports;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 

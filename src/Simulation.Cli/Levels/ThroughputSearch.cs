@@ -2,6 +2,7 @@ using Simulation.Components.Stores.Raft;
 using Simulation.Experiments.Capacity;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Throughput;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 

@@ -1,6 +1,6 @@
 using Simulation.Checkers;
 using Simulation.Histories;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 
 namespace Simulation.Cli.Output;
 

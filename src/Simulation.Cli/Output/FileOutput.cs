@@ -1,4 +1,5 @@
 using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 
 namespace Simulation.Cli.Output;
 

@@ -1,4 +1,5 @@
 using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 using Simulation.Reports.Files;
 

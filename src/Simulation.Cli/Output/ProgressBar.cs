@@ -1,6 +1,6 @@
 using System.Globalization;
 using Simulation.Cli.Invocation;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Cli.Output;
 
@@ -17,8 +17,6 @@ internal sealed class ProgressBar(Shell shell, bool isShown, int runs)
 
     private TimeSpan _lastDrawnAt = TimeSpan.MinValue;
     private bool _isDrawn;
-
-    public bool IsShown => isShown;
 
     private int Columns => Math.Clamp((shell.Width ?? int.MaxValue) - 2, 1, ColumnsMax);
 

@@ -1,7 +1,6 @@
 using Simulation.Cli.Invocation;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Rendering;
-using Simulation.Reports.Terminal;
 
 namespace Simulation.Cli.Output;
 

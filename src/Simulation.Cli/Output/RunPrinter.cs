@@ -1,4 +1,5 @@
 using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
@@ -8,7 +9,7 @@ using Simulation.Reports.Html;
 using Simulation.Reports.Json;
 using Simulation.Reports.Rendering;
 using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Cli.Output;
 

@@ -1,4 +1,4 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Scenarios.Settings;
 
 namespace Simulation.Cli.Output;

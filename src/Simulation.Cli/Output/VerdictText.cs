@@ -3,8 +3,8 @@ using System.Text;
 using Simulation.Checkers;
 using Simulation.Histories;
 using Simulation.Reports;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Problems;
+using Simulation.Results.Running;
 
 namespace Simulation.Cli.Output;
 

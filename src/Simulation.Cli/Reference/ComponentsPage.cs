@@ -1,9 +1,10 @@
 using System.Text;
 using Simulation.Components;
-using Simulation.Components.Stores.Failover;
+using Simulation.Experiments.Reference;
 using Simulation.Kernel.Metrics;
+using Simulation.Language.Products;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Products;
+using Simulation.Stores.Failover;
 
 namespace Simulation.Cli.Reference;
 

@@ -1,8 +1,9 @@
 using System.Text;
 using Simulation.Components;
+using Simulation.Experiments.Reference;
+using Simulation.Language.Problems;
 using Simulation.Reports.Files;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Cli.Reference;
 

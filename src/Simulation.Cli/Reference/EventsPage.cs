@@ -1,4 +1,5 @@
 using Simulation.Components;
+using Simulation.Experiments.Reference;
 using Simulation.Reports.Files;
 
 namespace Simulation.Cli.Reference;

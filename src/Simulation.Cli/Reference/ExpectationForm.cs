@@ -5,7 +5,7 @@ namespace Simulation.Cli.Reference;
 /// <param name="Summary">The condition under which the expectation passes.</param>
 /// <param name="Example">An example that is valid with a workload <c>people</c> and the event
 /// <c>leader-elected</c>.</param>
-public sealed record ExpectationForm(string Pattern, string Summary, string Example)
+internal sealed record ExpectationForm(string Pattern, string Summary, string Example)
 {
     /// <summary>All supported forms.</summary>
     public static IReadOnlyList<ExpectationForm> All { get; } =

@@ -1,6 +1,7 @@
 using System.Text;
+using Simulation.Experiments.Reference;
 using Simulation.Kernel.Faults;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
 namespace Simulation.Cli.Reference;
 

@@ -1,7 +1,8 @@
+using Simulation.Experiments.Reference;
 using Simulation.Kernel.Metrics;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Measuring;
 
 namespace Simulation.Cli.Reference;
 

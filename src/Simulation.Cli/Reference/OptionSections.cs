@@ -1,6 +1,6 @@
 using System.Text;
+using Simulation.Language.Options;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Options;
 
 namespace Simulation.Cli.Reference;
 

@@ -1,5 +1,6 @@
+using Simulation.Experiments.Reference;
+using Simulation.Language.Problems;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Cli.Reference;
 

@@ -1,8 +1,9 @@
 using System.Text;
 using Simulation.Components;
 using Simulation.Components.Products;
+using Simulation.Experiments.Reference;
+using Simulation.Language.Products;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Products;
 
 namespace Simulation.Cli.Reference;
 

@@ -1,13 +1,14 @@
 using Simulation.Checkers;
 using Simulation.Components;
+using Simulation.Experiments.Reference;
+using Simulation.Language.Problems;
+using Simulation.Measurement.Measuring;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Cli.Reference;
 
 /// <summary>Generates the reference pages from the catalogues.</summary>
-public static class ReferencePages
+internal static class ReferencePages
 {
     /// <summary>Returns all pages, starting with the index.</summary>
     /// <param name="kinds">The kinds that a scenario can use.</param>

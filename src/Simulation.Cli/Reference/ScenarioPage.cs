@@ -2,12 +2,13 @@ using System.Globalization;
 using System.Text;
 using Simulation.Components;
 using Simulation.Components.Workloads;
+using Simulation.Experiments.Reference;
+using Simulation.Language.Format;
+using Simulation.Language.Matrix;
+using Simulation.Language.Options;
+using Simulation.Language.Products;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Products;
 
 namespace Simulation.Cli.Reference;
 

@@ -1,4 +1,5 @@
 using System.Reflection;
+using Simulation.Experiments.Reference;
 
 namespace Simulation.Cli.Reference;
 

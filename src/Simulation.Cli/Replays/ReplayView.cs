@@ -1,7 +1,7 @@
 using Simulation.Cli.Invocation;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Replays;

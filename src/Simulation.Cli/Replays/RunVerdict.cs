@@ -3,11 +3,12 @@ using Simulation.Checkers;
 using Simulation.Cli.Stored;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Language.Yaml;
 using Simulation.Reports;
 using Simulation.Reports.Files;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Replays;
 

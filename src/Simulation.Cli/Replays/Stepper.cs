@@ -1,7 +1,7 @@
 using System.Globalization;
 using Simulation.Cli.Invocation;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Cli.Replays;
 

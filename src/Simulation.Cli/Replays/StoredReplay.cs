@@ -1,6 +1,6 @@
 using System.Globalization;
-using Simulation.Cli.Invocation;
 using Simulation.Cli.Stored;
+using Simulation.Experiments.Invocation;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Files;

@@ -1,5 +1,4 @@
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Variations;

@@ -1,14 +1,14 @@
 using System.Collections.Concurrent;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel.Determinism;
+using Simulation.Language.Problems;
 using Simulation.Real;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Runs;

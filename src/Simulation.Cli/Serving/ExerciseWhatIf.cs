@@ -1,5 +1,5 @@
-using Simulation.Cli.Invocation;
 using Simulation.Cli.Learning;
+using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 using Simulation.Scenarios.Settings;
 using Simulation.Scenarios.Yaml;

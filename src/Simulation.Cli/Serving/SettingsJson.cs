@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Settings;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Serving;
 

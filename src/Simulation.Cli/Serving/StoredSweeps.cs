@@ -1,8 +1,8 @@
-using Simulation.Cli.Lab;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Sweeps;
 using Simulation.Reports;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Simulation.Server.Lab;
 
 namespace Simulation.Cli.Serving;

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Simulation.Experiments.Invocation;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Simulation.Server.Lab;
 
 namespace Simulation.Cli.Serving;

@@ -1,10 +1,11 @@
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Learning;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Playbacks;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Server.Lab;
 using Simulation.Server.Runs;

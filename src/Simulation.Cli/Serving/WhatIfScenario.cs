@@ -1,9 +1,11 @@
 using System.Globalization;
-using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Reports;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Yaml;
 using Simulation.Server.Lab;
 

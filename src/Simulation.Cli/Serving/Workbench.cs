@@ -5,8 +5,9 @@ using System.Text.RegularExpressions;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Problems;
 using Simulation.Reports.Html.Sections;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Server.Lab;
 

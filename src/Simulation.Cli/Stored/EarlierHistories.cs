@@ -1,9 +1,9 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
+using Simulation.Language.Yaml;
 using Simulation.Reports.Files;
 using Simulation.Reports.Traces;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Stored;
 

@@ -1,4 +1,4 @@
-using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Reports;
 using Simulation.Reports.Files;

@@ -1,10 +1,11 @@
 using System.Text.Json;
 using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Reports;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Stored;
 

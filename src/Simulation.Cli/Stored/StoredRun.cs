@@ -1,12 +1,13 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
 using Simulation.Reports.Exporters;
 using Simulation.Reports.Files;
 using Simulation.Reports.Traces;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Stored;

@@ -1,12 +1,14 @@
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Histories;
 using Simulation.Kernel.Tracing;
 using Simulation.Reports;
 using Simulation.Reports.Files;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Stored;

@@ -1,4 +1,4 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Experiments.Lab;
 using Simulation.Histories;
 using Simulation.Reports.Files;

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Time;
 using Simulation.Reports;

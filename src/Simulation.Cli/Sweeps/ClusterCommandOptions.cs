@@ -5,6 +5,7 @@ using Simulation.Campaigns.Network;
 using Simulation.Campaigns.Storage;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Output;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Sweeps;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;

@@ -1,6 +1,7 @@
 using Simulation.Campaigns;
 using Simulation.Campaigns.Network;
 using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 
 namespace Simulation.Cli.Sweeps;

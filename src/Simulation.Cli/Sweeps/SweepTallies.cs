@@ -5,8 +5,8 @@ using Simulation.Experiments.Sweeps;
 using Simulation.Kernel.Faults;
 using Simulation.Reports;
 using Simulation.Reports.Documents;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
 
 namespace Simulation.Cli.Sweeps;

@@ -1,6 +1,6 @@
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Cli.Levels;
+using Simulation.Experiments.Lab;
 using Simulation.Real;
 using Simulation.Real.Reads;
 

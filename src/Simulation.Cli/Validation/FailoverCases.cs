@@ -1,4 +1,4 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Real.Failovers;
 using static Simulation.Cli.Validation.FailoverMeasure;
 using Settings = System.Collections.Generic.Dictionary<string, string>;

@@ -1,9 +1,10 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel;
 using Simulation.Real;
 using Simulation.Real.Failovers;
 using Simulation.Real.Guarding;
 using Simulation.Real.Targets;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Cli.Validation;

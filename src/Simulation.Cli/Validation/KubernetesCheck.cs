@@ -1,5 +1,5 @@
 using System.Globalization;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel;
 using Simulation.Real;
 using Simulation.Real.Kubernetes;

@@ -1,4 +1,4 @@
-using Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Monitoring;
 using Simulation.Real;
 using Simulation.Real.Adapters;
 using Simulation.Real.Guarding;

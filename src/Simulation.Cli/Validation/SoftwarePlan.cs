@@ -1,4 +1,4 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Real;
 using Simulation.Scenarios.Running;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 
 namespace Simulation.Cli.Validation;
 

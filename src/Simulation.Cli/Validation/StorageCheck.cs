@@ -1,5 +1,5 @@
 using Simulation.Kernel.Time;
-using Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Measuring;
 using Simulation.Real;
 using Simulation.Real.Guarding;
 using Simulation.Real.Pages;

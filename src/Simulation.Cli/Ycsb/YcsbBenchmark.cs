@@ -1,11 +1,11 @@
-using Simulation.Cli.Lab;
 using Simulation.Components.Products;
 using Simulation.Experiments.Capacity;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Cli.Ycsb;

@@ -10,7 +10,7 @@ namespace Simulation.Components.Extensions;
 /// <see cref="ComponentKind"/>, <see cref="WorkloadKind"/>, <see cref="FaultKind"/> or another type that the loader
 /// requests, ordered by full name.
 /// </summary>
-public sealed class Extension
+internal sealed class Extension
 {
     private const BindingFlags DeclaredMembers =
         BindingFlags.Public

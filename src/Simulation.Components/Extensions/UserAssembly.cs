@@ -4,7 +4,7 @@ using System.Reflection;
 namespace Simulation.Components.Extensions;
 
 /// <summary>Loads a user's assembly that a scenario or the command line names.</summary>
-public static class UserAssembly
+internal static class UserAssembly
 {
     /// <summary>Loads an assembly into this process. It stays loaded even if the file changes.</summary>
     /// <param name="file">The path, absolute or relative to the current directory.</param>
@@ -127,7 +127,7 @@ public static class UserAssembly
 }
 
 /// <summary>The exception for a user assembly that cannot be used. The message has no final full stop.</summary>
-public sealed class UnusableAssembly(string message) : Exception(message)
+internal sealed class UnusableAssembly(string message) : Exception(message)
 {
     /// <summary>Whether the file does not exist.</summary>
     public bool IsMissing { get; init; }

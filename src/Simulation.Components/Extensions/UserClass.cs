@@ -6,7 +6,7 @@ namespace Simulation.Components.Extensions;
 /// Finds the user's implementation of a simlab interface from the scenario keys <c>type</c> and <c>assembly</c>.
 /// </summary>
 /// <typeparam name="TInterface">The interface.</typeparam>
-public static class UserClass<TInterface>
+internal static class UserClass<TInterface>
     where TInterface : class
 {
     /// <summary>

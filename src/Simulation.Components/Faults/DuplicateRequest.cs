@@ -7,7 +7,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: duplicate-request</c>.</summary>
-public sealed record DuplicateRequestOptions : IWorkloadTarget
+internal sealed record DuplicateRequestOptions : IWorkloadTarget
 {
     [Option("The workload whose clients send duplicates. Transaction workloads are not supported.")]
     public required string Workload { get; init; }
@@ -23,7 +23,7 @@ public sealed record DuplicateRequestOptions : IWorkloadTarget
 /// A fault that makes clients send a request twice, like a retrying proxy or a double click. The history records
 /// one operation, which counts as refused only if every copy is refused.
 /// </summary>
-public sealed class DuplicateRequest(DuplicateRequestOptions options) : Fault
+internal sealed class DuplicateRequest(DuplicateRequestOptions options) : Fault
 {
     private Workload? _workload;
     private RequestDuplicator? _duplicator;

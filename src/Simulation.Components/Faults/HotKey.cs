@@ -6,7 +6,7 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: hot-key</c>.</summary>
-public sealed record HotKeyOptions : IWorkloadTarget
+internal sealed record HotKeyOptions : IWorkloadTarget
 {
     [Option("The workload whose traffic shifts to one key.")]
     public required string Workload { get; init; }
@@ -20,7 +20,7 @@ public sealed record HotKeyOptions : IWorkloadTarget
 
 /// <summary>A fault that shifts part of a workload's traffic to one key.</summary>
 /// <remarks>The affected operations depend only on the seed, so compared designs see the same load.</remarks>
-public sealed class HotKey(HotKeyOptions options) : Fault
+internal sealed class HotKey(HotKeyOptions options) : Fault
 {
     private string _target = options.Workload;
     private Workload? _workload;

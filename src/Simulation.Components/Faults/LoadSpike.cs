@@ -5,7 +5,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: load-spike</c>.</summary>
-public sealed record LoadSpikeOptions : IWorkloadTarget
+internal sealed record LoadSpikeOptions : IWorkloadTarget
 {
     [Option("The workload whose rate increases. It must be an open-loop workload, which has a 'rate'.")]
     public required string Workload { get; init; }
@@ -18,7 +18,7 @@ public sealed record LoadSpikeOptions : IWorkloadTarget
 /// <remarks>
 /// The operations and their times depend only on the seed and the spike, so compared designs see the same load.
 /// </remarks>
-public sealed class LoadSpike(LoadSpikeOptions options) : Fault
+internal sealed class LoadSpike(LoadSpikeOptions options) : Fault
 {
     private LoadSource? _source;
 

@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Faults;
 
 /// <summary>The options of <c>inject: retry-storm</c>.</summary>
-public sealed record RetryStormOptions : IWorkloadTarget
+internal sealed record RetryStormOptions : IWorkloadTarget
 {
     [Option("The workload whose clients retry aggressively.")]
     public required string Workload { get; init; }
@@ -27,7 +27,7 @@ public sealed record RetryStormOptions : IWorkloadTarget
 
 /// <summary>A fault that replaces a workload's retry policy with frequent, immediate retries.</summary>
 /// <remarks>Source: Bronson et al., "Metastable Failures in Distributed Systems", HotOS 2021, section 2.</remarks>
-public sealed class RetryStorm(RetryStormOptions options) : Fault
+internal sealed class RetryStorm(RetryStormOptions options) : Fault
 {
     private readonly RetryPlan _retryPlan = new()
     {

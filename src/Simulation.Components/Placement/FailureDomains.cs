@@ -4,7 +4,7 @@ using Simulation.Kernel.Topologies;
 namespace Simulation.Components.Placement;
 
 /// <summary>Finds the failure domains that a node belongs to.</summary>
-public static class FailureDomains
+internal static class FailureDomains
 {
     /// <summary>The levels at which a domain can hold several nodes, widest first.</summary>
     public static IReadOnlyList<FailureDomain> Shared { get; } =

@@ -7,7 +7,7 @@ namespace Simulation.Components.Placement;
 /// <param name="Component">The component's name.</param>
 /// <param name="Unit">What one group is, as a singular noun such as <c>shard</c>.</param>
 /// <param name="Groups">The groups. They are enumerated only if the topology has several failure domains.</param>
-public sealed record PlacedReplicas(string Component, string Unit, IEnumerable<ReplicaGroup> Groups)
+internal sealed record PlacedReplicas(string Component, string Unit, IEnumerable<ReplicaGroup> Groups)
 {
     /// <summary>The unit of a component whose data is all in one group.</summary>
     internal const string SingleGroup = "replica group";

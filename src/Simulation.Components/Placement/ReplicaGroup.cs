@@ -5,7 +5,7 @@ namespace Simulation.Components.Placement;
 /// <summary>The replicas of one shard, partition or key range, or the instances of one service.</summary>
 /// <param name="Replicas">The node of each replica.</param>
 /// <param name="Quorum">The number of <see cref="Voters"/> that the group needs, or 0 if any replica is enough.</param>
-public sealed record ReplicaGroup(IReadOnlyList<Node> Replicas, int Quorum = 0)
+internal sealed record ReplicaGroup(IReadOnlyList<Node> Replicas, int Quorum = 0)
 {
     /// <summary>The nodes that count toward the quorum, such as witnesses. Default: the replicas.</summary>
     public IReadOnlyList<Node> Voters { get; init; } = Replicas;

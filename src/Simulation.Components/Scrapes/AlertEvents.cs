@@ -3,7 +3,7 @@ namespace Simulation.Components.Scrapes;
 /// <summary>
 /// The events of components that have an <c>alerts</c> option. The event detail is the alert's name.
 /// </summary>
-public static class AlertEvents
+internal static class AlertEvents
 {
     /// <summary>An alert started firing.</summary>
     public const string Fired = "alert-fired";

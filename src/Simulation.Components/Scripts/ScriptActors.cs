@@ -8,7 +8,7 @@ using Simulation.Kernel.Nodes;
 namespace Simulation.Components.Scripts;
 
 /// <summary>The component whose replicas are instances of a script's class.</summary>
-public static class ScriptActors
+internal static class ScriptActors
 {
     /// <summary>The catalogue entry of <c>kind: actors</c>.</summary>
     public static ComponentKind Kind { get; } = new ActorDefinition().ToKind();

@@ -10,7 +10,7 @@ namespace Simulation.Components.Services;
 /// <remarks>
 /// Source: Little, "A Proof for the Queuing Formula: L = lambda W", Operations Research 9(3), 1961.
 /// </remarks>
-public sealed class StationMeters
+internal sealed class StationMeters
 {
     private readonly CountSeries _arrivals;
     private readonly CountSeries _rejectedCount;

@@ -4,7 +4,7 @@ using Simulation.Kernel.Randomness;
 namespace Simulation.Components.Services;
 
 /// <summary>The options of a worker pool.</summary>
-public sealed record StationOptions
+internal sealed record StationOptions
 {
     /// <summary>The number of jobs that can be served concurrently.</summary>
     public int Workers { get; init; } = 1;
@@ -20,7 +20,7 @@ public sealed record StationOptions
 }
 
 /// <summary>The request queue options under <c>queue:</c>.</summary>
-public sealed record QueueOptions
+internal sealed record QueueOptions
 {
     [Option(
         "The maximum number of requests that can wait for a worker. If off, the queue is unbounded.",
@@ -37,7 +37,7 @@ public sealed record QueueOptions
 }
 
 /// <summary>The overflow policy of a full queue.</summary>
-public enum WhenFull
+internal enum WhenFull
 {
     /// <summary>Rejects the new job.</summary>
     Reject,

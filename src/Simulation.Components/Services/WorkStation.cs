@@ -16,7 +16,7 @@ namespace Simulation.Components.Services;
 /// <param name="random">The random stream for service times, which are drawn when service starts.</param>
 /// <param name="meters">The metrics to record, or null for none.</param>
 /// <param name="onBegun">Called when a job's service starts. May be null.</param>
-public sealed class WorkStation<TJob>(
+internal sealed class WorkStation<TJob>(
     Node node,
     Func<string, ProcessTimer> createTimer,
     StationOptions options,
@@ -82,10 +82,6 @@ public sealed class WorkStation<TJob>(
             return all;
         }
     }
-
-    /// <summary>The time that the oldest queued job has waited, or zero if the queue is empty.</summary>
-    public SimDuration LongestWait =>
-        _queue.TryPeek(out Waiting next) ? node.Clock.Monotonic - next.Since : SimDuration.Zero;
 
     /// <summary>Returns the totals from which the pool's utilization is computed.</summary>
     internal ResourceReading Read() =>

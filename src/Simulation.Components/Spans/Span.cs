@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Spans;
 
 /// <summary>The kind of work that a trace span covers.</summary>
-public enum SpanKind
+internal enum SpanKind
 {
     /// <summary>A server span, in which a service replica handles a request.</summary>
     Serve,
@@ -14,7 +14,7 @@ public enum SpanKind
 }
 
 /// <summary>One span of a request's distributed trace.</summary>
-public sealed class Span
+internal sealed class Span
 {
     private readonly SpanCollector _collector;
 

@@ -1,6 +1,5 @@
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
-using Simulation.Kernel.Tracing;
 
 namespace Simulation.Components.Stores;
 
@@ -66,7 +65,6 @@ internal interface IVersionedChanges
 /// <param name="Call">The request id, which the reply repeats.</param>
 /// <param name="From">The number of the first change to return.</param>
 /// <param name="Limit">The maximum number of changes.</param>
-[TraceName("Simulation.Components.Transactions.Shards.ChangesRequest")]
 internal sealed record ChangesRequest(int Call, long From, int Limit)
 {
     /// <summary>
@@ -93,7 +91,6 @@ internal sealed record ChangesRequest(int Call, long From, int Limit)
 /// <param name="IsWhole">
 /// Whether the reply is a snapshot, because the requested changes are no longer retained.
 /// </param>
-[TraceName("Simulation.Components.Transactions.Shards.ChangesReply")]
 internal sealed record ChangesReply(
     int Call,
     IReadOnlyList<Change> Changes,

@@ -5,7 +5,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Stores;
 
 /// <summary>The source of the CPU times that a scenario does not state.</summary>
-public enum CpuCosts
+internal enum CpuCosts
 {
     /// <summary>The times that were measured on the real product, with small values.</summary>
     Typical,
@@ -13,7 +13,7 @@ public enum CpuCosts
 
 /// <summary>Options for <c>cpu:</c>, the CPU time that a store or cache spends on operations.</summary>
 [DefaultProperty(nameof(Costs))]
-public sealed record CpuOptions
+internal sealed record CpuOptions
 {
     internal const string Summary =
         "The CPU time of operations, which limits throughput: typical, or {read: 140us, write: 260us}. It requires "

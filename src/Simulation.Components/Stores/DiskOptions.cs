@@ -7,7 +7,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Stores;
 
 /// <summary>The disk options of a store.</summary>
-public sealed record DiskOptions
+internal sealed record DiskOptions
 {
     private static readonly Distribution DefaultLatency = Distribution.Constant(1_000_000);
 

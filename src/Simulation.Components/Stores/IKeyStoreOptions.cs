@@ -12,9 +12,6 @@ internal interface IKeyStoreOptions
     /// <summary>The product or failover preset, or null for a generic store.</summary>
     ChosenProduct? Product { get; }
 
-    /// <summary>The replication protocol that runs, such as <c>raft</c>.</summary>
-    string ProtocolName { get; }
-
     /// <summary>Describes the setting that starts the leaders in a region, or returns null if none does.</summary>
     string? LeaderSetting(string region);
 

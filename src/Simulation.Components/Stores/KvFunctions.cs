@@ -5,7 +5,7 @@ using Simulation.Kernel;
 namespace Simulation.Components.Stores;
 
 /// <summary>The semantics of each key-value operation, and its name in a history.</summary>
-public static class KvFunctions
+internal static class KvFunctions
 {
     /// <summary>Returns the operation's name in a history, following Jepsen's workloads.</summary>
     public static string NameOf(KvFunction function) =>
@@ -131,7 +131,7 @@ public static class KvFunctions
 /// <param name="IsChange">Whether the key gets a new value.</param>
 /// <param name="Next">The new value, if there is one.</param>
 /// <param name="Result">The value to return to the client. Nil for most operations.</param>
-public readonly record struct KvEffect(KvStatus Status, bool IsChange, Value Next, Value Result)
+internal readonly record struct KvEffect(KvStatus Status, bool IsChange, Value Next, Value Result)
 {
     /// <summary>A success that changes nothing.</summary>
     public static KvEffect Nothing => new(KvStatus.Done, false, default, default);

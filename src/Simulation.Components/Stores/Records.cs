@@ -8,7 +8,7 @@ namespace Simulation.Components.Stores;
 /// attribute and a payload. A term is the key under which a global secondary index lists the records with one
 /// attribute.
 /// </summary>
-public static class Records
+internal static class Records
 {
     private const char TermMark = '@';
 

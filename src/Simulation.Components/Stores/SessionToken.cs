@@ -33,7 +33,7 @@ public abstract record SessionToken
 /// <param name="Index">
 /// The one-based index of the last entry that the client has read or written, or 0 for none.
 /// </param>
-public sealed record LogToken(long Index) : SessionToken
+internal sealed record LogToken(long Index) : SessionToken
 {
     internal override SessionToken Merge(SessionToken received) =>
         received is LogToken other && other.Index < Index ? this : received;

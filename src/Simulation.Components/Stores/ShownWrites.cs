@@ -8,7 +8,7 @@ namespace Simulation.Components.Stores;
 /// Tracks which write is visible for each key at a replica, and reports every change to the ground truth. It
 /// survives the replica's crashes, so it can report what a restart lost.
 /// </summary>
-public sealed class ShownWrites(StoreDeployment deployment, Node node)
+internal sealed class ShownWrites(StoreDeployment deployment, Node node)
 {
     private readonly Dictionary<string, int> _writeByKey = new(StringComparer.Ordinal);
     private readonly List<string> _keys = [];

@@ -10,7 +10,7 @@ namespace Simulation.Components.Stores;
 /// <param name="Name">The component's name; the replica on n1 is called <c>name@n1</c>.</param>
 /// <param name="Nodes">The nodes, each of which gets one replica.</param>
 /// <param name="Truth">Where replicas report every change of a key's visible value.</param>
-public sealed record StoreDeployment(World World, string Name, IReadOnlyList<Node> Nodes, GroundTruth Truth)
+internal sealed record StoreDeployment(World World, string Name, IReadOnlyList<Node> Nodes, GroundTruth Truth)
 {
     /// <summary>The placement rule for protocols that put some replicas on only a subset of the nodes.</summary>
     public PlacementOptions Placement { get; init; } = new();

@@ -6,4 +6,4 @@ namespace Simulation.Components.Stores;
 /// An operator's command for a replica to become leader now, even if the current leader seems alive. A protocol
 /// that allows unilateral promotion obeys. A quorum-based protocol only starts an election.
 /// </summary>
-public sealed record TakeOver : IControlMessage;
+internal sealed record TakeOver : IControlMessage;

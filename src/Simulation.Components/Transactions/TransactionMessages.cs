@@ -8,7 +8,7 @@ using Simulation.Kernel.Nodes;
 namespace Simulation.Components.Transactions;
 
 /// <summary>The operation of one transaction step.</summary>
-public enum TransactionFunction
+internal enum TransactionFunction
 {
     /// <summary>Reads a key. The result is nil if the key was never written.</summary>
     Read,
@@ -36,7 +36,7 @@ public enum TransactionFunction
 /// <param name="Function">The operation.</param>
 /// <param name="Key">The key, or the first key of a range.</param>
 /// <param name="Argument">The value to write or append, the last key of a range, or nil for a read.</param>
-public readonly record struct TransactionStep(TransactionFunction Function, string Key, Value Argument)
+internal readonly record struct TransactionStep(TransactionFunction Function, string Key, Value Argument)
 {
     /// <summary>The size in a message, in bytes.</summary>
     public long SizeBytes => Payload.Number + Payload.Of(Key, Argument);
@@ -74,7 +74,7 @@ public readonly record struct TransactionStep(TransactionFunction Function, stri
 /// </param>
 /// <param name="Steps">The steps, in order. May be empty in a commit or abort request.</param>
 /// <param name="End">Whether the transaction continues, commits or aborts after these steps.</param>
-public sealed record TransactionRequest(
+internal sealed record TransactionRequest(
     int Operation,
     int Client,
     int FirstStep,
@@ -152,7 +152,7 @@ public sealed record TransactionRequest(
 }
 
 /// <summary>What happens after the steps of a request.</summary>
-public enum TransactionEnd
+internal enum TransactionEnd
 {
     /// <summary>More steps follow.</summary>
     None,
@@ -165,7 +165,7 @@ public enum TransactionEnd
 }
 
 /// <summary>The status of a <see cref="TransactionReply"/>.</summary>
-public enum TransactionStatus
+internal enum TransactionStatus
 {
     /// <summary>The steps succeeded, and so did the commit if one was requested.</summary>
     Done,
@@ -196,7 +196,7 @@ public enum TransactionStatus
 /// <param name="Reason">
 /// The reason for an abort in kebab-case, such as <c>write-conflict</c> or <c>deadlock</c>. Null otherwise.
 /// </param>
-public sealed record TransactionReply(
+internal sealed record TransactionReply(
     int Operation,
     int FirstStep,
     TransactionStatus Status,

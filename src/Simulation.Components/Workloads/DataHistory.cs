@@ -8,7 +8,7 @@ namespace Simulation.Components.Workloads;
 /// </summary>
 /// <param name="Recorder">Records the operations.</param>
 /// <param name="Processes">Allocates logical process numbers for all clients.</param>
-public sealed record DataHistory(HistoryRecorder Recorder, ProcessNumbers Processes)
+internal sealed record DataHistory(HistoryRecorder Recorder, ProcessNumbers Processes)
 {
     /// <summary>Whether the workload sends messages, so that consumers record their operations too.</summary>
     public bool HasMessages { get; init; }

@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Workloads;
 
 /// <summary>The state shared by workloads that access the same data.</summary>
-public sealed record DataShare
+internal sealed record DataShare
 {
     private DataShare(ProcessNumbers processes, int count, int place)
     {
@@ -49,7 +49,7 @@ public sealed record DataShare
 /// Allocates logical process numbers in start order. Stores deduplicate requests by this number, so workloads that
 /// access the same data share one allocator.
 /// </summary>
-public sealed class ProcessNumbers
+internal sealed class ProcessNumbers
 {
     private readonly List<Owner> _owners = [];
     private readonly Dictionary<ProcessRef, int> _ownerByClient = new(ReferenceEqualityComparer.Instance);
@@ -62,9 +62,6 @@ public sealed class ProcessNumbers
 
     /// <summary>Whether any logical process belongs to a component, such as a log consumer.</summary>
     public bool AreOfComponents { get; private set; }
-
-    /// <summary>Returns the region of a logical process's client.</summary>
-    public string RegionOf(int process) => ClientOf(process).Node.Place.Region;
 
     /// <summary>Returns the workload of a logical process, or null if it belongs to a component.</summary>
     public Workload? WorkloadOf(int process) => _owners[_ownerOfProcess[process]].Workload;

@@ -19,7 +19,7 @@ internal readonly record struct PlannedArrival(SimTime Due, long Number);
 /// <param name="Due">See <see cref="PlannedArrival.Due"/>.</param>
 /// <param name="Question">The operation. The client chooses the expected value of a compare-and-set.</param>
 /// <param name="Roam">A random number that selects the replica, or null to use the nearest.</param>
-public readonly record struct PlannedOperation(SimTime Due, Question Question, int? Roam);
+internal readonly record struct PlannedOperation(SimTime Due, Question Question, int? Roam);
 
 /// <summary>A client that is waiting for its next operation to be due.</summary>
 internal interface IPacedClient
@@ -32,7 +32,7 @@ internal interface IPacedClient
 /// The source of a workload's operations. It uses dedicated random streams, so that compared designs receive the
 /// same load regardless of replies and server faults.
 /// </summary>
-public abstract class LoadSource
+internal abstract class LoadSource
 {
     private IPacedClient?[] _clients = [];
     private ulong _hash = 0xCBF29CE484222325;

@@ -8,7 +8,7 @@ namespace Simulation.Components.Workloads;
 /// By the time change theorem, the arrivals of a stationary process, read on a clock that runs at the current rate,
 /// are those of the non-stationary one. Source: Çinlar, "Introduction to Stochastic Processes", 1975, section 4.7.
 /// </remarks>
-public sealed class RateCurve
+internal sealed class RateCurve
 {
     /// <summary>An offset after the end of any run, for arrivals that a rate of zero never reaches.</summary>
     private const double NeverNanoseconds = long.MaxValue / 2;

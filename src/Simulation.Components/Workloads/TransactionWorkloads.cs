@@ -5,7 +5,7 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.Components.Workloads;
 
 /// <summary>The built-in transaction workloads.</summary>
-public static class TransactionWorkloads
+internal static class TransactionWorkloads
 {
     /// <summary>The workload kinds, in display order.</summary>
     public static IReadOnlyList<WorkloadKind> All { get; } =

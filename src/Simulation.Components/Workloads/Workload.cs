@@ -10,7 +10,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Workloads;
 
 /// <summary>A deployed workload, with its clients and their logical processes.</summary>
-public sealed class Workload
+internal sealed class Workload
 {
     private readonly List<ProcessRef> _clients = [];
     private readonly KeyTable<string> _keyNames;
@@ -274,9 +274,6 @@ public sealed class Workload
 
     private static string PartName(string name) => "workload " + name;
 
-    /// <summary>Returns the region of a logical process's client.</summary>
-    public string RegionOf(int process) => Numbers.RegionOf(process);
-
     /// <summary>Begins a logical process of a client and returns its number.</summary>
     internal int BeginProcess(ProcessRef client) => Numbers.Begin(this, client);
 }
@@ -287,4 +284,4 @@ public sealed class Workload
 /// </summary>
 /// <param name="Number">The process number in the history.</param>
 /// <param name="Client">The client that runs it.</param>
-public readonly record struct LogicalProcess(int Number, ProcessRef Client);
+internal readonly record struct LogicalProcess(int Number, ProcessRef Client);

@@ -7,7 +7,7 @@ using Simulation.Kernel.Topologies;
 namespace Simulation.Components.Workloads;
 
 /// <summary>The resolved configuration of a workload, including its operations, clients and timeouts.</summary>
-public sealed record WorkloadPlan
+internal sealed record WorkloadPlan
 {
     /// <summary>The name, unique in the world. Client names and random streams are derived from it.</summary>
     public required string Name { get; init; }
@@ -136,7 +136,7 @@ public sealed record WorkloadPlan
 /// <summary>A group of clients at one location.</summary>
 /// <param name="Place">The location. Availability is reported by its region.</param>
 /// <param name="Count">The number of clients; at least 1.</param>
-public sealed record ClientGroup(Place Place, int Count);
+internal sealed record ClientGroup(Place Place, int Count);
 
 /// <summary>The weight of each operation type. Only the proportions matter.</summary>
 public sealed record OperationMix
@@ -172,7 +172,7 @@ public sealed record OperationMix
 }
 
 /// <summary>The settings of the <c>records</c> workload.</summary>
-public sealed record RecordShape
+internal sealed record RecordShape
 {
     /// <summary>The number of distinct attribute values; at least 1.</summary>
     public int Attributes { get; init; } = 16;
@@ -182,7 +182,7 @@ public sealed record RecordShape
 }
 
 /// <summary>The settings of a transaction workload, named after Jepsen's options.</summary>
-public sealed record TransactionShape
+internal sealed record TransactionShape
 {
     /// <summary>The minimum number of steps in a transaction; at least 1.</summary>
     public int MinLength { get; init; } = 1;
@@ -218,7 +218,7 @@ public sealed record TransactionShape
 /// <summary>
 /// The retry policy for attempts that time out or are refused. A retry reuses the operation's sequence number.
 /// </summary>
-public sealed record RetryPlan
+internal sealed record RetryPlan
 {
     /// <summary>The maximum number of retries after the first attempt; at least 1.</summary>
     public int Count { get; init; } = 3;
@@ -270,7 +270,7 @@ public sealed record RetryPlan
 
 /// <summary>The arrival model of a workload, which is either open-loop or closed-loop.</summary>
 /// <remarks>Source: Schroeder, Wierman, Harchol-Balter, "Open Versus Closed: A Cautionary Tale", NSDI 2006.</remarks>
-public abstract record Arrival
+internal abstract record Arrival
 {
     private Arrival() { }
 
@@ -294,7 +294,7 @@ public abstract record Arrival
 }
 
 /// <summary>How the arrivals of an open-loop workload are assigned to clients.</summary>
-public enum ClientSpread
+internal enum ClientSpread
 {
     /// <summary>Each arrival goes to a random client.</summary>
     Uniform,

@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
@@ -7,13 +8,13 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// The <c>cache</c> component: in-memory cache nodes in front of a store or database, and the applications that
 /// use them.
 /// </summary>
-public static class Cache
+internal static class Cache
 {
     /// <summary>
     /// The event raised when one process has ten concurrent loads of a key. The detail is the key.

@@ -7,7 +7,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// The application process that serves clients. With cache-aside patterns it accesses both the cache and the

@@ -1,10 +1,11 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// Reports where it matters that a cache's client code is built in and runs on its nodes. No process reads it.

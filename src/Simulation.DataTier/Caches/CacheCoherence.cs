@@ -5,7 +5,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// Invalidates a written key in the application's near cache, its in-flight loads and the cache nodes. Also

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>The operations that faults can perform on a cache.</summary>
 internal sealed class CacheControl(CacheLayout layout)

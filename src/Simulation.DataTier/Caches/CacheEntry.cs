@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>A cached value and its metadata.</summary>
 internal sealed class CacheEntry

@@ -2,7 +2,7 @@ using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>Describes a cache for the setup of reports.</summary>
 internal static class CacheFacts

@@ -2,7 +2,7 @@ using Simulation.Components.Placement;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>Assigns keys to a fixed set of cache nodes. A point is a virtual node, or a hash's remainder.</summary>
 internal sealed class CacheKeyMap(CacheOptions options, IReadOnlyList<ProcessRef> nodes)

@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Metrics;
@@ -5,7 +6,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// The processes of a cache, and the measurement state that the simulator keeps across their crashes.

@@ -5,7 +5,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>Records for the report why a cache served old values. No process reads it.</summary>
 internal sealed class CacheMechanisms(CacheOptions options)

@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Histories;
@@ -5,7 +6,7 @@ using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>The messages between applications and cache nodes.</summary>
 internal abstract record CacheMessage

@@ -1,7 +1,7 @@
 using Simulation.Components.Stores;
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>The metrics of a cache.</summary>
 internal sealed class CacheMetrics(MetricRegistry metrics, string component)

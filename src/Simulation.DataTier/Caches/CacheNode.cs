@@ -7,7 +7,7 @@ using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// A cache server. It holds entries in memory and loses them in a crash. With read-through patterns it also

@@ -2,7 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>Tracks, for one application, which cache nodes hold a key and which are unresponsive.</summary>
 /// <param name="layout">The cache's processes.</param>

@@ -1,18 +1,19 @@
-using Simulation.Components.Caches.Eviction;
+using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
 using Simulation.Components.Stores;
+using Simulation.DataTier.Caches.Eviction;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// The caching pattern, which determines whether the application or the cache accesses the store.
 /// </summary>
-public enum CachePattern
+internal enum CachePattern
 {
     /// <summary>
     /// The application loads missing keys into the cache, and deletes an entry after writing its key.
@@ -44,7 +45,7 @@ public enum CachePattern
 /// <summary>
 /// The protection against cache stampedes, in which many readers load the same expired key at once.
 /// </summary>
-public enum CacheDefence
+internal enum CacheDefence
 {
     /// <summary>No protection.</summary>
     None,
@@ -65,7 +66,7 @@ public enum CacheDefence
 }
 
 /// <summary>A deliberate bug that lets a scenario verify that its checker detects it.</summary>
-public enum PlantedCacheBug
+internal enum PlantedCacheBug
 {
     /// <summary>No bug.</summary>
     None,
@@ -75,7 +76,7 @@ public enum PlantedCacheBug
 }
 
 /// <summary>The options of a <c>cache</c> component.</summary>
-public sealed record CacheOptions : IValidatedOptions, IConditionalOptions, ICacheOptions, ICpuOptions
+internal sealed record CacheOptions : IValidatedOptions, IConditionalOptions, ICacheOptions, ICpuOptions
 {
     private readonly SimDuration? _timeout;
     private readonly SimDuration? _storeTimeout;

@@ -1,9 +1,9 @@
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>The scheme that assigns keys to cache nodes.</summary>
-public enum CachePartitionRule
+internal enum CachePartitionRule
 {
     /// <summary>Consistent hashing, with virtual nodes for each cache node.</summary>
     Hash,
@@ -13,7 +13,7 @@ public enum CachePartitionRule
 }
 
 /// <summary>How keys are partitioned across cache nodes.</summary>
-public sealed record CachePartitionOptions
+internal sealed record CachePartitionOptions
 {
     [Option(
         "The partitioning scheme: hash (consistent hashing) or modulo. Adding a node to n others with 'add-shard' "

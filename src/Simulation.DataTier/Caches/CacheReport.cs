@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>Builds the report table of cache hits, loads and lost writes.</summary>
 internal static class CacheReport

@@ -1,9 +1,10 @@
+using Simulation.Components;
 using Simulation.Components.Sharding;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// Changes the applications' list of cache nodes, as with client-side hashing. Nothing is copied or deleted, so a moved

@@ -1,10 +1,11 @@
-using Simulation.Components.Caches.Eviction;
+using Simulation.Components;
 using Simulation.Components.Sharding.Partitioning;
+using Simulation.DataTier.Caches.Eviction;
 using Simulation.Histories;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>The entries of one cache, with size limits and TTLs.</summary>
 internal sealed class CacheTable(CacheOptions options, RandomStream random)

@@ -4,7 +4,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>Runs <see cref="CacheAccess.Direct"/> requests on the entries of one cache node.</summary>
 internal sealed class DirectEntries(

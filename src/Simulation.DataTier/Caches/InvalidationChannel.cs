@@ -1,6 +1,6 @@
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>The invalidations that one receiver has not acknowledged yet, oldest first.</summary>
 internal sealed class InvalidationChannel(ProcessRef target)

@@ -1,12 +1,12 @@
-using Simulation.Components.Caches.Eviction;
+using Simulation.DataTier.Caches.Eviction;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>How caches are invalidated after a write.</summary>
-public enum InvalidationRule
+internal enum InvalidationRule
 {
     /// <summary>
     /// The writer sends one delete to the key's cache nodes. Near caches keep the key until it expires.
@@ -30,7 +30,7 @@ public enum InvalidationRule
 }
 
 /// <summary>The options of <c>near:</c>, a small in-process cache in each application.</summary>
-public sealed record NearCacheOptions
+internal sealed record NearCacheOptions
 {
     [Option("The maximum number of entries in each application's near cache.", Min = "1")]
     [Decision]
@@ -63,7 +63,7 @@ public sealed record NearCacheOptions
 }
 
 /// <summary>The options of <c>invalidate:</c>.</summary>
-public sealed record InvalidationOptions
+internal sealed record InvalidationOptions
 {
     [Option(
         "The invalidation method: none, lossy (sent once), reliable (resent until acknowledged) or "

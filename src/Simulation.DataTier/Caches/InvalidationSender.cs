@@ -2,7 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// Sends invalidations. Cache nodes are invalidated first, because an application could otherwise fetch the

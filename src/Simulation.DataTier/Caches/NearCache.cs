@@ -2,7 +2,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// An application's in-process cache. It discards a value that was requested before the key's latest

@@ -4,7 +4,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>A client request that the application has not answered yet.</summary>
 internal sealed class PendingCacheRequest(ProcessRef client, KvRequest request)

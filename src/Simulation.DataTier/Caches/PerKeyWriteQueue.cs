@@ -2,7 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// Sends a cache node's writes to the store, one at a time per key and in arrival order, so that the cache

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>Whether a cache entry can be served and whether it needs a refresh.</summary>
 internal enum Freshness

@@ -3,7 +3,7 @@ using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>Identifies a step's fill or delete at the cache nodes.</summary>
 /// <param name="Operation">The operation of the service's request.</param>

@@ -5,7 +5,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// Loads keys from the store to fill a cache. With single-flight, concurrent requests for a key share one

@@ -2,7 +2,7 @@ using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// Finds the fills and deletes that would have timed out if their step had waited for them. It sends no message and

@@ -3,7 +3,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>The entries with which each node of a warm cache starts.</summary>
 internal sealed class WarmEntries

@@ -3,7 +3,7 @@ using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Caches;
+namespace Simulation.DataTier.Caches;
 
 /// <summary>
 /// Handles a cache node's writes. A client waits for a write-through write. A write-behind write is

@@ -4,7 +4,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>
 /// Tails the change log of every shard and checkpoints its positions to disk. After a crash it resumes from

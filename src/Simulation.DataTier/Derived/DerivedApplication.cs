@@ -5,7 +5,7 @@ using Simulation.Components.Waits;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>
 /// The application process that serves clients. It writes to the source, and also to the sink with dual

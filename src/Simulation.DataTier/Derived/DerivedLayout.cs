@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
@@ -9,7 +10,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>
 /// The state shared by a derived store's processes: the two stores, and the simulator's record of deliveries

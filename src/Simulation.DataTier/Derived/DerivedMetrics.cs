@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>The metrics of a derived store.</summary>
 internal sealed class DerivedMetrics(MetricRegistry metrics, string component, DerivedStoreOptions options)

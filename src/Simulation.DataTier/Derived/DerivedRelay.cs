@@ -3,7 +3,7 @@ using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>
 /// Delivers the source's changes to the sink at least once. A single relay preserves their order, but the

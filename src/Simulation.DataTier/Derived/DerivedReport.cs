@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>Builds the report table of a derived store's lag.</summary>
 internal static class DerivedReport

@@ -1,18 +1,20 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
-using Simulation.Components.Transactions;
 using Simulation.Components.Workloads;
+using Simulation.DataTier.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>
 /// The <c>derived-store</c> component: a store kept in sync with a database by dual writes, a transactional
 /// outbox or change data capture.
 /// </summary>
-public static class DerivedStore
+internal static class DerivedStore
 {
     /// <summary>The catalogue entry for this component.</summary>
     public static ComponentKind Kind { get; } = new DerivedStoreDefinition().ToKind();

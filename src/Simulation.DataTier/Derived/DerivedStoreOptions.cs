@@ -1,12 +1,13 @@
 using System.ComponentModel;
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>How writes to a database reach a derived store.</summary>
-public enum DerivationRule
+internal enum DerivationRule
 {
     /// <summary>The application writes to both stores separately, without atomicity.</summary>
     DualWrites,
@@ -25,7 +26,7 @@ public enum DerivationRule
 }
 
 /// <summary>A deliberate bug that lets a scenario verify that its checker detects it.</summary>
-public enum PlantedDerivedBug
+internal enum PlantedDerivedBug
 {
     /// <summary>No bug.</summary>
     None,
@@ -37,7 +38,7 @@ public enum PlantedDerivedBug
 }
 
 /// <summary>The order of the two writes in a dual write.</summary>
-public enum DualWriteOrder
+internal enum DualWriteOrder
 {
     /// <summary>The database, then the derived store.</summary>
     SourceFirst,
@@ -50,7 +51,7 @@ public enum DualWriteOrder
 }
 
 /// <summary>The store that serves reads.</summary>
-public enum DerivedReads
+internal enum DerivedReads
 {
     /// <summary>The derived store.</summary>
     Sink,
@@ -61,7 +62,7 @@ public enum DerivedReads
 
 /// <summary>The options of <c>rebuild:</c>.</summary>
 [DefaultProperty(nameof(At))]
-public sealed record RebuildOptions
+internal sealed record RebuildOptions
 {
     [Option("The time at which the rebuild starts.", Min = "1ms")]
     public required SimDuration At { get; init; }
@@ -74,7 +75,7 @@ public sealed record RebuildOptions
 }
 
 /// <summary>The options of a <c>derived-store</c> component.</summary>
-public sealed record DerivedStoreOptions : IDerivedStoreOptions, IValidatedOptions, IConditionalOptions
+internal sealed record DerivedStoreOptions : IDerivedStoreOptions, IValidatedOptions, IConditionalOptions
 {
     private readonly SimDuration? _storeTimeout;
 

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>The source of the change events that a relay delivers.</summary>
 internal interface IEventFeed

@@ -3,7 +3,7 @@ using Simulation.Components.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>
 /// Polls the outbox and deletes rows once the sink has them. A crash before the deletion causes redelivery.

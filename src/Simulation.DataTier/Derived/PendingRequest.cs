@@ -3,7 +3,7 @@ using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>A client request that a derived store has not answered yet.</summary>
 internal sealed class PendingRequest(ProcessRef client, KvRequest request, CallIdAllocator callIds)

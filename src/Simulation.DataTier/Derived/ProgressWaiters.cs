@@ -1,7 +1,7 @@
 using Simulation.Components.Calls;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>The reads that wait for a projection to reach a position.</summary>
 /// <param name="callContext">Sends the projection's replies.</param>

@@ -3,7 +3,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>
 /// Runs a blue-green rebuild: fills a second copy from the first event, then replaces the relay. To keep

@@ -7,7 +7,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>
 /// Delivers events to the sink concurrently, in order per key, and retries until each succeeds. The relay is

@@ -1,6 +1,6 @@
 using Simulation.Histories;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>A change in the source that must be delivered to the sink.</summary>
 /// <param name="Version">A number that increases with every write of the key.</param>

@@ -3,7 +3,7 @@ using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Derived;
+namespace Simulation.DataTier.Derived;
 
 /// <summary>Requests a notification from the relay when a change has reached the sink.</summary>
 /// <param name="Operation">The operation number, echoed in the reply.</param>

@@ -1,22 +1,22 @@
 using System.Globalization;
 using Simulation.Components.Sharding;
-using Simulation.Components.Transactions.Deployment;
+using Simulation.DataTier.Transactions.Deployment;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.DataTier.Faults;
 
 /// <summary>The options for moving data between shards.</summary>
-public sealed record ShardMoveOptions
+internal sealed record ShardMoveOptions
 {
     [Option("The bandwidth for moving data between shards.")]
     public Bandwidth Rate { get; init; } = new(20L << 20);
 }
 
 /// <summary>The options of <c>inject: add-shard</c>.</summary>
-public sealed record AddShardOptions : IReshardingOptions
+internal sealed record AddShardOptions : IReshardingOptions
 {
     [Option("The database, ring or cache to add a shard to.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -31,7 +31,7 @@ public sealed record AddShardOptions : IReshardingOptions
 /// <summary>
 /// Adds a shard to a running database. This is an operator action, so it is not reverted when the fault ends.
 /// </summary>
-public sealed class AddShard(AddShardOptions options) : Fault
+internal sealed class AddShard(AddShardOptions options) : Fault
 {
     private string _targetLabel = options.Component;
 

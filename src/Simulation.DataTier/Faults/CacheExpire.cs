@@ -1,12 +1,13 @@
-using Simulation.Components.Caches;
+using Simulation.Components;
+using Simulation.DataTier.Caches;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.DataTier.Faults;
 
 /// <summary>The options of <c>inject: cache-expire</c>.</summary>
-public sealed record CacheExpireOptions : IComponentTarget
+internal sealed record CacheExpireOptions : IComponentTarget
 {
     [Option(
         "The cache whose entries expire. May be omitted if the scenario has exactly one cache.",
@@ -20,7 +21,7 @@ public sealed record CacheExpireOptions : IComponentTarget
 }
 
 /// <summary>Expires cache entries early.</summary>
-public sealed class CacheExpire(CacheExpireOptions options) : Fault
+internal sealed class CacheExpire(CacheExpireOptions options) : Fault
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -1,19 +1,19 @@
-using Simulation.Components.Caches;
+using Simulation.DataTier.Caches;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.DataTier.Faults;
 
 /// <summary>The options of <c>inject: cache-flush</c>.</summary>
-public sealed record CacheFlushOptions : IComponentTarget
+internal sealed record CacheFlushOptions : IComponentTarget
 {
     [Option("The cache to empty.", Names = NameKind.Component)]
     public required string Component { get; init; }
 }
 
 /// <summary>Empties a cache.</summary>
-public sealed class CacheFlush(CacheFlushOptions options) : Fault
+internal sealed class CacheFlush(CacheFlushOptions options) : Fault
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

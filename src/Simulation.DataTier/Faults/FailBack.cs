@@ -1,12 +1,12 @@
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.DataTier.Faults;
 
 /// <summary>The options of <c>inject: fail-back</c>.</summary>
-public sealed record FailBackFaultOptions : IComponentTarget
+internal sealed record FailBackFaultOptions : IComponentTarget
 {
     [Option(
         "The primary-backup store whose primary moves back to the location in its 'primary' option.",
@@ -16,7 +16,7 @@ public sealed record FailBackFaultOptions : IComponentTarget
 }
 
 /// <summary>Requests a failback of a store's primary to its preferred location.</summary>
-public sealed class FailBack(FailBackFaultOptions options) : Fault
+internal sealed class FailBack(FailBackFaultOptions options) : Fault
 {
     private LeaderMoves? _moves;
 

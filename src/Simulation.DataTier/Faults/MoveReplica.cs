@@ -1,14 +1,15 @@
 using System.Globalization;
 using Simulation.Components.Sharding;
-using Simulation.Components.Transactions.Deployment;
+using Simulation.DataTier.Sharding;
+using Simulation.DataTier.Transactions.Deployment;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.DataTier.Faults;
 
 /// <summary>The options of <c>inject: move-replica</c>.</summary>
-public sealed record MoveReplicaOptions : IComponentTarget
+internal sealed record MoveReplicaOptions : IComponentTarget
 {
     [Option("The sharded database.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -38,7 +39,7 @@ public sealed record MoveReplicaOptions : IComponentTarget
 /// Moves a shard's replica to another node of a running database. This is an operator action, so it is not
 /// reverted when the fault ends.
 /// </summary>
-public sealed class MoveReplica(MoveReplicaOptions options) : Fault
+internal sealed class MoveReplica(MoveReplicaOptions options) : Fault
 {
     private string _targetLabel = options.Component;
 

@@ -1,14 +1,14 @@
 using System.Globalization;
 using Simulation.Components.Sharding;
-using Simulation.Components.Transactions.Deployment;
+using Simulation.DataTier.Transactions.Deployment;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.DataTier.Faults;
 
 /// <summary>The options of <c>inject: remove-shard</c>.</summary>
-public sealed record RemoveShardOptions : IReshardingOptions
+internal sealed record RemoveShardOptions : IReshardingOptions
 {
     [Option("The database, ring or cache to remove a shard from.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -27,7 +27,7 @@ public sealed record RemoveShardOptions : IReshardingOptions
 /// Drains a shard of a running database. This is an operator action, so it is not reverted when the fault
 /// ends.
 /// </summary>
-public sealed class RemoveShard(RemoveShardOptions options) : Fault
+internal sealed class RemoveShard(RemoveShardOptions options) : Fault
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -1,7 +1,8 @@
 using Simulation.Components.Sharding;
+using Simulation.DataTier.Sharding;
 using Simulation.Kernel.Faults;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.DataTier.Faults;
 
 /// <summary>The steps that all faults that change a shard map have in common.</summary>
 internal static class ShardAction

@@ -1,14 +1,14 @@
 using System.Globalization;
 using Simulation.Components.Sharding;
-using Simulation.Components.Transactions.Deployment;
+using Simulation.DataTier.Transactions.Deployment;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.DataTier.Faults;
 
 /// <summary>The options of <c>inject: split-shard</c>.</summary>
-public sealed record SplitShardOptions : IReshardingOptions
+internal sealed record SplitShardOptions : IReshardingOptions
 {
     [Option("The sharded database.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -31,7 +31,7 @@ public sealed record SplitShardOptions : IReshardingOptions
 /// Splits a shard of a running database by load. This is an operator action, so it is not reverted when the
 /// fault ends.
 /// </summary>
-public sealed class SplitShard(SplitShardOptions options) : Fault
+internal sealed class SplitShard(SplitShardOptions options) : Fault
 {
     private string _targetLabel = options.Component;
 

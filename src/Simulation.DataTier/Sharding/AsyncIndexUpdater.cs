@@ -1,13 +1,14 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Components.Waits;
+using Simulation.DataTier.Sharding.Indexing;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>
 /// Updates an asynchronous global index. Each shard's log retains changes until they are indexed. The server

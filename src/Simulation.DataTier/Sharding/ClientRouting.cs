@@ -2,7 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Builds the routes and redirects that lead the clients of a sharded store to the right server.</summary>
 internal sealed class ClientRouting(ShardedStore store)

@@ -1,6 +1,6 @@
 using Simulation.Components.Stores;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>
 /// Orders the log positions of all shards in one logical time, so that a session that has seen a write also sees what

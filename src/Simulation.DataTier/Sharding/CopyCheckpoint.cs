@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>How far the copy of a batch has come, over all attempts to move it.</summary>
 internal sealed class CopyCheckpoint

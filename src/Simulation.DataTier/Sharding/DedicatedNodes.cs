@@ -1,10 +1,10 @@
 using Simulation.Components.Placement;
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
+using Simulation.Stores;
+using Simulation.Stores.Raft;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Implements <c>placement: dedicated</c>, with which no two shards have a replica on the same node.</summary>
 internal sealed class DedicatedNodes

@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>A timer that runs one callback after a delay.</summary>
 internal sealed class DelayedAction

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Moves partitions to the owners that the ledger plans, for one term of the map's controller.</summary>
 internal interface IPartitionMover

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>What resharding needs from a database of any shape. Shards have the numbers of the shard map.</summary>
 internal interface IShardSet

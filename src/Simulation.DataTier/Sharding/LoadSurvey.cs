@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Collects the request counts per partition and key from all servers.</summary>
 /// <param name="context">The map controller's process.</param>

@@ -1,12 +1,13 @@
 using Simulation.Components.Products;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
+using Simulation.DataTier.Sharding.Partitioning;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>
 /// The hash ranges of a managed service, which clients see only through throttling. All replicas in a region share a

@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Keeps a router's copy of the shard map up to date and on its disk.</summary>
 /// <remarks>The copy is only a hint, because the shards' fences reject what a stale map sends them.</remarks>

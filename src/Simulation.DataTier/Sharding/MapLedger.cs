@@ -1,8 +1,9 @@
-using Simulation.Components.Sharding.Partitioning;
+using Simulation.Components;
+using Simulation.DataTier.Sharding.Partitioning;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>The replicated state of the map's Raft group: the shard map and the change in progress.</summary>
 /// <param name="Map">The shard map.</param>

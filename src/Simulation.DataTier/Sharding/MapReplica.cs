@@ -4,7 +4,7 @@ using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>
 /// A member of the Raft group that stores the shard map, like a MongoDB config server or a TiDB placement driver.

@@ -1,7 +1,7 @@
 using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>A server's copy of the shard map.</summary>
 /// <param name="store">The sharded store.</param>

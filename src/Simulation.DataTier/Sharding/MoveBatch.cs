@@ -1,6 +1,6 @@
 using Simulation.Components.Products;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Partitions that move from one shard to another.</summary>
 internal sealed record ShardTransfer(int Source, int Target, IReadOnlyList<int> Parts);

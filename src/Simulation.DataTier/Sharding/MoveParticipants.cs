@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Finds the processes that a product's move needs besides the leaders of its shards.</summary>
 /// <remarks>A process counts as reachable if it runs and no fault blocks either direction of the path.</remarks>

@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Components.Products;
-using Simulation.Components.Sharding.Partitioning;
+using Simulation.DataTier.Sharding.Partitioning;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>
 /// Plans the final owner of each partition for all changes of an operation, so that no key moves twice.

@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Sends one <see cref="MoveStep"/> at a time to all replicas of a shard, until its leader replies.</summary>
 internal sealed class MoveStepClient(IProcessContext context, IShardSet shards)

@@ -1,9 +1,9 @@
-using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
+using Simulation.DataTier.Sharding.Partitioning;
 using Simulation.Histories;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>The state machine functions that the map controller uses to measure ranges.</summary>
 internal static class PartitionFunctions

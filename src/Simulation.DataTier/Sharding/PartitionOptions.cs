@@ -1,10 +1,10 @@
-using Simulation.Components.Sharding.Partitioning;
+using Simulation.DataTier.Sharding.Partitioning;
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>How keys are partitioned across shards.</summary>
-public sealed record PartitionOptions
+internal sealed record PartitionOptions
 {
     private const int UsualVirtualNodes = 64;
 

@@ -1,7 +1,7 @@
-using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
+using Simulation.DataTier.Sharding.Partitioning;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>
 /// An immutable set of hash slots or key ranges that a query reads. Ranges are identified by their keys,

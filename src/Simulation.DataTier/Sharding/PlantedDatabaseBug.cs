@@ -1,7 +1,7 @@
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>A deliberate bug that lets a scenario verify that its checker detects it.</summary>
-public enum PlantedDatabaseBug
+internal enum PlantedDatabaseBug
 {
     /// <summary>No bug.</summary>
     None,

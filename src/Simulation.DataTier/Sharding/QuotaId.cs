@@ -1,6 +1,6 @@
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Identifies the requests that share one capacity of a managed service.</summary>
 /// <param name="Region">The region that serves them, or null for the writes of all regions.</param>

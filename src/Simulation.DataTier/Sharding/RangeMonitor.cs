@@ -1,7 +1,8 @@
-using Simulation.Components.Sharding.Partitioning;
+using Simulation.Components;
+using Simulation.DataTier.Sharding.Partitioning;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Periodically checks the load and size of ranges, and requests splits and merges.</summary>
 /// <param name="context">The map controller's process.</param>

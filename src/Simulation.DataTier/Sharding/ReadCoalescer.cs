@@ -1,7 +1,7 @@
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Coalesces queued reads of the same key into one execution.</summary>
 /// <param name="isEnabled">Whether coalescing is enabled.</param>

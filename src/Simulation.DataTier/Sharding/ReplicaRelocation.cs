@@ -1,9 +1,10 @@
+using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>
 /// Moves a replica to another node. The new replica copies the data, catches up and becomes a voter. The map

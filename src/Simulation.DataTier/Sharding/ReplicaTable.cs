@@ -1,8 +1,9 @@
-using Simulation.Components.StorageEngines;
+using Simulation.Components;
 using Simulation.Components.Stores;
+using Simulation.DataTier.StorageEngines;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Queues the row accesses of one incarnation of a replica for its workers and its disk.</summary>
 internal sealed class ReplicaTable : IReplicaTable

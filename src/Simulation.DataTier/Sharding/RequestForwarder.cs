@@ -1,11 +1,12 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
+using Simulation.DataTier.Sharding.Indexing;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>A part of a server that sends its own requests to other shards.</summary>
 internal interface IShardRequester

@@ -1,12 +1,15 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
+using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Stores;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>The settings with which a database reshards.</summary>
 /// <param name="RecordSize">The size of a copied row, or null to use its key and value.</param>
@@ -304,7 +307,10 @@ internal sealed class Resharder(
 
     private void ResizeTables()
     {
-        if (StorageEngines.DatabaseStorage.Of(deployment.World, deployment.Name) is not { } storage)
+        if (
+            Simulation.DataTier.StorageEngines.DatabaseStorage.Of(deployment.World, deployment.Name)
+            is not { } storage
+        )
         {
             return;
         }

@@ -1,6 +1,7 @@
+using Simulation.Components.Sharding;
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>The changes that an operator requests at one instant, which are planned and carried out together.</summary>
 internal sealed class ReshardingOperation(ReshardingRequest first, MoveProgress progress)

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>What an iterator of a <see cref="Routine"/> waits for.</summary>
 /// <param name="Steps">Another iterator that runs first, or null to wait for <see cref="Routine.Resume"/>.</param>

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>A server's request counts per partition and per key.</summary>
 internal sealed class ServerLoad

@@ -1,7 +1,7 @@
 using Simulation.Components.Calls;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>The per-shard clients of a process that calls several shards.</summary>
 /// <param name="callContext">Sends messages and creates timers.</param>

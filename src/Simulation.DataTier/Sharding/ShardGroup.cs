@@ -1,7 +1,7 @@
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>The replica group of a shard.</summary>
 /// <param name="initialNodes">The nodes of the initial replicas.</param>

@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
-using Simulation.Components.Sharding.Partitioning;
+using Simulation.Components;
 using Simulation.Components.Stores;
+using Simulation.DataTier.Sharding.Partitioning;
 using Simulation.Histories;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>
 /// An immutable assignment of partitions to shards. A partition, or part, is a hash slot or a key range, and

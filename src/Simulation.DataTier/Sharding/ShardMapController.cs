@@ -1,11 +1,11 @@
-using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
+using Simulation.DataTier.Sharding.Partitioning;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>
 /// The controller that changes the shard map one step at a time: it migrates a partition, moves a replica or

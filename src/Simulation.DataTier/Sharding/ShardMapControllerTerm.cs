@@ -1,10 +1,11 @@
+using Simulation.Components;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>
 /// The context of a <see cref="ShardMapController"/> for one Raft term. Its timers do nothing after the term.

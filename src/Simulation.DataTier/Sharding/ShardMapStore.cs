@@ -1,7 +1,7 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Commits the controller's changes to the map's Raft group, and distributes the map to the servers.</summary>
 /// <param name="term">The controller's term as leader.</param>

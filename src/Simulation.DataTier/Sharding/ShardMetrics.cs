@@ -1,7 +1,7 @@
 using System.Globalization;
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>The metrics of one shard.</summary>
 internal sealed class ShardMetrics(MetricRegistry registry, string component, int shard)

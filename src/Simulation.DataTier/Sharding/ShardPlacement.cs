@@ -1,10 +1,11 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores;
+using Simulation.Stores.PrimaryBackup;
+using Simulation.Stores.Raft;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Places the shards of a store, including those that are added or split off during a run.</summary>
 /// <param name="nodes">The nodes of the store. Witnesses among them get no data.</param>

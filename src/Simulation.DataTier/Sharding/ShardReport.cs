@@ -2,7 +2,7 @@ using System.Globalization;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Builds the report table of load distribution and latency across shards.</summary>
 internal static class ShardReport

@@ -1,9 +1,10 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>A request that has reached the shard that owns its key.</summary>
 /// <param name="Client">The recipient of the reply.</param>

@@ -1,13 +1,14 @@
 using System.Globalization;
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
+using Simulation.DataTier.Sharding.Indexing;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>
 /// The router for all shards that have a replica on this node. It serves a request only if the newest known

@@ -1,14 +1,14 @@
 using System.Globalization;
 using Simulation.Components.Products;
-using Simulation.Components.StorageEngines;
-using Simulation.Components.Stores;
 using Simulation.Components.Waits;
+using Simulation.DataTier.StorageEngines;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Stores;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>The processing limits of a shard's replica.</summary>
 /// <param name="Capacity">The maximum rate at which requests start, or null for no limit.</param>

@@ -1,12 +1,13 @@
-using Simulation.Components.StorageEngines;
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Stores.Raft;
+using Simulation.DataTier.StorageEngines;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>The request queues of a server's local replicas, one per shard.</summary>
 /// <param name="context">The server.</param>

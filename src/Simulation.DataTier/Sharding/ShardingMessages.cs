@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>The messages between shard servers and the map controller.</summary>
 internal abstract record ShardingMessage : IControlMessage

@@ -1,11 +1,11 @@
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.Failover;
 using Simulation.Kernel.Options;
+using Simulation.Stores;
+using Simulation.Stores.Failover;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>How a request reaches the shard that owns its key.</summary>
-public enum RoutingRule
+internal enum RoutingRule
 {
     /// <summary>The receiving server forwards the request and relays the reply.</summary>
     Proxy,
@@ -20,7 +20,7 @@ public enum RoutingRule
 }
 
 /// <summary>The policy for a request that arrives at a full shard queue.</summary>
-public enum FullQueueRule
+internal enum FullQueueRule
 {
     /// <summary>The new request is rejected.</summary>
     Reject,
@@ -30,7 +30,7 @@ public enum FullQueueRule
 }
 
 /// <summary>The limits of a shard's request queue.</summary>
-public sealed record ShardQueueOptions
+internal sealed record ShardQueueOptions
 {
     [Option("The maximum number of queued requests. If off, the queue is unbounded.", Min = "1")]
     [Decision(
@@ -48,7 +48,7 @@ public sealed record ShardQueueOptions
 }
 
 /// <summary>How each shard is replicated.</summary>
-public sealed record ShardReplicationOptions : ReplicationOptions
+internal sealed record ShardReplicationOptions : ReplicationOptions
 {
     [Option(
         "The consistency level of each shard, as for a kv-store. Applies only without 'isolation'.",

@@ -1,9 +1,10 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Sends the bytes of a copy over links and disks, at the requested rate or as fast as those allow.</summary>
 /// <remarks>

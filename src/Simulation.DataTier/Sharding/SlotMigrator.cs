@@ -1,9 +1,11 @@
+using Simulation.Components;
+using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Runs MIGRATE on a Redis master: block, store some keys on the target, and delete them here.</summary>
 /// <remarks>Invariant: no request reaches the source between the export of a step's rows and their deletion.</remarks>

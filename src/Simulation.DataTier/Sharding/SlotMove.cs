@@ -1,7 +1,8 @@
+using Simulation.Components.Sharding;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>One run of <c>redis-cli --cluster reshard</c>, on a machine that no fault reaches.</summary>
 /// <remarks>It exits at its first error. Source: <c>clusterManagerMoveSlot</c> in redis-cli.c.</remarks>

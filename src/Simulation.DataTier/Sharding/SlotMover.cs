@@ -1,7 +1,8 @@
-using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Components.Sharding;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Starts the key-by-key moves of a Redis Cluster, and publishes the partitions that they complete.</summary>
 /// <remarks>A running move does not depend on the controller, because Redis Cluster has none.</remarks>

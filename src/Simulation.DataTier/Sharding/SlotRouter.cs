@@ -1,9 +1,10 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Decides whether a Redis Cluster node serves a key that may have moved, or answers ASK or MOVED.</summary>
 internal sealed class SlotRouter

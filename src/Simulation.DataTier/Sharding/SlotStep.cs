@@ -1,4 +1,6 @@
-namespace Simulation.Components.Sharding;
+using Simulation.Components;
+
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>The next keys of a transfer. It represents consecutive MIGRATE commands of ten keys each.</summary>
 /// <param name="Cursor">The transfer's cursor after the step.</param>

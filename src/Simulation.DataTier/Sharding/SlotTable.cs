@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>Where each key of a Redis Cluster is. The shard map, which clients cache, follows this table.</summary>
 /// <remarks>

@@ -1,7 +1,7 @@
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>The process that was a shard's master when a move began.</summary>
 internal sealed class SlotMaster(int shard, ProcessRef address, RegisterReplica replica)

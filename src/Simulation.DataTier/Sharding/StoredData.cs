@@ -1,11 +1,12 @@
-using Simulation.Components.Sharding.Partitioning;
-using Simulation.Components.StorageEngines;
+using Simulation.Components;
 using Simulation.Components.Stores;
+using Simulation.DataTier.Sharding.Partitioning;
+using Simulation.DataTier.StorageEngines;
 using Simulation.Kernel.Events;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>
 /// The size of the data that exists before the run, and the disks that a move uses. It is also the event that cleans

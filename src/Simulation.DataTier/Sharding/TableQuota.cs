@@ -4,7 +4,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding;
+namespace Simulation.DataTier.Sharding;
 
 /// <summary>The provisioned capacity of a table, as one token bucket for each <see cref="QuotaId"/>.</summary>
 /// <remarks>

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.StorageEngines;
+namespace Simulation.DataTier.StorageEngines;
 
 /// <summary>Pages that are equally likely to be accessed.</summary>
 /// <param name="Pages">The number of pages, at least 1.</param>

@@ -3,7 +3,7 @@ using Simulation.Kernel.Events;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.StorageEngines;
+namespace Simulation.DataTier.StorageEngines;
 
 /// <summary>
 /// The volume with a database's pages on one node, which all local shards share. Page reads and writes form one FIFO

@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
 using Simulation.Components.Stores;
@@ -10,7 +11,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.StorageEngines;
+namespace Simulation.DataTier.StorageEngines;
 
 /// <summary>
 /// The disks and buffer pools of a database. It only delays requests and holds no data, so it belongs to the

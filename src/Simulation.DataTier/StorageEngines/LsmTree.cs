@@ -1,4 +1,4 @@
-namespace Simulation.Components.StorageEngines;
+namespace Simulation.DataTier.StorageEngines;
 
 /// <summary>The levels of an LSM tree with leveled compaction, and RocksDB's default limits.</summary>
 /// <remarks>Source: RocksDB Tuning Guide, "Level Style Compaction", and RocksDB's write controller.</remarks>

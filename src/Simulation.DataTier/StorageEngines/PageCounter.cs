@@ -2,7 +2,7 @@ using Simulation.Components.Stores;
 using Simulation.Kernel.Events;
 using Simulation.Kernel.Randomness;
 
-namespace Simulation.Components.StorageEngines;
+namespace Simulation.DataTier.StorageEngines;
 
 /// <summary>The work of one request in the storage engine.</summary>
 internal record struct PageCost

@@ -3,7 +3,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.StorageEngines;
+namespace Simulation.DataTier.StorageEngines;
 
 /// <summary>Turns the page counts of one replica's requests into disk work and waits. A restart replaces it.</summary>
 internal sealed class ReplicaStorage(

@@ -3,7 +3,7 @@ using Simulation.Components.Transactions;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.StorageEngines;
+namespace Simulation.DataTier.StorageEngines;
 
 /// <summary>How a request uses the table.</summary>
 internal enum AccessKind

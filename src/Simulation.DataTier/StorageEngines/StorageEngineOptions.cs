@@ -1,11 +1,12 @@
+using Simulation.Components;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.StorageEngines;
+namespace Simulation.DataTier.StorageEngines;
 
 /// <summary>The data structure in which a database stores its rows and indexes.</summary>
-public enum StorageEngineKind
+internal enum StorageEngineKind
 {
     /// <summary>A table with B-tree indexes, whose pages are updated in place, as in PostgreSQL.</summary>
     Btree,
@@ -15,7 +16,7 @@ public enum StorageEngineKind
 }
 
 /// <summary>The table, indexes and memory of a database, which determine the disk I/O of each request.</summary>
-public sealed record StorageEngineOptions : IValidatedOptions, IConditionalOptions
+internal sealed record StorageEngineOptions : IValidatedOptions, IConditionalOptions
 {
     [Option("The storage engine. Either btree, as in PostgreSQL, or lsm, as in RocksDB.")]
     public StorageEngineKind Engine { get; init; }
@@ -106,7 +107,7 @@ public sealed record StorageEngineOptions : IValidatedOptions, IConditionalOptio
 }
 
 /// <summary>A query that finds rows by something other than their key.</summary>
-public sealed record StorageQueryOptions
+internal sealed record StorageQueryOptions
 {
     [Option(
         "The 'keys.prefix' of the workload whose reads stand for this query. It runs on the key's shard."

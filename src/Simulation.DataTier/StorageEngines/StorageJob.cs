@@ -2,7 +2,7 @@ using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.StorageEngines;
+namespace Simulation.DataTier.StorageEngines;
 
 /// <summary>A request's progress through its storage waits.</summary>
 /// <param name="waits">The waits that remain.</param>

@@ -1,6 +1,7 @@
+using Simulation.Components;
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.StorageEngines;
+namespace Simulation.DataTier.StorageEngines;
 
 /// <summary>The metrics of a database's storage engine, which <see cref="All"/> describes.</summary>
 internal sealed class StorageMetrics(MetricRegistry registry, string component)

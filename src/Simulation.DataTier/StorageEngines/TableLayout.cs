@@ -2,7 +2,7 @@ using System.Globalization;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 
-namespace Simulation.Components.StorageEngines;
+namespace Simulation.DataTier.StorageEngines;
 
 /// <summary>Adjacent rows that are about equally popular.</summary>
 /// <param name="TableClass">The <see cref="PageClass"/> of the rows.</param>

@@ -1,7 +1,7 @@
 using Simulation.Components.Products;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>The known gap that a workload which replaces its keys escapes locks that are never released.</summary>
 internal static class AbandonedLocksGap

@@ -1,9 +1,10 @@
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <content>Interactive transactions.</content>
 internal partial class DatabaseClient

@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>The clock uncertainty that a database's nodes assume.</summary>
-public sealed record DatabaseClockOptions : IValidatedOptions
+internal sealed record DatabaseClockOptions : IValidatedOptions
 {
     [Option(
         "The assumed maximum clock error, with 'protocol: spanner'. Commits wait for it to pass.",

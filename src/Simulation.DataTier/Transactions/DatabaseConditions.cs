@@ -1,12 +1,13 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
-using Simulation.Components.Sharding.Indexing;
-using Simulation.Components.Sharding.Partitioning;
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Components.Stores.Raft;
+using Simulation.DataTier.Sharding.Indexing;
+using Simulation.DataTier.Sharding.Partitioning;
+using Simulation.Stores;
+using Simulation.Stores.PrimaryBackup;
+using Simulation.Stores.Raft;
 using static Simulation.Components.OptionCondition;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>The conditions under which the options of a database have an effect.</summary>
 internal static class DatabaseConditions
@@ -128,7 +129,7 @@ internal static class DatabaseConditions
             ),
             new(
                 options.Features.Moves is not { MovesKeyByKey: true }
-                    || options.Partition.Slots != new Sharding.PartitionOptions().Slots,
+                    || options.Partition.Slots != new Simulation.DataTier.Sharding.PartitionOptions().Slots,
                 ["partition.slots"],
                 "at its default, with which Redis Cluster moves its 16,384 slots one at a time",
                 "set another number"

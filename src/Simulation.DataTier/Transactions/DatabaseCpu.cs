@@ -1,8 +1,8 @@
-using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Products;
+using Simulation.DataTier.Sharding;
+using Simulation.Stores.Products;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>Interprets a database's <c>cpu</c>.</summary>
 internal static class DatabaseCpu

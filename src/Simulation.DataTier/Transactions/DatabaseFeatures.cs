@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Components.Products;
-using Simulation.Components.Sharding.Indexing;
+using Simulation.DataTier.Sharding.Indexing;
 using Simulation.Kernel.Faults;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>Checks a database's index, change log and storage against its product and its protocol.</summary>
 internal static class DatabaseFeatures

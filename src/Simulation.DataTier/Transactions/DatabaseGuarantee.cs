@@ -1,8 +1,8 @@
-using Simulation.Components.Sharding;
 using Simulation.Components.Stores.Levels;
+using Simulation.DataTier.Sharding;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>Names the consistency model that a database provides, which may differ from its level's name.</summary>
 internal static class DatabaseGuarantee

@@ -1,10 +1,10 @@
-using Simulation.Components.Sharding;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Workloads;
+using Simulation.DataTier.Sharding;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>Implements <see cref="IReplicaLimits"/> for a database.</summary>
 internal static class DatabaseLimits

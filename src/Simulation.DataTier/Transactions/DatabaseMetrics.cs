@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>The transaction metrics of a database.</summary>
 /// <param name="registry">The run's metric registry.</param>

@@ -1,10 +1,10 @@
 using Simulation.Components.Products;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <content>The isolation level and the timeouts that result from the keys and the product.</content>
-public sealed partial record DatabaseOptions
+internal sealed partial record DatabaseOptions
 {
     internal static readonly SimDuration DefaultLease = 5.Seconds;
     private static readonly SimDuration DefaultLockTimeout = 2.Seconds;

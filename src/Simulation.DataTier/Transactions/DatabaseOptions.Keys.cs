@@ -1,19 +1,17 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Products;
+using Simulation.Stores.Products;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <content>The rules for operations on single keys.</content>
-public sealed partial record DatabaseOptions : IKeyStoreOptions, IReplicatedOptions
+internal sealed partial record DatabaseOptions : IKeyStoreOptions, IReplicatedOptions
 {
     GroupSettings IReplicatedOptions.GroupSettings => DatabasePlan.Resolve(this).Store.GroupSettings;
 
     KeyRules IKeyStoreOptions.KeyRules => KeyRules.Of(Product);
 
     ChosenProduct? IKeyStoreOptions.Product => Product;
-
-    string IKeyStoreOptions.ProtocolName => DatabasePlan.Resolve(this).Store.Protocol.Name;
 
     string? IKeyStoreOptions.LeaderSetting(string region) =>
         DatabasePlan.Resolve(this).Store.Protocol.LeaderSettingOf(region);

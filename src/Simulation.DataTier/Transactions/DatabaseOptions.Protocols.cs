@@ -1,16 +1,16 @@
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.Causal;
-using Simulation.Components.Stores.Chain;
-using Simulation.Components.Stores.Crdt;
 using Simulation.Components.Stores.FollowerReads;
-using Simulation.Components.Stores.MultiLeader;
-using Simulation.Components.Stores.Quorum;
 using Simulation.Kernel.Options;
+using Simulation.Stores;
+using Simulation.Stores.Causal;
+using Simulation.Stores.Chain;
+using Simulation.Stores.Crdt;
+using Simulation.Stores.MultiLeader;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <content>The settings of the protocols that only shards without transactions can run.</content>
-public sealed partial record DatabaseOptions
+internal sealed partial record DatabaseOptions
 {
     [Option("The settings of shards that use the quorum protocol.")]
     public QuorumOptions Quorum { get; init; } = new();

@@ -1,15 +1,15 @@
 using Simulation.Components.Products;
-using Simulation.Components.Stores.Failover;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
+using Simulation.Stores.Failover;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <content>The shorthand options for a primary with standbys, which map to the primary-backup
 /// protocol.</content>
-public sealed partial record DatabaseOptions : IPrimaryBackupSettings, IProductOptions
+internal sealed partial record DatabaseOptions : IPrimaryBackupSettings, IProductOptions
 {
     [Option(
         "The location of the first primary. With 'replicas', the database consists of only those standbys and a "

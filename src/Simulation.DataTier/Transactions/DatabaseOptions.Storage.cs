@@ -1,15 +1,16 @@
-using Simulation.Components.Sharding;
-using Simulation.Components.Sharding.Partitioning;
-using Simulation.Components.StorageEngines;
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
+using Simulation.DataTier.Sharding;
+using Simulation.DataTier.Sharding.Partitioning;
+using Simulation.DataTier.StorageEngines;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <content>The storage engine.</content>
-public sealed partial record DatabaseOptions : IStorageOwner, ICpuOptions, IReplicaLimits
+internal sealed partial record DatabaseOptions : IStorageOwner, ICpuOptions, IReplicaLimits
 {
     [Option(
         "The table, indexes and buffer pool, which give each request a cost in disk I/O. If off, only the log "

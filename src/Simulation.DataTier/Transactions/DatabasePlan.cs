@@ -1,13 +1,14 @@
-using Simulation.Components.Sharding.Indexing;
-using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Failover;
-using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Components.Stores.Raft;
+using Simulation.DataTier.Sharding.Indexing;
+using Simulation.DataTier.Sharding.Partitioning;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores;
+using Simulation.Stores.Failover;
+using Simulation.Stores.PrimaryBackup;
+using Simulation.Stores.Raft;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>The ways in which a <c>database</c> is deployed.</summary>
 internal enum DatabaseShape

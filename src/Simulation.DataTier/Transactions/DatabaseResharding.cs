@@ -1,10 +1,12 @@
+using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Components.Sharding;
-using Simulation.Components.Sharding.Partitioning;
-using Simulation.Components.Stores.Chain;
+using Simulation.DataTier.Sharding;
+using Simulation.DataTier.Sharding.Partitioning;
 using Simulation.Kernel.Faults;
+using Simulation.Stores.Chain;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>Decides whether and how the mover reshards a database.</summary>
 internal static class DatabaseResharding
@@ -13,7 +15,7 @@ internal static class DatabaseResharding
     public static FaultShortfall? FindRefusal(
         DatabaseOptions options,
         DatabaseShape shape,
-        Stores.StorePlan store
+        Simulation.Stores.StorePlan store
     ) =>
         options.Features.ReshardingRefusal
         ?? shape switch
@@ -40,7 +42,7 @@ internal static class DatabaseResharding
                 when !store.Protocol.ReplaysLeaderLog
                     && !store.Protocol.Roles.Contains(ChainStore.HeadRole) => new(
                 $"a shard of the {store.Protocol.Name} protocol has no single log that could order a move",
-                Stores.RingPlan.IsRing(store)
+                Simulation.Stores.RingPlan.IsRing(store)
                     ? "remove 'shards', 'partition' and 'routing' to get one ring, which grows by nodes"
                     : "use raft, chain or primary-backup shards"
             ),
@@ -66,7 +68,7 @@ internal static class DatabaseResharding
     /// <summary>
     /// Returns the effective partitioning. Products and transactions have equal shards instead of the default ring.
     /// </summary>
-    public static Sharding.PartitionOptions PartitionOf(DatabaseOptions options)
+    public static Simulation.DataTier.Sharding.PartitionOptions PartitionOf(DatabaseOptions options)
     {
         bool isEven =
             (options.Features.Moves is not null || options.Isolation is not null)

@@ -1,9 +1,10 @@
-using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.DataTier.Sharding;
 using Simulation.Kernel.Options;
+using Simulation.Stores;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>Checks that the options of a database fit together.</summary>
 internal static class DatabaseValidator

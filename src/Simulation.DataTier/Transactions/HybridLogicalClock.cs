@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>
 /// A hybrid logical clock in a single number. It stays close to physical time and never falls behind a

@@ -1,7 +1,8 @@
-using Simulation.Components.Stores;
+using Simulation.Components;
 using Simulation.Kernel.Faults;
+using Simulation.Stores;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>Finds the values in valid database options that the database's plan does not provide.</summary>
 internal static class IgnoredDatabaseOptions

@@ -1,6 +1,6 @@
 using Simulation.Components.Products;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>Which version a transaction reads and which read locks it takes.</summary>
 internal enum ReadRule

@@ -1,14 +1,16 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
 using Simulation.Components.Sharding;
-using Simulation.Components.Sharding.Partitioning;
-using Simulation.Components.StorageEngines;
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.Quorum;
+using Simulation.DataTier.Sharding;
+using Simulation.DataTier.Sharding.Partitioning;
+using Simulation.DataTier.StorageEngines;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Stores;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>A database whose protocol partitions the keys itself, on a ring or as a managed service.</summary>
 internal static class OneGroupDatabase

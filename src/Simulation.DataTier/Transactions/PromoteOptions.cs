@@ -1,11 +1,11 @@
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>The options of <c>promote:</c>.</summary>
-public sealed record PromoteOptions : IValidatedOptions
+internal sealed record PromoteOptions : IValidatedOptions
 {
     [Option(
         "Who promotes a standby. With auto, it happens as soon as a majority loses contact with the "
@@ -62,7 +62,7 @@ public sealed record PromoteOptions : IValidatedOptions
 }
 
 /// <summary>Whether a standby is promoted automatically or by an operator.</summary>
-public enum PromotionPolicy
+internal enum PromotionPolicy
 {
     /// <summary>The replicas promote a standby automatically.</summary>
     Auto,

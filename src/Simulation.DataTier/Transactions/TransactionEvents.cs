@@ -1,4 +1,4 @@
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>The names of a transactional database's timeline events.</summary>
 internal static class TransactionEvents

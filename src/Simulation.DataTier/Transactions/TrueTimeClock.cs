@@ -1,7 +1,7 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions;
+namespace Simulation.DataTier.Transactions;
 
 /// <summary>A node's clock with an assumed uncertainty bound, like Spanner's TrueTime.</summary>
 /// <param name="options">The uncertainty settings.</param>

@@ -2,8 +2,8 @@ using Simulation.Experiments.Surveys;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
-using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
 
 namespace Simulation.Experiments.Availability;
 

@@ -1,9 +1,9 @@
 using Simulation.Experiments.Surveys;
+using Simulation.Language.Format;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Reports.Surveys;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Experiments.Availability;
 

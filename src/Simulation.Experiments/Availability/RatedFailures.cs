@@ -1,11 +1,11 @@
-using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.Language.Format;
 using Simulation.Reports;
 using Simulation.Reports.Surveys;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

@@ -1,5 +1,5 @@
+using Simulation.Language.Format;
 using Simulation.Reports.Surveys;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Experiments.Availability;
 

@@ -1,8 +1,8 @@
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Quantities;
+using Simulation.Language.Format;
 using Simulation.Reports.Surveys;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Experiments.Availability;

@@ -1,5 +1,5 @@
 using Simulation.Reports.Capacity;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Experiments.Capacity;
 

@@ -1,8 +1,9 @@
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Time;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 

@@ -1,6 +1,6 @@
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Capacity;
 

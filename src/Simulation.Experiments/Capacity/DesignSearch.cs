@@ -1,9 +1,10 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Kernel.Time;
+using Simulation.Language.Format;
 using Simulation.Reports.Capacity;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Evidence;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;

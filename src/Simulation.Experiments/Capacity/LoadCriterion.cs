@@ -1,11 +1,11 @@
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Language.Format;
+using Simulation.Language.Slo;
 using Simulation.Reports;
 using Simulation.Reports.Capacity;
-using Simulation.Scenarios.Format;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Slo;
 
 namespace Simulation.Experiments.Capacity;
 

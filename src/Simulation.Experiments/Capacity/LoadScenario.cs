@@ -1,10 +1,11 @@
 using System.Globalization;
-using Simulation.Cli.Lab;
 using Simulation.Components.Workloads;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
+using Simulation.Language.Yaml;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Experiments.Capacity;

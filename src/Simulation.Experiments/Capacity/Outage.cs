@@ -1,9 +1,9 @@
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Topologies;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
+using Simulation.Language.Yaml;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Yaml;
 using static Simulation.Scenarios.Yaml.ScenarioDocument;
 
 namespace Simulation.Experiments.Capacity;

@@ -1,8 +1,8 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
+using Simulation.Language.Format;
 using Simulation.Reports.Capacity;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Experiments.Capacity;
 

@@ -1,7 +1,7 @@
-using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 using Simulation.Reports.Comparisons;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Experiments.Comparisons;
 

@@ -1,5 +1,5 @@
 using Simulation.Reports.Comparisons;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Experiments.Comparisons;
 

@@ -1,11 +1,11 @@
-using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Kernel.Quantities;
+using Simulation.Measurement.Expressions;
 using Simulation.Reports;
 using Simulation.Reports.Comparisons;
 using Simulation.Reports.Designs;
-using Simulation.Scenarios.Expressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Comparisons;
 

@@ -1,5 +1,4 @@
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Reports;
 using Simulation.Reports.Designs;

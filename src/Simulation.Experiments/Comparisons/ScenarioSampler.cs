@@ -1,4 +1,4 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Reports.Comparisons;
 using Simulation.Scenarios.Running;

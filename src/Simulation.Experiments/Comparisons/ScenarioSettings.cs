@@ -1,11 +1,12 @@
 using Simulation.Experiments.Lab;
+using Simulation.Language.Matrix;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Reports.Comparisons;
 using Simulation.Reports.Files;
+using Simulation.Results.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Experiments.Comparisons;
 

@@ -1,8 +1,8 @@
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Reports;
 using Simulation.Reports.Comparisons;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

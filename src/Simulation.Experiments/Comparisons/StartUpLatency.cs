@@ -1,7 +1,8 @@
 using Simulation.Kernel.Time;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
 using Simulation.Reports.Designs;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Measuring;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Comparisons;

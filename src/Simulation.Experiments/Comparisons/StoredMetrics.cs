@@ -1,9 +1,9 @@
 using Simulation.Kernel.Metrics;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
 using Simulation.Reports.Comparisons;
-using Simulation.Scenarios.Expressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Comparisons;
 

@@ -1,11 +1,10 @@
-using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 using Simulation.Reports.Files;
 
-namespace Simulation.Cli.Invocation;
+namespace Simulation.Experiments.Invocation;
 
 /// <summary>An error that ends a command and is not a bug. Its message is shown to the user.</summary>
-public sealed class CommandFailure(ExitCode exit, string message) : Exception(message)
+internal sealed class CommandFailure(ExitCode exit, string message) : Exception(message)
 {
     /// <summary>The process exit code.</summary>
     public ExitCode Exit { get; } = exit;

@@ -1,9 +1,9 @@
 using Simulation.Kernel.Options;
 
-namespace Simulation.Cli.Invocation;
+namespace Simulation.Experiments.Invocation;
 
 /// <summary>Finds "did you mean" suggestions by edit distance.</summary>
-public static class Likeness
+internal static class Likeness
 {
     /// <summary>Returns the most similar known word, or null if none is similar enough.</summary>
     public static string? Nearest(string word, IEnumerable<string> known)

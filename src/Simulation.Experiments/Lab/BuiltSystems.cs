@@ -1,4 +1,3 @@
-using Simulation.Cli.Lab;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Scenarios.Running;

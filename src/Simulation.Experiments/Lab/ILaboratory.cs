@@ -1,13 +1,13 @@
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Reference;
 using Simulation.Components;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Reference;
 
-namespace Simulation.Cli.Lab;
+namespace Simulation.Experiments.Lab;
 
 /// <summary>
 /// The services that commands use: loading scenarios, planning their runs and reading the catalogues.
 /// </summary>
-public interface ILaboratory
+internal interface ILaboratory
 {
     /// <summary>The component, workload and fault kinds that a scenario can use.</summary>
     KindCatalog Kinds { get; }
@@ -35,4 +35,4 @@ public interface ILaboratory
 /// <param name="Name">The item's name.</param>
 /// <param name="Summary">A one-sentence description.</param>
 /// <param name="Detail">Further lines of description, or an empty string.</param>
-public sealed record CatalogueEntry(string Catalogue, string Name, string Summary, string Detail = "");
+internal sealed record CatalogueEntry(string Catalogue, string Name, string Summary, string Detail = "");

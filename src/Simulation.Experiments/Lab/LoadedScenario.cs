@@ -1,11 +1,12 @@
 using Simulation.Components;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
+using Simulation.Language.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 
-namespace Simulation.Cli.Lab;
+namespace Simulation.Experiments.Lab;
 
 /// <summary>The result of loading a scenario: its planned runs, or its errors.</summary>
 /// <param name="Name">The scenario's name, or an empty string if it could not be read.</param>
@@ -13,7 +14,7 @@ namespace Simulation.Cli.Lab;
 /// <param name="ProblemCount">The number of errors, excluding warnings.</param>
 /// <param name="Problems">Formats all errors and warnings, as GitHub annotations if the argument is true.
 /// Returns an empty string if there are none.</param>
-public sealed record LoadedScenario(
+internal sealed record LoadedScenario(
     string Name,
     IReadOnlyList<PlannedRun> Runs,
     int ProblemCount,
@@ -42,7 +43,7 @@ public sealed record LoadedScenario(
 /// <param name="Label">The matrix values and seed, for progress messages.</param>
 /// <param name="Resolved">The scenario text with includes and parameters resolved.</param>
 /// <param name="Run">Executes the run. Returns null if it is cancelled.</param>
-public sealed record PlannedRun(string Label, ulong Seed, string Resolved, Func<RunWishes, RunResult?> Run)
+internal sealed record PlannedRun(string Label, ulong Seed, string Resolved, Func<RunWishes, RunResult?> Run)
 {
     /// <summary>The run's matrix values.</summary>
     public IReadOnlyList<CellValue> Cell { get; init; } = [];
@@ -60,7 +61,7 @@ public sealed record PlannedRun(string Label, ulong Seed, string Resolved, Func<
 }
 
 /// <summary>The options and callbacks for executing a run.</summary>
-public sealed record RunWishes
+internal sealed record RunWishes
 {
     /// <summary>Called periodically with the completed fraction of the run, from 0 to 1.</summary>
     public Action<double>? Progress { get; init; }
@@ -92,7 +93,7 @@ public sealed record RunWishes
     internal bool RecordsStates { get; init; }
 
     /// <inheritdoc cref="RunOptions.OnWorldCreated"/>
-    internal Action<Kernel.World>? OnWorldCreated { get; init; }
+    internal Action<Simulation.Kernel.World>? OnWorldCreated { get; init; }
 
     /// <summary>The simulated time at which to stop, or null to run to the end.</summary>
     public SimTime? Until { get; init; }

@@ -1,4 +1,3 @@
-using Simulation.Cli.Lab;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Randomness;
 using Simulation.Reports;

@@ -1,12 +1,12 @@
 using System.Globalization;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
 
-namespace Simulation.Cli.Lab;
+namespace Simulation.Experiments.Lab;
 
 /// <summary>A scenario file and the command-line overrides to apply to it.</summary>
-public sealed record ScenarioSource
+internal sealed record ScenarioSource
 {
     /// <summary>The file's path, as the user wrote it.</summary>
     public required string Path { get; init; }

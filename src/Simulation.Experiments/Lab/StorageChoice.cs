@@ -1,6 +1,5 @@
-using Simulation.Cli.Lab;
+using Simulation.Language.Format;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Experiments.Lab;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Simulation.Cli.Invocation;
 using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 using Simulation.Reports.Files;

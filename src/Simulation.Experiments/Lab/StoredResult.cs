@@ -1,10 +1,9 @@
 using System.Text.Json;
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 using Simulation.Reports.Files;
 using Simulation.Reports.Json;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Lab;

@@ -1,13 +1,13 @@
-using Simulation.Cli.Lab;
 using Simulation.Experiments.Availability;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
 using Simulation.Experiments.Variations;
 using Simulation.Reports;
 using Simulation.Reports.Surveys;
 using Simulation.Reports.Variations;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Layouts;
 

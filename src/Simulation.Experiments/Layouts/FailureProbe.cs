@@ -2,6 +2,7 @@ using Simulation.Experiments.Capacity;
 using Simulation.Experiments.Variations;
 using Simulation.Reports.Capacity;
 using Simulation.Reports.Variations;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Layouts;

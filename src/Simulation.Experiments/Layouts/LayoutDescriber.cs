@@ -1,9 +1,9 @@
 using Simulation.Components.Placement;
 using Simulation.Experiments.Variations;
 using Simulation.Kernel.Quantities;
+using Simulation.Language.Format;
 using Simulation.Reports;
 using Simulation.Reports.Variations;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

@@ -1,12 +1,13 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
 using Simulation.Experiments.Variations;
 using Simulation.Kernel.Time;
+using Simulation.Language.Problems;
 using Simulation.Reports;
 using Simulation.Reports.Variations;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Layouts;

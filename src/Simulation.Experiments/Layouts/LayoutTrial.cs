@@ -1,6 +1,6 @@
 using Simulation.Experiments.Surveys;
 using Simulation.Experiments.Variations;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Experiments.Layouts;
 

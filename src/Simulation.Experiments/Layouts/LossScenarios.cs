@@ -1,8 +1,9 @@
-using Simulation.Cli.Lab;
 using Simulation.Components.Workloads;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Surveys;
 using Simulation.Experiments.Variations;
 using Simulation.Kernel.Time;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Yaml;
 

@@ -2,10 +2,11 @@ using Simulation.Experiments.Variations;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
+using Simulation.Language.Yaml;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Headlines;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Experiments.Layouts;

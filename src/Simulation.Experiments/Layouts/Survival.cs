@@ -1,16 +1,15 @@
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Components.Workloads;
+using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
 using Simulation.Experiments.Variations;
+using Simulation.Language.Format;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Variations;
-using Simulation.Scenarios.Format;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Layouts;
 

@@ -2,10 +2,10 @@ using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Experiments.Variations;
 using Simulation.Kernel.Topologies;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
+using Simulation.Language.Options;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Experiments.Layouts;
 

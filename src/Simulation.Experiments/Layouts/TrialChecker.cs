@@ -2,6 +2,7 @@ using Simulation.Experiments.Variations;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
 using Simulation.Reports.Variations;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

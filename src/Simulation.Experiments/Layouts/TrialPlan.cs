@@ -1,6 +1,6 @@
-using Simulation.Cli.Lab;
 using Simulation.Components;
 using Simulation.Components.Placement;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Surveys;
 using Simulation.Experiments.Variations;
 using Simulation.Kernel.Quantities;

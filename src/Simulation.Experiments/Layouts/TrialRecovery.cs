@@ -1,5 +1,6 @@
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Layouts;

@@ -1,4 +1,4 @@
-namespace Simulation.Cli.Reference;
+namespace Simulation.Experiments.Reference;
 
 /// <summary>
 /// A generated Markdown page of the reference. Its text depends only on the simlab version.
@@ -7,7 +7,7 @@ namespace Simulation.Cli.Reference;
 /// <param name="Title">The page's title.</param>
 /// <param name="Summary">A short description of the contents.</param>
 /// <param name="Body">The text after the summary, ending in a line feed.</param>
-public sealed record ReferencePage(string File, string Title, string Summary, string Body)
+internal sealed record ReferencePage(string File, string Title, string Summary, string Body)
 {
     /// <summary>The command that regenerates all pages from the root of a clone.</summary>
     public const string Command = "simlab list --reference results/reference";

@@ -1,4 +1,4 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 
 namespace Simulation.Experiments.Runs;
 

@@ -1,5 +1,5 @@
 using System.Runtime.ExceptionServices;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Sweeps;
 using Simulation.Scenarios.Running;
 

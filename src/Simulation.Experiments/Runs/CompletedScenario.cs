@@ -2,7 +2,7 @@ using Simulation.Experiments.Lab;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Experiments.Runs;
 

@@ -1,5 +1,5 @@
-using Simulation.Cli.Lab;
-using Simulation.Scenarios.Problems;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 

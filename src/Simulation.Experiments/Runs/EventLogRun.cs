@@ -1,4 +1,3 @@
-using Simulation.Cli.Lab;
 using Simulation.Experiments.Lab;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;

@@ -1,6 +1,6 @@
 using System.Runtime.ExceptionServices;
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Reports;
 
 namespace Simulation.Experiments.Runs;

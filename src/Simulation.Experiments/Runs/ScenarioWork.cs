@@ -1,10 +1,10 @@
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Components;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Files;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Runs;

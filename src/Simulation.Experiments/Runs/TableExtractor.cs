@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Experiments.Runs;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Yaml;
 

@@ -1,5 +1,6 @@
 using Simulation.Kernel.Time;
 using Simulation.Reports.Surveys;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

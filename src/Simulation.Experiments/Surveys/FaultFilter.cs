@@ -1,5 +1,5 @@
 using System.IO.Enumeration;
-using Simulation.Cli.Invocation;
+using Simulation.Experiments.Invocation;
 using Simulation.Reports;
 
 namespace Simulation.Experiments.Surveys;

@@ -1,10 +1,11 @@
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Time;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
 using Simulation.Reports.Surveys;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Evidence;
-using Simulation.Scenarios.Expressions;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Surveys;

@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Yaml;
 

@@ -1,4 +1,6 @@
-using Simulation.Scenarios.Expressions;
+using Simulation.Language.Yaml;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;

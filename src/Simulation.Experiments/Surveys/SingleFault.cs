@@ -1,5 +1,5 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using static Simulation.Scenarios.Yaml.ScenarioDocument;

@@ -1,6 +1,6 @@
 using Simulation.Components.Workloads;
+using Simulation.Language.Format;
 using Simulation.Reports.Surveys;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Experiments.Surveys;

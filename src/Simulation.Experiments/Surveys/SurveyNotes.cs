@@ -1,6 +1,7 @@
 using Simulation.Kernel.Time;
 using Simulation.Reports;
 using Simulation.Reports.Surveys;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

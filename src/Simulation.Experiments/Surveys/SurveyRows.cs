@@ -1,7 +1,7 @@
 using Simulation.Experiments.Runs;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Surveys;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Experiments.Surveys;
 

@@ -1,15 +1,15 @@
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
 using Simulation.Experiments.Comparisons;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Surveys;
-using Simulation.Scenarios.Expressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Surveys;
 

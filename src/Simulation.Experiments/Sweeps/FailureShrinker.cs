@@ -1,6 +1,6 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel.Determinism;
-using Simulation.Scenarios.Shrinking;
+using Simulation.Language.Shrinking;
 
 namespace Simulation.Experiments.Sweeps;
 

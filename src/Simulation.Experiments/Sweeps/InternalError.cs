@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Simulation.Cli.Invocation;
 using Simulation.Components.Extensions;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;

@@ -1,7 +1,7 @@
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Problems;
 using Simulation.Reports;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Search;
 
 namespace Simulation.Experiments.Sweeps;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Simulation.Cli.Lab;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Search;
 

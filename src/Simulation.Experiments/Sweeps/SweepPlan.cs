@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
-using Simulation.Cli.Lab;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Reports;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Search;
 
 namespace Simulation.Experiments.Sweeps;

@@ -1,5 +1,6 @@
 using Simulation.Campaigns;
 using Simulation.Reports;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
 

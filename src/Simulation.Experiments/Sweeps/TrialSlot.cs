@@ -1,6 +1,6 @@
 using Simulation.Campaigns;
-using Simulation.Cli.Lab;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 
 namespace Simulation.Experiments.Sweeps;
 

@@ -1,6 +1,6 @@
 using Simulation.Campaigns;
-using Simulation.Cli.Lab;
 using Simulation.Components;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel;
 using Simulation.Kernel.Determinism;
 

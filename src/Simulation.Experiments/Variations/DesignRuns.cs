@@ -1,9 +1,10 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Kernel.Time;
+using Simulation.Language.Problems;
 using Simulation.Reports;
 using Simulation.Reports.Variations;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 

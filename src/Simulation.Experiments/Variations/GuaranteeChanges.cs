@@ -1,6 +1,6 @@
 using Simulation.Reports.Variations;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Setup;
 
 namespace Simulation.Experiments.Variations;

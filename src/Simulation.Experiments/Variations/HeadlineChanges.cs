@@ -2,7 +2,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Variations;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Experiments.Variations;
 

@@ -1,7 +1,8 @@
 using Simulation.Components.Placement;
 using Simulation.Kernel.Topologies;
+using Simulation.Language.Format;
+using Simulation.Language.Yaml;
 using Simulation.Reports;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Yaml;
 

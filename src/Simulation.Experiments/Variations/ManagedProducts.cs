@@ -1,7 +1,7 @@
 using Simulation.Components.Products;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Experiments.Variations;
 

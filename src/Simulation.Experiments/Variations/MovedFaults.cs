@@ -2,6 +2,7 @@ using Simulation.Components.Placement;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Topologies;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Yaml;
 using static Simulation.Scenarios.Yaml.ScenarioDocument;

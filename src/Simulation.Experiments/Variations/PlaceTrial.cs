@@ -1,8 +1,9 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
 using Simulation.Reports.Variations;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 

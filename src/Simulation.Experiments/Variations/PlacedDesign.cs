@@ -1,5 +1,5 @@
-using Simulation.Cli.Lab;
 using Simulation.Components.Placement;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel.Faults;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;

@@ -1,5 +1,6 @@
 using Simulation.Reports;
 using Simulation.Reports.Variations;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Blame;
 using Simulation.Scenarios.Running;
 

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Reports;
 using Simulation.Reports.Variations;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Settings;
 
 namespace Simulation.Experiments.Variations;

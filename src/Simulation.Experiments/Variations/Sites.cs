@@ -1,4 +1,5 @@
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Settings;
 using Simulation.Scenarios.Yaml;

@@ -1,8 +1,9 @@
-using Simulation.Cli.Lab;
 using Simulation.Components.Workloads;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
+using Simulation.Language.Yaml;
+using Simulation.Measurement.Expressions;
 using Simulation.Scenarios.Headlines;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Settings;

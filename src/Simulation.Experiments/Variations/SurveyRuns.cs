@@ -1,9 +1,11 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Time;
+using Simulation.Language.Yaml;
+using Simulation.Measurement.Expressions;
 using Simulation.Reports.Variations;
-using Simulation.Scenarios.Expressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;

@@ -1,10 +1,10 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Metrics;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Variations;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Experiments.Variations;
 

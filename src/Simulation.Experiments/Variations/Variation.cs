@@ -1,5 +1,5 @@
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Reports;
 using Simulation.Reports.Variations;

@@ -1,8 +1,8 @@
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Expressions;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Headlines;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Variations;
 

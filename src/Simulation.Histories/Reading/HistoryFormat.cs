@@ -1,7 +1,7 @@
 namespace Simulation.Histories.Reading;
 
 /// <summary>The supported history file formats. The format is detected from a file's content.</summary>
-public enum HistoryFormat
+internal enum HistoryFormat
 {
     /// <summary>
     /// simlab's own format: one JSON event per line, with <c>index</c> and usually <c>time</c>.

@@ -5,14 +5,14 @@ namespace Simulation.Histories.Reading;
 /// <param name="Histories">One history, or one per line for a file of cases. They may be incomplete if there
 /// are errors.</param>
 /// <param name="Problems">The errors in file order. The histories are reliable only if this is empty.</param>
-public sealed record HistoryFile(
+internal sealed record HistoryFile(
     HistoryFormat Format,
     IReadOnlyList<History> Histories,
     IReadOnlyList<HistoryProblem> Problems
 );
 
 /// <summary>Reads history files in any <see cref="HistoryFormat"/>.</summary>
-public static class HistoryReader
+internal static class HistoryReader
 {
     /// <summary>The length at which the first line may have been truncated for format detection.</summary>
     private const int LongLineLength = 1 << 14;

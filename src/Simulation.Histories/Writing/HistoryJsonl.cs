@@ -6,7 +6,7 @@ namespace Simulation.Histories.Writing;
 /// <summary>
 /// Writes a history as one JSON event per line, with Jepsen's field names. The output is deterministic.
 /// </summary>
-public static class HistoryJsonl
+internal static class HistoryJsonl
 {
     /// <summary>Returns the history as text. Every line ends in a line feed.</summary>
     public static string ToText(History history)

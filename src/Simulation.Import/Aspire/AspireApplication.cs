@@ -1,5 +1,5 @@
 using Simulation.Import.Input;
-using Simulation.Scenarios.Secrecy;
+using Simulation.Results.Secrecy;
 
 namespace Simulation.Import.Aspire;
 

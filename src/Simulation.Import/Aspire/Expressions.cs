@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Simulation.Import.Input;
-using Simulation.Scenarios.Secrecy;
+using Simulation.Results.Secrecy;
 
 namespace Simulation.Import.Aspire;
 

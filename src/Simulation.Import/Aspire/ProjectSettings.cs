@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Simulation.Import.Input;
-using Simulation.Scenarios.Secrecy;
+using Simulation.Results.Secrecy;
 
 namespace Simulation.Import.Aspire;
 

@@ -6,7 +6,7 @@ namespace Simulation.Kernel.Actors;
 /// <summary>
 /// A <see cref="TimeProvider"/> backed by the event loop, for Polly and async code inside the simulation.
 /// </summary>
-public sealed class SimTimeProvider(EventLoop loop) : TimeProvider
+internal sealed class SimTimeProvider(EventLoop loop) : TimeProvider
 {
     /// <summary>The calendar time at which every run starts.</summary>
     public static readonly DateTimeOffset Epoch = new(2030, 1, 1, 0, 0, 0, TimeSpan.Zero);

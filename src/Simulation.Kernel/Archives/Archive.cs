@@ -10,7 +10,7 @@ namespace Simulation.Kernel.Archives;
 /// If the file cannot be created or extended, data stays in memory and is never lost. Only one thread may
 /// write. After writing ends, any number of threads may read.
 /// </remarks>
-public sealed class Archive
+internal sealed class Archive
 {
     private const int DefaultMemoryLimitBytes = 8 * 1024 * 1024;
 
@@ -86,7 +86,7 @@ public sealed class Archive
 }
 
 /// <summary>A handle to bytes stored in an <see cref="Archive"/>.</summary>
-public readonly record struct ArchivedBytes
+internal readonly record struct ArchivedBytes
 {
     [ThreadStatic]
     private static byte[]? _readBuffer;

@@ -7,7 +7,7 @@ namespace Simulation.Kernel.Archives;
 /// end.
 /// </summary>
 /// <remarks>Source: Knuth, The Art of Computer Programming 3, section 5.4, external sorting.</remarks>
-public sealed class NumberSorter
+internal sealed class NumberSorter
 {
     private const int MaxRunLength = 1 << 18;
     private const int PageLength = 4_096;

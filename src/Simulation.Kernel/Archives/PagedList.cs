@@ -9,7 +9,7 @@ namespace Simulation.Kernel.Archives;
 /// <param name="count">The number of elements.</param>
 /// <param name="pageLength">The number of elements per page. The last page may have fewer.</param>
 /// <param name="unpack">Loads the page with the given index. May be called from several threads.</param>
-public sealed class PagedList<T>(int count, int pageLength, Func<int, T[]> unpack) : IReadOnlyList<T>
+internal sealed class PagedList<T>(int count, int pageLength, Func<int, T[]> unpack) : IReadOnlyList<T>
 {
     private Page? _cachedPage;
 

@@ -10,7 +10,7 @@ namespace Simulation.Kernel.Archives;
 /// </summary>
 /// <param name="empty">The initial value of each element.</param>
 /// <param name="memoryMaxBytes">The maximum number of bytes kept in memory.</param>
-public sealed class SpillingArray<T>(T empty, int memoryMaxBytes = 16 << 20)
+internal sealed class SpillingArray<T>(T empty, int memoryMaxBytes = 16 << 20)
     where T : unmanaged
 {
     /// <summary>The number of elements that are evicted and reloaded together.</summary>

@@ -6,7 +6,7 @@ namespace Simulation.Kernel.Determinism;
 /// Detects determinism violations: work that runs outside the simulation's thread or clock. A violation
 /// invalidates the run's fingerprint and is reported with the result.
 /// </summary>
-public sealed class Tripwires
+internal sealed class Tripwires
 {
     private readonly ConcurrentQueue<string> _violations = new();
     private readonly int _ownerThreadId;

@@ -33,7 +33,7 @@ public sealed class EventLoop
     public long EventCount { get; private set; }
 
     /// <summary>The number of scheduled events that have not fired yet.</summary>
-    public int PendingCount => _queue.Count;
+    internal int PendingCount => _queue.Count;
 
     /// <summary>Whether any work is ready to run at the current time.</summary>
     internal bool HasRunnable => _runQueueCount > 0;
@@ -301,7 +301,7 @@ public sealed class EventLoop
 /// <summary>
 /// Thrown when simulated code throws. This is a bug in simlab or in a component, never an injected fault.
 /// </summary>
-public sealed class SimulationFailure(Exception cause, SimTime at)
+internal sealed class SimulationFailure(Exception cause, SimTime at)
     : Exception($"At {at}: {cause.Message}", cause)
 {
     /// <summary>The simulated time of the failure.</summary>
@@ -309,4 +309,4 @@ public sealed class SimulationFailure(Exception cause, SimTime at)
 }
 
 /// <summary>Thrown when a run is cancelled from another thread because it exceeded a time or resource limit.</summary>
-public sealed class RunCalledOff(SimTime at) : Exception($"Run cancelled at {at}");
+internal sealed class RunCalledOff(SimTime at) : Exception($"Run cancelled at {at}");

@@ -7,7 +7,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>latency</c> fault.</summary>
-public sealed record AddedLatencyOptions : NetworkTarget
+internal sealed record AddedLatencyOptions : NetworkTarget
 {
     [Option("The latency added to each message, as a duration or a distribution. Like tc netem's delay.")]
     public required Distribution Add { get; init; }
@@ -27,7 +27,7 @@ public sealed record AddedLatencyOptions : NetworkTarget
 }
 
 /// <summary>A fault that adds latency to messages.</summary>
-public sealed class AddedLatency(AddedLatencyOptions options) : MessageFault(options)
+internal sealed class AddedLatency(AddedLatencyOptions options) : MessageFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

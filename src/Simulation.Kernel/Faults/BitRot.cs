@@ -5,14 +5,14 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>bit-rot</c> fault.</summary>
-public sealed record BitRotOptions : NodeTarget
+internal sealed record BitRotOptions : NodeTarget
 {
     [Option("The percentage of stored records that are corrupted.", Min = "0%", Max = "100%")]
     public Ratio Share { get; init; } = new(10_000);
 }
 
 /// <summary>A fault that flips bits in records that are already on disk.</summary>
-public sealed class BitRot(BitRotOptions options)
+internal sealed class BitRot(BitRotOptions options)
     : NodeFault(options, "disk affected", "disks affected", isTouch: false)
 {
     /// <summary>The catalogue entry for this fault.</summary>

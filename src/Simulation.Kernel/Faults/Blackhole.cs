@@ -3,10 +3,10 @@ using Simulation.Kernel.Networking;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>blackhole</c> fault.</summary>
-public sealed record BlackholeOptions : NetworkTarget;
+internal sealed record BlackholeOptions : NetworkTarget;
 
 /// <summary>A fault that silently drops messages, like a broken route or a firewall DROP rule.</summary>
-public sealed class Blackhole(BlackholeOptions options) : MessageFault(options)
+internal sealed class Blackhole(BlackholeOptions options) : MessageFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -8,7 +8,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>brownout</c> fault.</summary>
-public sealed record BrownoutOptions : NetworkTarget
+internal sealed record BrownoutOptions : NetworkTarget
 {
     [Option("The latency added to each message, as a duration or a distribution.")]
     public Distribution Add { get; init; } = Distribution.Constant(50_000_000);
@@ -26,7 +26,7 @@ public sealed record BrownoutOptions : NetworkTarget
 }
 
 /// <summary>A fault that degrades nodes with latency and packet loss without taking them down.</summary>
-public sealed class Brownout(BrownoutOptions options) : MessageFault(options)
+internal sealed class Brownout(BrownoutOptions options) : MessageFault(options)
 {
     /// <summary>The CPU time that a healthy node spends on one message.</summary>
     private static readonly SimDuration MessageCost = 50.Microseconds;

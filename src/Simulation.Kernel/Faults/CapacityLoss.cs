@@ -4,7 +4,7 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>capacity-loss</c> fault.</summary>
-public sealed record CapacityLossOptions : NodeTarget
+internal sealed record CapacityLossOptions : NodeTarget
 {
     [Option(
         "The percentage of the matching nodes to take down, rounded down to whole nodes.",
@@ -32,7 +32,7 @@ public sealed record CapacityLossOptions : NodeTarget
 }
 
 /// <summary>A fault that takes down a percentage of the nodes.</summary>
-public static class CapacityLoss
+internal static class CapacityLoss
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -7,7 +7,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>churn</c> fault.</summary>
-public sealed record ChurnOptions : NodeTarget
+internal sealed record ChurnOptions : NodeTarget
 {
     private static readonly SimDuration CycleMin = 100.Microseconds;
 
@@ -42,7 +42,7 @@ public sealed record ChurnOptions : NodeTarget
 /// Source: Barlow and Proschan, "Statistical Theory of Reliability and Life Testing", Holt 1975, chapter 7
 /// (alternating renewal). A node's availability is Up / (Up + Down).
 /// </remarks>
-public sealed class Churn(ChurnOptions options) : Fault
+internal sealed class Churn(ChurnOptions options) : Fault
 {
     private readonly List<FailureCycle> _cycles = [];
 

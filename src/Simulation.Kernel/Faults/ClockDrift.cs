@@ -4,7 +4,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>clock-drift</c> fault.</summary>
-public sealed record ClockDriftOptions : NodeTarget
+internal sealed record ClockDriftOptions : NodeTarget
 {
     [Option(
         "The clock drift in parts per million. A negative value makes the clocks run slow. Typical "
@@ -16,7 +16,7 @@ public sealed record ClockDriftOptions : NodeTarget
 }
 
 /// <summary>A fault that makes node clocks run fast or slow.</summary>
-public sealed class ClockDrift(ClockDriftOptions options)
+internal sealed class ClockDrift(ClockDriftOptions options)
     : NodeFault(options, "clock drifted", "clocks drifted")
 {
     /// <summary>The catalogue entry for this fault.</summary>

@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>clock-jump</c> fault.</summary>
-public sealed record ClockJumpOptions : NodeTarget
+internal sealed record ClockJumpOptions : NodeTarget
 {
     [Option(
         "How far the clocks jump forward. A negative value makes them jump backward.",
@@ -38,7 +38,8 @@ public sealed record ClockJumpOptions : NodeTarget
 /// Source: Mills, "Computer Network Time Synchronization", 2nd edition, chapter 2. ntpd steps a clock that is
 /// more than 128 ms off, and slews smaller offsets at up to 500 ppm.
 /// </remarks>
-public sealed class ClockJump(ClockJumpOptions options) : NodeFault(options, "clock jumped", "clocks jumped")
+internal sealed class ClockJump(ClockJumpOptions options)
+    : NodeFault(options, "clock jumped", "clocks jumped")
 {
     private static readonly SimDuration SlewStep = 10.Milliseconds;
 

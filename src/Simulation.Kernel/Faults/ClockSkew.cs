@@ -5,7 +5,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>clock-skew</c> fault.</summary>
-public sealed record ClockSkewOptions : NodeTarget
+internal sealed record ClockSkewOptions : NodeTarget
 {
     [Option(
         "How far the node clocks are set forward. A negative value sets them back.",
@@ -16,7 +16,8 @@ public sealed record ClockSkewOptions : NodeTarget
 }
 
 /// <summary>A fault that adds a fixed offset to node clocks.</summary>
-public sealed class ClockSkew(ClockSkewOptions options) : NodeFault(options, "clock skewed", "clocks skewed")
+internal sealed class ClockSkew(ClockSkewOptions options)
+    : NodeFault(options, "clock skewed", "clocks skewed")
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

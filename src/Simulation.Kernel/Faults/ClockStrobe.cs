@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>clock-strobe</c> fault.</summary>
-public sealed record ClockStrobeOptions : NodeTarget
+internal sealed record ClockStrobeOptions : NodeTarget
 {
     [Option("How far the clocks jump forward before they jump back.", Min = "-365d", Max = "365d")]
     public required SimDuration Delta { get; init; }
@@ -17,7 +17,7 @@ public sealed record ClockStrobeOptions : NodeTarget
 
 /// <summary>A fault that repeatedly moves node clocks forward and back.</summary>
 /// <remarks>Source: Jepsen's strobe-time nemesis.</remarks>
-public sealed class ClockStrobe(ClockStrobeOptions options) : Fault
+internal sealed class ClockStrobe(ClockStrobeOptions options) : Fault
 {
     private IReadOnlyList<Node> _nodes = [];
     private long _activationId;

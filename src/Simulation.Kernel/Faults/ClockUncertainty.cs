@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>clock-uncertainty</c> fault.</summary>
-public sealed record ClockUncertaintyOptions : NodeTarget
+internal sealed record ClockUncertaintyOptions : NodeTarget
 {
     [Option(
         "The maximum clock error just before the next time server poll. Like the upper bound of "
@@ -52,7 +52,7 @@ public sealed record ClockUncertaintyOptions : NodeTarget
 /// Source: Corbett et al., "Spanner", OSDI 2012, section 3. The error is a sawtooth from 1 to 7 ms that grows
 /// by 200 us per second over 30 s.
 /// </remarks>
-public sealed class ClockUncertainty(ClockUncertaintyOptions options) : Fault
+internal sealed class ClockUncertainty(ClockUncertaintyOptions options) : Fault
 {
     private readonly List<Sawtooth> _clockErrors = [];
 

@@ -8,7 +8,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>clog</c> fault.</summary>
-public sealed record ClogOptions : NetworkTarget
+internal sealed record ClogOptions : NetworkTarget
 {
     [Option(
         "Whether to clog the nodes one by one and then unclog them in random order, like FoundationDB's "
@@ -49,7 +49,7 @@ public sealed record ClogOptions : NetworkTarget
 
 /// <summary>A fault that holds messages in flight and delivers all of them when the clog ends.</summary>
 /// <remarks>Source: network and swizzle clogging in FoundationDB's simulator.</remarks>
-public sealed class Clog(ClogOptions options) : Fault
+internal sealed class Clog(ClogOptions options) : Fault
 {
     private ClogRule? _rule;
     private FaultedPaths? _paths;

@@ -3,14 +3,14 @@ using Simulation.Kernel.Options;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>cloud-outage</c> fault.</summary>
-public sealed record CloudOutageOptions : OutageTarget
+internal sealed record CloudOutageOptions : OutageTarget
 {
     [Option("The cloud that goes down.", Names = NameKind.Cloud)]
     public required string Cloud { get; init; }
 }
 
 /// <summary>A fault that takes down a whole cloud.</summary>
-public static class CloudOutage
+internal static class CloudOutage
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>compaction-stall</c> fault.</summary>
-public sealed record CompactionStallOptions : NodeTarget
+internal sealed record CompactionStallOptions : NodeTarget
 {
     [Option("The disk stall after the fault ends, per record of compaction backlog.", Min = "0ns")]
     public SimDuration Each { get; init; } = 100.Microseconds;
@@ -23,7 +23,7 @@ public sealed record CompactionStallOptions : NodeTarget
 /// Source: Balmau et al., "SILK: Preventing Latency Spikes in Log-Structured Merge Key-Value Stores", USENIX
 /// ATC 2019, section 2.3, on write stalls caused by postponed compaction.
 /// </remarks>
-public sealed class CompactionStall(CompactionStallOptions options)
+internal sealed class CompactionStall(CompactionStallOptions options)
     : NodeFault(options, "compaction held", "compactions held", isTouch: false)
 {
     private readonly List<(Node Node, long Before)> _suspendedNodes = [];

@@ -7,7 +7,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>What happens to a new connection when the connection limit is reached.</summary>
-public enum WhenFull
+internal enum WhenFull
 {
     /// <summary>The connection is refused immediately.</summary>
     Refuse,
@@ -17,7 +17,7 @@ public enum WhenFull
 }
 
 /// <summary>The options of the <c>connection-exhaustion</c> fault.</summary>
-public sealed record ConnectionExhaustionOptions : NodeTarget
+internal sealed record ConnectionExhaustionOptions : NodeTarget
 {
     [Option(
         "The maximum number of open connections per node. Each pair of processes that exchange "
@@ -41,7 +41,7 @@ public sealed record ConnectionExhaustionOptions : NodeTarget
 /// <summary>
 /// A fault that limits the connections of nodes, like a connection leak or a low file descriptor limit.
 /// </summary>
-public sealed class ConnectionExhaustion(ConnectionExhaustionOptions options) : Fault
+internal sealed class ConnectionExhaustion(ConnectionExhaustionOptions options) : Fault
 {
     private PoolRule? _rule;
     private string _target = "";

@@ -1,13 +1,13 @@
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>control-plane-outage</c> fault.</summary>
-public sealed record ControlPlaneOutageOptions;
+internal sealed record ControlPlaneOutageOptions;
 
 /// <summary>
 /// A fault that takes down the cloud control plane. Restarts and the failovers that depend on it wait until
 /// it recovers.
 /// </summary>
-public sealed class ControlPlaneOutage : Fault
+internal sealed class ControlPlaneOutage : Fault
 {
     private int _initialDeferredCount;
 

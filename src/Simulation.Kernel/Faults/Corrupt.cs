@@ -5,7 +5,7 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>corrupt</c> fault.</summary>
-public sealed record CorruptOptions : NetworkTarget
+internal sealed record CorruptOptions : NetworkTarget
 {
     [Option("The percentage of messages that are corrupted.", Min = "0%", Max = "100%")]
     public required Ratio Share { get; init; }
@@ -19,7 +19,7 @@ public sealed record CorruptOptions : NetworkTarget
 }
 
 /// <summary>A fault that corrupts messages in flight.</summary>
-public sealed class Corrupt(CorruptOptions options) : MessageFault(options)
+internal sealed class Corrupt(CorruptOptions options) : MessageFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

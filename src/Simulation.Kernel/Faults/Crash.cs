@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>crash</c> fault.</summary>
-public sealed record CrashOptions : NodeTarget, IReplicaTarget
+internal sealed record CrashOptions : NodeTarget, IReplicaTarget
 {
     /// <inheritdoc/>
     [Option(ReplicaTarget.ServiceSummary, Names = NameKind.Component, Default = "whole nodes")]
@@ -69,7 +69,7 @@ internal sealed record CrashBehavior(
 }
 
 /// <summary>A fault that crashes nodes between two messages and restarts them later.</summary>
-public sealed class Crash : Fault
+internal sealed class Crash : Fault
 {
     private readonly NodeTarget _nodeTarget;
     private readonly CrashBehavior _behavior;

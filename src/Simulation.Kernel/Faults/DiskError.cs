@@ -5,14 +5,14 @@ using Simulation.Kernel.Storage;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>disk-error</c> fault.</summary>
-public sealed record DiskErrorOptions : NodeTarget
+internal sealed record DiskErrorOptions : NodeTarget
 {
     [Option("The percentage of disk syncs that fail.", Min = "0%", Max = "100%")]
     public Ratio Share { get; init; } = Ratio.One;
 }
 
 /// <summary>A fault that makes disk syncs fail.</summary>
-public sealed class DiskError(DiskErrorOptions options) : DiskFault(options)
+internal sealed class DiskError(DiskErrorOptions options) : DiskFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

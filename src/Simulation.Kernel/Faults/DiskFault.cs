@@ -8,7 +8,7 @@ namespace Simulation.Kernel.Faults;
 /// The base class of faults that apply a <see cref="DiskRule"/> to each selected node while they are active.
 /// </summary>
 /// <param name="options">Selects the nodes.</param>
-public abstract class DiskFault(NodeTarget options)
+internal abstract class DiskFault(NodeTarget options)
     : NodeFault(options, "disk affected", "disks affected", isTouch: false)
 {
     private readonly List<(Node Node, DiskRule Rule)> _rules = [];

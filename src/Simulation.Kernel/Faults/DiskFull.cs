@@ -4,10 +4,10 @@ using Simulation.Kernel.Storage;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>disk-full</c> fault.</summary>
-public sealed record DiskFullOptions : NodeTarget;
+internal sealed record DiskFullOptions : NodeTarget;
 
 /// <summary>A fault that simulates a full disk.</summary>
-public sealed class DiskFull(DiskFullOptions options) : DiskFault(options)
+internal sealed class DiskFull(DiskFullOptions options) : DiskFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

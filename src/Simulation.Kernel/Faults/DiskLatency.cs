@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>disk-latency</c> fault.</summary>
-public sealed record DiskLatencyOptions : NodeTarget
+internal sealed record DiskLatencyOptions : NodeTarget
 {
     [Option("The latency added to each disk sync, as a duration or a distribution.")]
     public required Distribution Add { get; init; }
@@ -19,7 +19,7 @@ public sealed record DiskLatencyOptions : NodeTarget
 }
 
 /// <summary>A fault that adds latency to disk syncs.</summary>
-public sealed class DiskLatency(DiskLatencyOptions options) : DiskFault(options)
+internal sealed class DiskLatency(DiskLatencyOptions options) : DiskFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -3,10 +3,11 @@ using Simulation.Kernel.Nodes;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>disk-stall</c> fault.</summary>
-public sealed record DiskStallOptions : NodeTarget;
+internal sealed record DiskStallOptions : NodeTarget;
 
 /// <summary>A fault that stalls disks.</summary>
-public sealed class DiskStall(DiskStallOptions options) : NodeFault(options, "disk stalled", "disks stalled")
+internal sealed class DiskStall(DiskStallOptions options)
+    : NodeFault(options, "disk stalled", "disks stalled")
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

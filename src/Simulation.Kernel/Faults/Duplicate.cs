@@ -5,14 +5,14 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>duplicate</c> fault.</summary>
-public sealed record DuplicateOptions : NetworkTarget
+internal sealed record DuplicateOptions : NetworkTarget
 {
     [Option("The percentage of messages that are delivered twice.", Min = "0%", Max = "100%")]
     public required Ratio Share { get; init; }
 }
 
 /// <summary>A fault that duplicates messages.</summary>
-public sealed class Duplicate(DuplicateOptions options) : MessageFault(options)
+internal sealed class Duplicate(DuplicateOptions options) : MessageFault(options)
 {
     private bool _hasExemptMessages;
     private bool _hasEligibleMessages;

@@ -5,14 +5,14 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>fail-slow-then-recover</c> fault.</summary>
-public sealed record FailSlowOptions : NetworkTarget
+internal sealed record FailSlowOptions : NetworkTarget
 {
     [Option("The latency added to each message at the peak of the fault.", Min = "1us")]
     public required SimDuration Peak { get; init; }
 }
 
 /// <summary>A fault that gradually slows nodes down and then lets them recover.</summary>
-public sealed class FailSlow(FailSlowOptions options) : MessageFault(options)
+internal sealed class FailSlow(FailSlowOptions options) : MessageFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -1,7 +1,7 @@
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The fault categories, which sweeps use to group failures.</summary>
-public static class FaultClass
+internal static class FaultClass
 {
     /// <summary>Faults that affect messages between nodes.</summary>
     public const string Network = "network";

@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>flap</c> fault.</summary>
-public sealed record FlapOptions : NetworkTarget
+internal sealed record FlapOptions : NetworkTarget
 {
     [Option("The duration of one down and up cycle.", Min = "1us")]
     public required SimDuration Period { get; init; }
@@ -21,7 +21,7 @@ public sealed record FlapOptions : NetworkTarget
 }
 
 /// <summary>A fault that periodically takes a network link down and up.</summary>
-public sealed class Flap(FlapOptions options) : MessageFault(options)
+internal sealed class Flap(FlapOptions options) : MessageFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

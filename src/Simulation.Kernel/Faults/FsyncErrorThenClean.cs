@@ -5,14 +5,14 @@ using Simulation.Kernel.Storage;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>fsync-error-then-clean</c> fault.</summary>
-public sealed record FsyncErrorThenCleanOptions : NodeTarget
+internal sealed record FsyncErrorThenCleanOptions : NodeTarget
 {
     [Option("The percentage of disk syncs that fail.", Min = "0%", Max = "100%")]
     public Ratio Share { get; init; } = Ratio.One;
 }
 
 /// <summary>A fault in which a failed sync discards its dirty data, so the next sync falsely succeeds.</summary>
-public sealed class FsyncErrorThenClean(FsyncErrorThenCleanOptions options) : DiskFault(options)
+internal sealed class FsyncErrorThenClean(FsyncErrorThenCleanOptions options) : DiskFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -5,14 +5,14 @@ using Simulation.Kernel.Randomness;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>lossy-nic</c> fault.</summary>
-public sealed record LossyNicOptions : NetworkTarget
+internal sealed record LossyNicOptions : NetworkTarget
 {
     [Option("The percentage of messages that the network card drops.", Min = "0%", Max = "100%")]
     public required Ratio Loss { get; init; }
 }
 
 /// <summary>The options of the <c>one-way-slow</c> fault.</summary>
-public sealed record OneWaySlowOptions : NetworkTarget
+internal sealed record OneWaySlowOptions : NetworkTarget
 {
     [Option("The latency added to each outgoing message. Incoming messages are not delayed.")]
     public required Distribution Add { get; init; }
@@ -22,7 +22,7 @@ public sealed record OneWaySlowOptions : NetworkTarget
 /// <remarks>
 /// Source: Huang et al., "Gray Failure: The Achilles' Heel of Cloud-Scale Systems", HotOS 2017.
 /// </remarks>
-public static class GrayFailures
+internal static class GrayFailures
 {
     /// <summary>The catalogue entry for a network card that drops packets.</summary>
     public static FaultKind LossyNic { get; } =

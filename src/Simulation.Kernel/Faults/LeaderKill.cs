@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>leader-kill</c> fault.</summary>
-public sealed record LeaderKillOptions : NodeTarget
+internal sealed record LeaderKillOptions : NodeTarget
 {
     [Option(
         "The delay after the crash before the node restarts. If off, the node restarts when the fault "
@@ -17,7 +17,7 @@ public sealed record LeaderKillOptions : NodeTarget
 }
 
 /// <summary>A fault that crashes the current leader.</summary>
-public static class LeaderKill
+internal static class LeaderKill
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

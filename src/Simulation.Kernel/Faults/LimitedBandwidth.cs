@@ -7,7 +7,7 @@ using Simulation.Kernel.Topologies;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>bandwidth</c> fault.</summary>
-public sealed record LimitedBandwidthOptions : NetworkTarget
+internal sealed record LimitedBandwidthOptions : NetworkTarget
 {
     [Option("The bandwidth of each selected node, or of each direction of the link.")]
     public required Bandwidth Rate { get; init; }
@@ -19,7 +19,7 @@ public sealed record LimitedBandwidthOptions : NetworkTarget
 }
 
 /// <summary>A fault that limits network bandwidth.</summary>
-public sealed class LimitedBandwidth(LimitedBandwidthOptions options) : MessageFault(options)
+internal sealed class LimitedBandwidth(LimitedBandwidthOptions options) : MessageFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

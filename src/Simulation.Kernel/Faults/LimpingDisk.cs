@@ -4,14 +4,14 @@ using Simulation.Kernel.Options;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>limping-disk</c> fault.</summary>
-public sealed record LimpingDiskOptions : NodeTarget
+internal sealed record LimpingDiskOptions : NodeTarget
 {
     [Option("The factor by which each disk sync slows down.", Min = "1", Max = "10000")]
     public required int Factor { get; init; }
 }
 
 /// <summary>A fault that slows disks down by a constant factor.</summary>
-public sealed class LimpingDisk(LimpingDiskOptions options)
+internal sealed class LimpingDisk(LimpingDiskOptions options)
     : NodeFault(options, "disk slowed down", "disks slowed down")
 {
     /// <summary>The catalogue entry for this fault.</summary>

@@ -5,14 +5,14 @@ using Simulation.Kernel.Storage;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>lost-write</c> fault.</summary>
-public sealed record LostWriteOptions : NodeTarget
+internal sealed record LostWriteOptions : NodeTarget
 {
     [Option("The percentage of written records that never reach the disk.", Min = "0%", Max = "100%")]
     public Ratio Share { get; init; } = Ratio.One;
 }
 
 /// <summary>A fault that loses writes that the disk acknowledged.</summary>
-public sealed class LostWrite(LostWriteOptions options) : DiskFault(options)
+internal sealed class LostWrite(LostWriteOptions options) : DiskFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -5,7 +5,7 @@ using Simulation.Kernel.Storage;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>lying-fsync</c> fault.</summary>
-public sealed record LyingFsyncOptions : NodeTarget
+internal sealed record LyingFsyncOptions : NodeTarget
 {
     [Option(
         "The percentage of disk syncs that report success without persisting data.",
@@ -16,7 +16,7 @@ public sealed record LyingFsyncOptions : NodeTarget
 }
 
 /// <summary>A fault in which syncs report success without making data durable.</summary>
-public sealed class LyingFsync(LyingFsyncOptions options) : DiskFault(options)
+internal sealed class LyingFsync(LyingFsyncOptions options) : DiskFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -5,14 +5,14 @@ using Simulation.Kernel.Storage;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>misdirected-write</c> fault.</summary>
-public sealed record MisdirectedWriteOptions : NodeTarget
+internal sealed record MisdirectedWriteOptions : NodeTarget
 {
     [Option("The percentage of records that are written to the wrong position.", Min = "0%", Max = "100%")]
     public Ratio Share { get; init; } = Ratio.One;
 }
 
 /// <summary>A fault that writes records to the wrong position on disk.</summary>
-public sealed class MisdirectedWrite(MisdirectedWriteOptions options) : DiskFault(options)
+internal sealed class MisdirectedWrite(MisdirectedWriteOptions options) : DiskFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

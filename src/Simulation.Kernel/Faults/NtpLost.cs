@@ -4,7 +4,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>ntp-lost</c> fault.</summary>
-public sealed record NtpLostOptions : NodeTarget
+internal sealed record NtpLostOptions : NodeTarget
 {
     [Option(
         "The maximum clock drift in parts per million, in either direction. Each node gets a random drift.",
@@ -15,7 +15,7 @@ public sealed record NtpLostOptions : NodeTarget
 }
 
 /// <summary>A fault that stops time synchronization, so each clock drifts at its own rate.</summary>
-public sealed class NtpLost(NtpLostOptions options)
+internal sealed class NtpLost(NtpLostOptions options)
     : NodeFault(options, "clock unsynchronized", "clocks unsynchronized")
 {
     /// <summary>The catalogue entry for this fault.</summary>

@@ -4,14 +4,14 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>out-of-memory</c> fault.</summary>
-public sealed record OutOfMemoryOptions : NodeTarget
+internal sealed record OutOfMemoryOptions : NodeTarget
 {
     [Option("The delay before a supervisor restarts the processes.")]
     public SimDuration RestartAfter { get; init; } = 2.Seconds;
 }
 
 /// <summary>A fault that kills a node's processes like the OOM killer. The machine stays up.</summary>
-public static class OutOfMemory
+internal static class OutOfMemory
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -4,7 +4,7 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options that select the nodes that go down in a zone, region or cloud outage.</summary>
-public abstract record OutageTarget : NodeTarget
+internal abstract record OutageTarget : NodeTarget
 {
     [Option("The percentage of the matching nodes that go down.", Min = "0%", Max = "100%")]
     public Ratio Partial { get; init; } = Ratio.One;

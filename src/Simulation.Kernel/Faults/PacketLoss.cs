@@ -6,7 +6,7 @@ using Simulation.Kernel.Randomness;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>packet-loss</c> fault.</summary>
-public sealed record PacketLossOptions : NetworkTarget
+internal sealed record PacketLossOptions : NetworkTarget
 {
     [Option("The percentage of messages that are lost. Like tc netem's loss.", Min = "0%", Max = "100%")]
     public Ratio Loss { get; init; }
@@ -44,7 +44,7 @@ public sealed record PacketLossOptions : NetworkTarget
 
 /// <summary>A two-state loss model that is evaluated for each message.</summary>
 /// <remarks>Source: Gilbert 1960 and Elliott 1963. The parameters are those of tc netem's gemodel.</remarks>
-public sealed record GilbertElliottOptions
+internal sealed record GilbertElliottOptions
 {
     [Option(
         "The probability per message of a transition from the good to the bad state.",
@@ -68,7 +68,7 @@ public sealed record GilbertElliottOptions
 }
 
 /// <summary>A fault that drops a percentage of messages.</summary>
-public sealed class PacketLoss(PacketLossOptions options) : MessageFault(options)
+internal sealed class PacketLoss(PacketLossOptions options) : MessageFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -5,7 +5,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>How a partition divides the nodes when no groups are given.</summary>
-public enum PartitionShape
+internal enum PartitionShape
 {
     /// <summary>Two random halves. The first is larger if the node count is odd.</summary>
     Halves,
@@ -43,7 +43,7 @@ public enum Direction
 }
 
 /// <summary>The options of the <c>partition</c> fault.</summary>
-public sealed record PartitionOptions : NodeTarget
+internal sealed record PartitionOptions : NodeTarget
 {
     [Option(
         "The groups of regions, zones, clouds or nodes that cannot reach each other. A node that is "
@@ -121,7 +121,7 @@ public sealed record PartitionOptions : NodeTarget
 }
 
 /// <summary>A fault that partitions the network and drops messages between the sides.</summary>
-public sealed class Partition(PartitionOptions options) : Fault
+internal sealed class Partition(PartitionOptions options) : Fault
 {
     private PartitionRule? _rule;
     private ulong[] _sides = [];

@@ -26,7 +26,7 @@ public sealed record PauseOptions : NodeTarget, IReplicaTarget
 }
 
 /// <summary>A fault that freezes nodes, like a long garbage collection pause or a suspended virtual machine.</summary>
-public sealed class Pause(PauseOptions options) : NodeFault(options, "node paused", "nodes paused")
+internal sealed class Pause(PauseOptions options) : NodeFault(options, "node paused", "nodes paused")
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -5,7 +5,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>region-isolated</c> fault.</summary>
-public sealed record RegionIsolatedOptions
+internal sealed record RegionIsolatedOptions
 {
     [Option("The region to isolate.", Names = NameKind.Region)]
     public required string Region { get; init; }
@@ -18,7 +18,7 @@ public sealed record RegionIsolatedOptions
 }
 
 /// <summary>A fault that disconnects a region from all others while its nodes keep running.</summary>
-public sealed class RegionIsolated(RegionIsolatedOptions options) : Fault
+internal sealed class RegionIsolated(RegionIsolatedOptions options) : Fault
 {
     private IsolationRule? _rule;
 

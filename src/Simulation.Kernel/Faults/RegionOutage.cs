@@ -3,14 +3,14 @@ using Simulation.Kernel.Options;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>region-outage</c> fault.</summary>
-public sealed record RegionOutageOptions : OutageTarget
+internal sealed record RegionOutageOptions : OutageTarget
 {
     [Option("The region that goes down.", Names = NameKind.Region)]
     public required string Region { get; init; }
 }
 
 /// <summary>A fault that takes down a whole region.</summary>
-public static class RegionOutage
+internal static class RegionOutage
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

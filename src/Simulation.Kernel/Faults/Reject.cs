@@ -3,10 +3,10 @@ using Simulation.Kernel.Networking;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>reject</c> fault.</summary>
-public sealed record RejectOptions : NetworkTarget;
+internal sealed record RejectOptions : NetworkTarget;
 
 /// <summary>A fault that refuses messages immediately, like a closed port or a firewall REJECT rule.</summary>
-public sealed class Reject(RejectOptions options) : MessageFault(options)
+internal sealed class Reject(RejectOptions options) : MessageFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

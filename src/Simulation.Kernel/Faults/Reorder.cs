@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>reorder</c> fault.</summary>
-public sealed record ReorderOptions : NetworkTarget
+internal sealed record ReorderOptions : NetworkTarget
 {
     [Option("The percentage of messages that are delayed.", Min = "0%", Max = "100%")]
     public required Ratio Share { get; init; }
@@ -16,7 +16,7 @@ public sealed record ReorderOptions : NetworkTarget
 }
 
 /// <summary>A fault that delays some messages so that later ones overtake them.</summary>
-public sealed class Reorder(ReorderOptions options) : MessageFault(options)
+internal sealed class Reorder(ReorderOptions options) : MessageFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -5,14 +5,14 @@ using Simulation.Kernel.Randomness;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>replication-lag</c> fault.</summary>
-public sealed record ReplicationLagOptions : NodeTarget
+internal sealed record ReplicationLagOptions : NodeTarget
 {
     [Option("The latency added to each replication message, as a duration or a distribution.")]
     public required Distribution Add { get; init; }
 }
 
 /// <summary>A fault that makes replicas lag while they keep serving clients at normal speed.</summary>
-public sealed class ReplicationLag(ReplicationLagOptions options) : Fault
+internal sealed class ReplicationLag(ReplicationLagOptions options) : Fault
 {
     private LagRule? _rule;
     private FaultedPaths? _paths;

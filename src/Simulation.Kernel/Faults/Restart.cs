@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>restart</c> fault.</summary>
-public sealed record RestartOptions : NodeTarget
+internal sealed record RestartOptions : NodeTarget
 {
     [Option("How long a node stays down.")]
     public SimDuration Takes { get; init; } = 1.Seconds;
@@ -20,7 +20,7 @@ public sealed record RestartOptions : NodeTarget
 }
 
 /// <summary>A fault that gracefully stops nodes and restarts them.</summary>
-public static class Restart
+internal static class Restart
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

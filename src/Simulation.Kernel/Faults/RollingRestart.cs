@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>rolling-restart</c> fault.</summary>
-public sealed record RollingRestartOptions : NodeTarget
+internal sealed record RollingRestartOptions : NodeTarget
 {
     [Option("How long each node stays down.")]
     public SimDuration Takes { get; init; } = 1.Seconds;
@@ -19,7 +19,7 @@ public sealed record RollingRestartOptions : NodeTarget
 }
 
 /// <summary>A fault that restarts nodes one at a time, as in a rolling upgrade.</summary>
-public sealed class RollingRestart(RollingRestartOptions options) : Fault
+internal sealed class RollingRestart(RollingRestartOptions options) : Fault
 {
     private IReadOnlyList<Node> _nodes = [];
     private Node? _drainingNode;

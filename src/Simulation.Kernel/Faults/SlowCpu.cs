@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>slow-cpu</c> and <c>slow-node</c> faults.</summary>
-public sealed record SlowMachineOptions : NodeTarget
+internal sealed record SlowMachineOptions : NodeTarget
 {
     [Option("The factor by which the node slows down.", Min = "1", Max = "10000")]
     public required int Factor { get; init; }
@@ -17,7 +17,7 @@ public sealed record SlowMachineOptions : NodeTarget
 }
 
 /// <summary>A fault that slows down the CPUs of nodes.</summary>
-public static class SlowCpu
+internal static class SlowCpu
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -1,7 +1,7 @@
 namespace Simulation.Kernel.Faults;
 
 /// <summary>A fault that slows down both the CPUs and the disks of nodes without stopping them.</summary>
-public static class SlowNode
+internal static class SlowNode
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

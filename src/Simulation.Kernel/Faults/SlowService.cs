@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>slow-service</c> fault.</summary>
-public sealed record SlowServiceOptions : NodeTarget, IReplicaTarget
+internal sealed record SlowServiceOptions : NodeTarget, IReplicaTarget
 {
     /// <inheritdoc/>
     [Option(ReplicaTarget.ServiceSummary, Names = NameKind.Component, Default = "none; it must be set")]
@@ -33,7 +33,7 @@ public sealed record SlowServiceOptions : NodeTarget, IReplicaTarget
 }
 
 /// <summary>A fault that makes a component take longer for each request.</summary>
-public sealed class SlowService(SlowServiceOptions options) : Fault
+internal sealed class SlowService(SlowServiceOptions options) : Fault
 {
     private ReplicaSelection _selection = ReplicaSelection.None;
     private DelayRule? _rule;

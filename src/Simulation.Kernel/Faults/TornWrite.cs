@@ -3,10 +3,10 @@ using Simulation.Kernel.Storage;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>torn-write</c> fault.</summary>
-public sealed record TornWriteOptions : NodeTarget;
+internal sealed record TornWriteOptions : NodeTarget;
 
 /// <summary>A fault that tears in-flight writes when a node crashes.</summary>
-public sealed class TornWrite(TornWriteOptions options) : DiskFault(options)
+internal sealed class TornWrite(TornWriteOptions options) : DiskFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>wipe</c> fault.</summary>
-public sealed record WipeOptions : NodeTarget
+internal sealed record WipeOptions : NodeTarget
 {
     [Option(
         "The delay before a node restarts with an empty disk. If off, the node restarts when the fault "
@@ -14,7 +14,7 @@ public sealed record WipeOptions : NodeTarget
 }
 
 /// <summary>A fault that restarts nodes with empty disks.</summary>
-public static class Wipe
+internal static class Wipe
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -3,10 +3,10 @@ using Simulation.Kernel.Networking;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>zombie</c> fault.</summary>
-public sealed record ZombieOptions : NetworkTarget;
+internal sealed record ZombieOptions : NetworkTarget;
 
 /// <summary>A fault in which a node appears healthy to its peers but does not serve clients.</summary>
-public sealed class Zombie(ZombieOptions options) : MessageFault(options)
+internal sealed class Zombie(ZombieOptions options) : MessageFault(options)
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -3,14 +3,14 @@ using Simulation.Kernel.Options;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>zone-outage</c> fault.</summary>
-public sealed record ZoneOutageOptions : OutageTarget
+internal sealed record ZoneOutageOptions : OutageTarget
 {
     [Option("The zone that goes down.", Names = NameKind.Zone)]
     public required string Zone { get; init; }
 }
 
 /// <summary>A fault that takes down a whole zone.</summary>
-public static class ZoneOutage
+internal static class ZoneOutage
 {
     /// <summary>The catalogue entry for this fault.</summary>
     public static FaultKind Kind { get; } =

@@ -24,9 +24,6 @@ public sealed class LatencyHistogram
     /// <summary>The number of recorded durations.</summary>
     public long Count => _histogram?.TotalCount ?? _rawCount;
 
-    /// <summary>The underlying HdrHistogram, for exporters. Its unit is 100 ns.</summary>
-    public HistogramBase Histogram => EnsureHistogram();
-
     /// <summary>Records a duration. Values above one hour are recorded as one hour.</summary>
     public void Record(SimDuration length)
     {

@@ -8,7 +8,7 @@ namespace Simulation.Kernel.Metrics;
 /// The peak of each bucket of several gauges, in ascending order. Equal values are stored once, because one day of
 /// 200 gauges has 170 million buckets.
 /// </summary>
-public sealed class PooledPeaks : IReadOnlyList<long>
+internal sealed class PooledPeaks : IReadOnlyList<long>
 {
     private readonly long[] _values;
 

@@ -5,4 +5,4 @@ namespace Simulation.Kernel.Networking;
 /// <summary>Notifies a sender that its message was rejected, like a refused connection.</summary>
 /// <param name="Target">The process that the message did not reach.</param>
 /// <param name="Message">The undelivered message.</param>
-public sealed record Refusal(ProcessRef Target, object Message) : IControlMessage;
+internal sealed record Refusal(ProcessRef Target, object Message) : IControlMessage;

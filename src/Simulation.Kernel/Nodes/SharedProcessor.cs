@@ -35,9 +35,6 @@ public sealed class SharedProcessor(EventLoop loop, int cores)
     /// <summary>The number of cores, rounded up.</summary>
     public int Cores => cores;
 
-    /// <summary>The number of running jobs.</summary>
-    public int RunningCount => _runningJobs.Count;
-
     /// <summary>The CPU time that a job would have received if it had been running since the start.</summary>
     internal SimDuration AttainedService
     {

@@ -3,7 +3,7 @@ namespace Simulation.Kernel.Options;
 /// <summary>
 /// An options record in which one key selects a preset that supplies defaults for nested options.
 /// </summary>
-public interface IPresetOptions
+internal interface IPresetOptions
 {
     /// <summary>
     /// The keys of the nested options that the preset affects. They are read after all other keys.

@@ -5,7 +5,7 @@ namespace Simulation.Kernel.Options;
 /// <summary>
 /// Converts C# names to scenario keys, for example <c>ReorderGap</c> to <c>reorder-gap</c>.
 /// </summary>
-public static class KebabCase
+internal static class KebabCase
 {
     /// <summary>Returns the name in lower case, with hyphens between words.</summary>
     public static string Of(string name)

@@ -1,7 +1,7 @@
 namespace Simulation.Kernel.Options;
 
 /// <summary>Suggests corrections for misspelled names.</summary>
-public static class Spelling
+internal static class Spelling
 {
     private const int WordLengthMax = 64;
 

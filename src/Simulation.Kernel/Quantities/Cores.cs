@@ -4,7 +4,7 @@ namespace Simulation.Kernel.Quantities;
 
 /// <summary>An amount of CPU capacity, like a Kubernetes CPU request.</summary>
 /// <param name="Thousandths">The capacity in millicores.</param>
-public readonly record struct Cores(int Thousandths)
+internal readonly record struct Cores(int Thousandths)
 {
     private const int CoresMax = 100_000;
 

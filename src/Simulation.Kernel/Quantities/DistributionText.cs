@@ -7,7 +7,7 @@ namespace Simulation.Kernel.Quantities;
 /// <summary>
 /// Parses duration distributions written as one value: <c>40ms</c>, <c>uniform(1ms, 2ms)</c>.
 /// </summary>
-public static class DistributionText
+internal static class DistributionText
 {
     private const string FormatHint =
         "write 40ms, {p50: 40ms, p99: 90ms}, uniform(a, b), exponential(mean), normal(mean, sd), pareto(scale, shape) "

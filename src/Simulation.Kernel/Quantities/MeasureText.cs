@@ -1,7 +1,7 @@
 namespace Simulation.Kernel.Quantities;
 
 /// <summary>Parses a number followed by a unit.</summary>
-public static class MeasureText
+internal static class MeasureText
 {
     /// <summary>Parses a number with one of the given units and converts it to the base unit.</summary>
     /// <param name="text">For example <c>1.5 ms</c>. A space before the unit is allowed.</param>

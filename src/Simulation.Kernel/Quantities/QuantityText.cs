@@ -6,7 +6,7 @@ namespace Simulation.Kernel.Quantities;
 /// <summary>
 /// Parses the quantities of scenario files without rounding. On failure, the problem text suggests a valid form.
 /// </summary>
-public static class QuantityText
+internal static class QuantityText
 {
     /// <summary>100 years. The sum of three such durations still fits in simulated time.</summary>
     private const decimal DurationMax = 36_500 * 86_400_000_000_000m;

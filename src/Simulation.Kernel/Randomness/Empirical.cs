@@ -2,7 +2,7 @@ namespace Simulation.Kernel.Randomness;
 
 /// <summary>A distribution that picks uniformly from a list of measured values.</summary>
 /// <param name="values">The values in base units. Must not be empty.</param>
-public sealed class Empirical(IReadOnlyList<long> values) : Distribution
+internal sealed class Empirical(IReadOnlyList<long> values) : Distribution
 {
     /// <inheritdoc/>
     public override long Draw(RandomStream random) => values[random.NextBelow(values.Count)];

@@ -4,7 +4,7 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.Kernel.Randomness;
 
 /// <summary>Picks random key indexes from a weighted distribution.</summary>
-public sealed class KeyPicker
+internal sealed class KeyPicker
 {
     private const int GuideBitsMax = 16;
 

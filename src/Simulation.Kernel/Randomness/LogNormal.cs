@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Simulation.Kernel.Randomness;
 
 /// <summary>The log-normal distribution, a common model for latencies.</summary>
-public sealed class LogNormal : TabulatedDistribution
+internal sealed class LogNormal : TabulatedDistribution
 {
     /// <summary>The standard normal quantile of 0.99.</summary>
     private const double ZScoreP99 = 2.3263478740408411;

@@ -3,7 +3,7 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.Kernel.Randomness;
 
 /// <summary>A weighted mixture of distributions. Each sample comes from one randomly chosen part.</summary>
-public sealed class Mixture : Distribution
+internal sealed class Mixture : Distribution
 {
     private readonly IReadOnlyList<Ratio> _weights;
     private readonly IReadOnlyList<Distribution> _parts;

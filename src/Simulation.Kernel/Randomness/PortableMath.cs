@@ -4,7 +4,7 @@ namespace Simulation.Kernel.Randomness;
 /// Math functions that give bit-identical results on every machine, unlike those of the C library. They use
 /// only the correctly rounded IEEE 754 operations.
 /// </summary>
-public static class PortableMath
+internal static class PortableMath
 {
     private const double Ln2High = 6.93147180369123816490e-01;
     private const double Ln2Low = 1.90821492927058770002e-10;

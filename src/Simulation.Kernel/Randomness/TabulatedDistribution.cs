@@ -4,7 +4,7 @@ namespace Simulation.Kernel.Randomness;
 /// A distribution defined by its quantile function. Samples are interpolated from a table, except in the
 /// tails, where interpolation would be inaccurate and the function is evaluated directly.
 /// </summary>
-public abstract class TabulatedDistribution : Distribution
+internal abstract class TabulatedDistribution : Distribution
 {
     private const int CellBits = 10;
     private const int CellCount = 1 << CellBits;

@@ -11,7 +11,7 @@ namespace Simulation.Kernel.Topologies;
 /// Published round-trip times are 0.26-0.55 ms within a zone and 0.94-1.13 ms between the zones of a region.
 /// The cross-region default is roughly the width of a continent, so scenarios should set their own.
 /// </remarks>
-public static class DefaultLinks
+internal static class DefaultLinks
 {
     private const long Microsecond = 1_000;
     private const long AcrossRegionsMicroseconds = 40_000;

@@ -5,7 +5,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Topologies;
 
 /// <summary>The runtime state of a one-way link between two locations: its profile, random stream and queue.</summary>
-public sealed class Link
+internal sealed class Link
 {
     private readonly RandomStream _random;
     private readonly LinkQueue? _queue;

@@ -11,7 +11,7 @@ namespace Simulation.Kernel.Tracing;
 /// A run formats millions of messages of a few dozen types, so each type's layout is cached and the buffer is
 /// reused. This class is not thread-safe.
 /// </remarks>
-public sealed class MessageLine
+internal sealed class MessageLine
 {
     private const int ItemsShownMax = 3;
 

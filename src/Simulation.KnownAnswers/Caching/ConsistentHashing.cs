@@ -1,7 +1,9 @@
 using System.Globalization;
 using Simulation.Components.Sharding.Partitioning;
+using Simulation.DataTier.Sharding.Partitioning;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Caching;
 
 /// <summary>
 /// Checks how evenly consistent hashing spreads keys, and how many keys move when a node joins.

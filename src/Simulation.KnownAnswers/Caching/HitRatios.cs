@@ -1,8 +1,9 @@
 using System.Globalization;
-using Simulation.Components.Caches.Eviction;
+using Simulation.DataTier.Caches.Eviction;
 using Simulation.Kernel.Randomness;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Caching;
 
 /// <summary>Checks cache hit ratios under the independent reference model.</summary>
 internal static class HitRatios

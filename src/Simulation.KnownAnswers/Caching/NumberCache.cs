@@ -1,9 +1,9 @@
-using Simulation.Components.Caches.Eviction;
 using Simulation.Components.Sharding.Partitioning;
+using Simulation.DataTier.Caches.Eviction;
 using Simulation.Kernel;
 using Simulation.Kernel.Randomness;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Caching;
 
 /// <summary>A cache of integer keys without values, for testing an eviction policy in isolation.</summary>
 internal sealed class NumberCache(EvictionKind kind, int capacity)

@@ -8,7 +8,7 @@ using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Consensus;
 
 /// <summary>
 /// Runs one election in each of many five-server Raft groups. Some servers are down from the start, and the

@@ -1,4 +1,6 @@
-namespace Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Measuring;
+
+namespace Simulation.KnownAnswers.Consensus;
 
 /// <summary>Checks the rate of etcd's linearizable reads relative to its local (serializable) reads.</summary>
 internal static class EtcdReads

@@ -8,8 +8,9 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Consensus;
 
 /// <summary>
 /// Checks Raft's leaderless time over repeated failovers. A single election would not show whether servers

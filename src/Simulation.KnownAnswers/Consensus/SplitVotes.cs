@@ -1,8 +1,9 @@
 using System.Globalization;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Consensus;
 
 /// <summary>Checks the probability of a split vote in Raft's first election after a leader crash.</summary>
 internal static class SplitVotes

@@ -1,8 +1,9 @@
 using System.Globalization;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Consensus;
 
 /// <summary>Checks Raft's election time on a wide-area network.</summary>
 internal static class WideAreaElections

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Simulation.Components;
-using Simulation.Components.Membership;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
@@ -8,8 +7,10 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.Services.Membership;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Gossip;
 
 /// <summary>Checks how many protocol periods SWIM needs to first detect a failure.</summary>
 internal static class FirstDetections

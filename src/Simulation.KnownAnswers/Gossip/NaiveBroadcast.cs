@@ -1,8 +1,9 @@
 using System.Globalization;
 using Simulation.Checkers.Specials;
 using Simulation.Kernel.Metrics;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Gossip;
 
 /// <summary>Checks the message count and the latency of a flooding broadcast among 25 nodes.</summary>
 internal static class NaiveBroadcast

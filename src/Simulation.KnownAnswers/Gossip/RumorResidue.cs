@@ -1,7 +1,8 @@
 using System.Globalization;
 using Simulation.Histories;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Gossip;
 
 /// <summary>
 /// Checks the residue of rumor mongering: the fraction of nodes that a rumor never reaches.

@@ -1,8 +1,9 @@
 using System.Globalization;
-using Simulation.Components.Delivery;
 using Simulation.Kernel.Quantities;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.Platform.Delivery;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Kubernetes;
 
 /// <summary>Checks how a canary weight is rounded to pods if there is no traffic routing.</summary>
 internal static class CanaryPods

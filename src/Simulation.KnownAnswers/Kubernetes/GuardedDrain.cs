@@ -1,7 +1,8 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Kubernetes;
 
 /// <summary>Checks that a PodDisruptionBudget blocks a node drain.</summary>
 internal static class GuardedDrain

@@ -1,9 +1,10 @@
-using Simulation.Components.Clusters;
-using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Kubernetes;
 
 /// <summary>Checks the takeover time and the clock tolerance of Kubernetes leader election.</summary>
 internal static class LeaderLease

@@ -2,8 +2,9 @@ using System.Globalization;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Kubernetes;
 
 /// <summary>Checks how long a commit waits for the next GitOps poll.</summary>
 internal static class PolledCommits

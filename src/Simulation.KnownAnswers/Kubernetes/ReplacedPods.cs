@@ -1,7 +1,8 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Kubernetes;
 
 /// <summary>Checks how long Kubernetes takes to replace the pods of a failed node.</summary>
 internal static class ReplacedPods

@@ -1,9 +1,10 @@
 using System.Globalization;
-using Simulation.Components.Services.Scaling;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.Services.Scaling;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Kubernetes;
 
 /// <summary>Checks how the horizontal pod autoscaler combines two scale-down policies.</summary>
 internal static class ScaleDownPolicies

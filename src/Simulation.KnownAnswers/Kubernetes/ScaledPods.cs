@@ -1,7 +1,8 @@
-using Simulation.Components.Services.Scaling;
 using Simulation.Kernel.Quantities;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.Services.Scaling;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Kubernetes;
 
 /// <summary>Checks the horizontal pod autoscaler's desired replica count.</summary>
 internal static class ScaledPods

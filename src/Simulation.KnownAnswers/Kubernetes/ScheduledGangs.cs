@@ -1,6 +1,7 @@
 using Simulation.Kernel.Metrics;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Kubernetes;
 
 /// <summary>Checks that gang scheduling starts a group of pods either completely or not at all.</summary>
 internal static class ScheduledGangs

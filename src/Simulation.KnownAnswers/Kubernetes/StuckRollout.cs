@@ -1,8 +1,10 @@
-using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Quantities;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.Platform.Clusters.Controllers;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Kubernetes;
 
 /// <summary>Checks the pod counts of a rolling update whose new version cannot start.</summary>
 internal static class StuckRollout

@@ -1,4 +1,4 @@
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Measuring;
 
 /// <summary>The result of running a deliberately wrong model through a case's measurement and tolerance.</summary>
 /// <param name="Description">What is wrong with the model.</param>

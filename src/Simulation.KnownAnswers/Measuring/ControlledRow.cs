@@ -1,6 +1,6 @@
 using Simulation.Kernel;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Measuring;
 
 /// <summary>
 /// The definition of a validation row. Each case that it measures passes only if the same measurement and tolerance

@@ -1,9 +1,9 @@
 using Simulation.Kernel;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Measuring;
 
 /// <summary>The sample size of a validation run, and the tolerance that goes with it.</summary>
-public sealed class Effort
+internal sealed class Effort
 {
     private readonly int _sampleDivisor;
 

@@ -1,11 +1,11 @@
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Measuring;
 
 /// <summary>A simulated value with its uncertainty.</summary>
 /// <param name="Value">The point estimate.</param>
 /// <param name="HalfWidth">Half the width of the 99% confidence interval: 0 for a deterministic value, NaN if
 /// no interval was computed.</param>
 /// <param name="SampleCount">The number of samples.</param>
-public readonly record struct Estimate(double Value, double HalfWidth, long SampleCount)
+internal readonly record struct Estimate(double Value, double HalfWidth, long SampleCount)
 {
     /// <summary>The standard normal quantile of a two-sided 99% interval.</summary>
     private const double ZScore99 = 2.5758;

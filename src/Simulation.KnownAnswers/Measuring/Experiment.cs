@@ -1,6 +1,6 @@
 using Simulation.Kernel;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Measuring;
 
 /// <summary>One execution of a row's measurement, on the correct model or on a negative control.</summary>
 /// <param name="effort">The sample size.</param>

@@ -1,4 +1,4 @@
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Measuring;
 
 /// <summary>One case of a validation row: a published value and the simulated one.</summary>
 /// <param name="Case">The name of the case within its row, such as <c>mean wait, 2 workers, load
@@ -6,7 +6,7 @@ namespace Simulation.KnownAnswers;
 /// <param name="Published">The expected value, in the unit that the name gives.</param>
 /// <param name="Simulated">The simulated value.</param>
 /// <param name="Tolerance">The allowed difference.</param>
-public sealed record KnownAnswer(string Case, double Published, Estimate Simulated, Tolerance Tolerance)
+internal sealed record KnownAnswer(string Case, double Published, Estimate Simulated, Tolerance Tolerance)
 {
     /// <summary>
     /// Whether the simulated value is within the tolerance, and the negative control, if any, is not.
@@ -32,7 +32,7 @@ public sealed record KnownAnswer(string Case, double Published, Estimate Simulat
 /// <param name="Source">The publication or formula that gives the expected values.</param>
 /// <param name="Ask">Runs the experiment and yields each case as soon as it is measured. The thread's
 /// simulator must have no world.</param>
-public sealed record ValidationRow(
+internal sealed record ValidationRow(
     string Id,
     string Setting,
     string Source,

@@ -1,13 +1,13 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Measuring;
 
 /// <summary>
 /// The histories and metrics of a scenario that was loaded and run normally, but without checkers.

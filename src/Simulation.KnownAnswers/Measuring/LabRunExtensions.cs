@@ -4,7 +4,7 @@ using Simulation.Kernel.Events;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Measuring;
 
 /// <summary>Shortcuts for reading a run and for scheduling actions in it.</summary>
 internal static class LabRunExtensions

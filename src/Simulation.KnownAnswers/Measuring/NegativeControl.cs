@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Measuring;
 
 /// <summary>A deliberately wrong model or configuration, which shows that a validation case can fail.</summary>
 /// <param name="description">What is wrong, in one sentence.</param>

@@ -1,10 +1,10 @@
 using System.Globalization;
 using Simulation.Kernel;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Measuring;
 
 /// <summary>The allowed difference between a simulated value and the published one.</summary>
-public abstract record Tolerance
+internal abstract record Tolerance
 {
     private Tolerance() { }
 

@@ -1,7 +1,8 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Messaging;
 
 /// <summary>Checks how long a consumer takes to drain its backlog.</summary>
 internal static class CatchUp

@@ -1,7 +1,8 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Messaging;
 
 /// <summary>Checks how many records are processed twice after a consumer crash.</summary>
 internal static class DuplicateProcessing

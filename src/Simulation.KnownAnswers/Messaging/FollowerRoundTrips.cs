@@ -1,4 +1,6 @@
-namespace Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Measuring;
+
+namespace Simulation.KnownAnswers.Messaging;
 
 /// <summary>Checks the produce latency with <c>acks: all</c>.</summary>
 internal static class FollowerRoundTrips

@@ -1,4 +1,6 @@
-namespace Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Measuring;
+
+namespace Simulation.KnownAnswers.Messaging;
 
 /// <summary>Checks the batch size and the delay that a producer's linger time causes.</summary>
 internal static class LingeringBatches

@@ -1,8 +1,9 @@
 using Simulation.Checkers.Durability;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Messaging;
 
 /// <summary>Checks which records are lost when the only in-sync replica of a partition crashes.</summary>
 internal static class LoneLeader

@@ -1,6 +1,7 @@
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Messaging;
 
 /// <summary>Checks how many partitions a rebalance revokes when a consumer joins a group.</summary>
 internal static class MovedPartitions

@@ -1,8 +1,9 @@
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Messaging;
 
 /// <summary>Checks how long an abandoned Kafka transaction blocks read-committed consumers.</summary>
 internal static class OpenTransactions

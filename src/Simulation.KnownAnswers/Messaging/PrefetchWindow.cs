@@ -1,8 +1,9 @@
 using System.Globalization;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Messaging;
 
 /// <summary>Checks how the prefetch count limits the utilization of a distant consumer.</summary>
 internal static class PrefetchWindow

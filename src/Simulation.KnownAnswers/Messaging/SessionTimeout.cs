@@ -1,7 +1,8 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Messaging;
 
 /// <summary>Checks how long the partition of a crashed consumer stays unassigned.</summary>
 internal static class SessionTimeout

@@ -1,8 +1,9 @@
 using Simulation.Checkers.Durability;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Messaging;
 
 /// <summary>
 /// Checks that truncation to the high watermark loses an acknowledged record, and leader epochs do not.
@@ -55,7 +56,7 @@ internal static class TruncatedRecords
     private static void KillNext(World world)
     {
         bool isElected = world.Happenings.All.Any(one => one is { Node: "n2", Detail: "p0 epoch 1" });
-        if (isElected && world.Topology.Find("n2")!.State == Kernel.Nodes.NodeState.Up)
+        if (isElected && world.Topology.Find("n2")!.State == Simulation.Kernel.Nodes.NodeState.Up)
         {
             world.Topology.Find("n2")!.Crash();
         }

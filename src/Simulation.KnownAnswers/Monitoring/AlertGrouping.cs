@@ -1,7 +1,8 @@
-using Simulation.Components.Monitoring.Alerts;
-using Simulation.Components.Monitoring.Series;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.Platform.Monitoring.Alerts;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Monitoring;
 
 /// <summary>Checks when Alertmanager sends the notifications of an alert group.</summary>
 internal static class AlertGrouping

@@ -2,8 +2,9 @@ using Simulation.Components.Scrapes;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Monitoring;
 
 /// <summary>Checks when a burn-rate alert fires if 10% of requests fail.</summary>
 internal static class BurnAlert

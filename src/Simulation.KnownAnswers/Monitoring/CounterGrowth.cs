@@ -1,7 +1,8 @@
-using Simulation.Components.Monitoring.Queries;
-using Simulation.Components.Monitoring.Series;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.Platform.Monitoring.Queries;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Monitoring;
 
 /// <summary>Checks the extrapolation of PromQL's <c>increase</c> function.</summary>
 internal static class CounterGrowth

@@ -1,7 +1,7 @@
 using System.Text;
 using Simulation.Kernel.Randomness;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Monitoring;
 
 /// <summary>Generates random PromQL queries over the series of <see cref="PromqlTrial"/>.</summary>
 /// <remarks>

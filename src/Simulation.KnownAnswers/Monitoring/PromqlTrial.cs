@@ -1,11 +1,11 @@
-using Simulation.Components.Monitoring;
-using Simulation.Components.Monitoring.Queries;
-using Simulation.Components.Monitoring.Series;
 using Simulation.Kernel;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Monitoring;
+using Simulation.Platform.Monitoring.Queries;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Monitoring;
 
 /// <summary>A query's values by label set, written as <c>a=b,c=d</c>. Null means that the query failed.</summary>
 internal sealed record PromqlResult(IReadOnlyDictionary<string, double>? Values)

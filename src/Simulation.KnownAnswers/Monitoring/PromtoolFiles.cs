@@ -3,11 +3,11 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Simulation.Components.Monitoring;
-using Simulation.Components.Monitoring.Series;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Monitoring;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Monitoring;
 
 /// <summary>Writes a trial as the input of <c>promtool test rules</c>, and reads the results from its output.</summary>
 /// <remarks>

@@ -5,8 +5,9 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Networking;
 
 /// <summary>Checks the fraction of messages that TCP head-of-line blocking delays.</summary>
 internal static class HeadOfLineBlocking

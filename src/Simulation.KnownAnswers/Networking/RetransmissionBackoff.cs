@@ -4,8 +4,9 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Networking;
 
 /// <summary>
 /// Checks how TCP's retransmission backoff extends an outage beyond the end of a partition.

@@ -1,6 +1,7 @@
 using System.Globalization;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Pipelines;
 
 /// <summary>Checks the latency of an inference server that batches all waiting requests.</summary>
 internal static class BatchedInference

@@ -4,8 +4,9 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Pipelines;
 
 /// <summary>Checks the run time of a job that writes checkpoints on a machine that fails at random.</summary>
 internal static class CheckpointIntervals

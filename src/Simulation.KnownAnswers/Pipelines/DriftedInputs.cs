@@ -1,8 +1,9 @@
 using System.Globalization;
-using Simulation.Components.ModelRegistry;
 using Simulation.Kernel.Randomness;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.Platform.ModelRegistry;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Pipelines;
 
 /// <summary>Checks two drift statistics on a shifted normal distribution.</summary>
 internal static class DriftedInputs

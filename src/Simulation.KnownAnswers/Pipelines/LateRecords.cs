@@ -1,7 +1,8 @@
 using System.Globalization;
 using Simulation.Kernel.Metrics;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Pipelines;
 
 /// <summary>Checks the fraction of records that arrive behind the watermark.</summary>
 internal static class LateRecords

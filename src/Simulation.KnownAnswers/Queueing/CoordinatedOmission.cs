@@ -1,4 +1,6 @@
-namespace Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Measuring;
+
+namespace Simulation.KnownAnswers.Queueing;
 
 /// <summary>
 /// Checks the latencies that closed-loop and open-loop clients measure while a server is paused.

@@ -1,8 +1,9 @@
 using System.Globalization;
 using Simulation.Kernel.Randomness;
-using Simulation.Scenarios.Statistics;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.Results.Statistics;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Queueing;
 
 /// <summary>
 /// Checks the coverage of the confidence interval that <c>simlab compare</c> computes from a few seeds. Each

@@ -1,8 +1,9 @@
 using System.Globalization;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Queueing;
 
 /// <summary>Checks Little's law with separately measured occupancy, arrival rate and response time.</summary>
 internal static class LittlesLaw

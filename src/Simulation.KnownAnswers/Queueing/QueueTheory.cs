@@ -1,7 +1,8 @@
 using System.Globalization;
 using Simulation.Kernel.Randomness;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Queueing;
 
 /// <summary>Checks the response times, waiting times and loss rates of Markovian queues.</summary>
 internal static class QueueTheory

@@ -4,7 +4,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Queueing;
 
 /// <summary>Feeds a work station with an open-loop stream of jobs.</summary>
 /// <param name="name">The component name of the station's metrics.</param>

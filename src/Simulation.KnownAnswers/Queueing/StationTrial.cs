@@ -6,7 +6,7 @@ using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Queueing;
 
 /// <summary>
 /// Runs a single work station under Poisson arrivals and measures it in consecutive windows. The first window

@@ -1,6 +1,7 @@
 using System.Globalization;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Queueing;
 
 /// <summary>Checks the response time of power-of-d-choices load balancing.</summary>
 internal static class TwoChoices

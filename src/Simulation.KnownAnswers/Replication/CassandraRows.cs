@@ -1,7 +1,7 @@
-using static Simulation.KnownAnswers.ConformanceCell;
-using static Simulation.KnownAnswers.ConformanceFault;
+using static Simulation.KnownAnswers.Replication.ConformanceCell;
+using static Simulation.KnownAnswers.Replication.ConformanceFault;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>Cassandra's rows of <see cref="ProductConformance"/>. The first node represents the primary.</summary>
 internal static class CassandraRows

@@ -1,4 +1,4 @@
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>A fault of the conformance test, with the quantity that is measured under it.</summary>
 internal enum ConformanceFault

@@ -1,7 +1,7 @@
-using static Simulation.KnownAnswers.ConformanceCell;
-using static Simulation.KnownAnswers.ConformanceFault;
+using static Simulation.KnownAnswers.Replication.ConformanceCell;
+using static Simulation.KnownAnswers.Replication.ConformanceFault;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>The expected results of <see cref="ProductConformance"/>. An outage below 1 s counts as none.</summary>
 internal static class ConformanceRows

@@ -1,4 +1,4 @@
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>Writes the scenario of one cell of <see cref="ProductConformance"/>.</summary>
 internal static class ConformanceScenario

@@ -1,9 +1,10 @@
 using Simulation.Checkers.Durability;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.Measurement.Facts;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>
 /// Checks which acknowledged writes a failover loses, with asynchronous replication and with Raft.

@@ -1,8 +1,9 @@
 using System.Globalization;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>The published results for one quorum configuration with three replicas.</summary>
 /// <param name="Name">The name of the latency profile.</param>

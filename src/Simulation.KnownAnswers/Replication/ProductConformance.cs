@@ -1,9 +1,10 @@
 using Simulation.Checkers.Durability;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.Measurement.Facts;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>Runs every product in its smallest deployment against one battery of faults.</summary>
 internal static class ProductConformance

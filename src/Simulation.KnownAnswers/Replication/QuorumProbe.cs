@@ -3,8 +3,9 @@ using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>
 /// A client that repeatedly writes the next version of its key through one coordinator, and reads it through

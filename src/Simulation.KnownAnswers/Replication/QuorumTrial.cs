@@ -1,15 +1,15 @@
 using System.Globalization;
 using Simulation.Components.Placement;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Quorum;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>
 /// Runs a five-node quorum store. Three nodes replicate the probed keys, one coordinates writes and one

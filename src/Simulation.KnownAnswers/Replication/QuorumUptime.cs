@@ -5,8 +5,9 @@ using Simulation.Kernel.Events;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>
 /// Checks the availability of a majority quorum whose nodes fail and recover independently.

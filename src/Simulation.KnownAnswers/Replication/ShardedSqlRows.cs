@@ -1,7 +1,7 @@
-using static Simulation.KnownAnswers.ConformanceCell;
-using static Simulation.KnownAnswers.ConformanceFault;
+using static Simulation.KnownAnswers.Replication.ConformanceCell;
+using static Simulation.KnownAnswers.Replication.ConformanceFault;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>The conformance rows of Vitess and Citus. The first node is the primary of one of two shards.</summary>
 internal static class ShardedSqlRows

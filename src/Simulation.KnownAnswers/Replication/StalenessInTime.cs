@@ -1,7 +1,8 @@
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>Checks the t-visibility and the latency of partial quorums.</summary>
 internal static class StalenessInTime

@@ -1,8 +1,9 @@
 using System.Globalization;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>Checks the k-staleness of non-expanding partial quorums.</summary>
 internal static class StalenessInVersions

@@ -1,7 +1,7 @@
-using static Simulation.KnownAnswers.ConformanceCell;
-using static Simulation.KnownAnswers.ConformanceFault;
+using static Simulation.KnownAnswers.Replication.ConformanceCell;
+using static Simulation.KnownAnswers.Replication.ConformanceFault;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Replication;
 
 /// <summary>The conformance rows of the products that replicate in two tiers.</summary>
 internal static class TwoTierRows

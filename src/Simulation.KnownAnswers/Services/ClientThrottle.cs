@@ -1,4 +1,6 @@
-namespace Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Measuring;
+
+namespace Simulation.KnownAnswers.Services;
 
 /// <summary>
 /// Checks how many requests adaptive client-side throttling sends to an overloaded service.

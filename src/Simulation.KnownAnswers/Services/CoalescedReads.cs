@@ -1,4 +1,6 @@
-namespace Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Measuring;
+
+namespace Simulation.KnownAnswers.Services;
 
 /// <summary>Checks the backend load with request coalescing.</summary>
 internal static class CoalescedReads

@@ -1,6 +1,7 @@
 using System.Globalization;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Services;
 
 /// <summary>Checks how many mesh certificates expire during a certificate authority outage.</summary>
 internal static class ExpiredCertificates

@@ -1,6 +1,7 @@
 using System.Globalization;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Services;
 
 /// <summary>Checks how fan-out to many servers amplifies tail latency.</summary>
 internal static class FanOutTail

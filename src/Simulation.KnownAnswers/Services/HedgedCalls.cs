@@ -1,4 +1,6 @@
-namespace Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Measuring;
+
+namespace Simulation.KnownAnswers.Services;
 
 /// <summary>Checks the latency distribution and the extra load of hedged requests.</summary>
 internal static class HedgedCalls

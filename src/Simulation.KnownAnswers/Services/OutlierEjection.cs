@@ -1,6 +1,7 @@
 using Simulation.Histories;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Services;
 
 /// <summary>Checks the error rate if more replicas fail than outlier detection may eject.</summary>
 internal static class OutlierEjection

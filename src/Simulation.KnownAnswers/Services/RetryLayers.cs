@@ -1,6 +1,7 @@
 using System.Globalization;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Services;
 
 /// <summary>Checks retry amplification across three layers of services.</summary>
 internal static class RetryLayers

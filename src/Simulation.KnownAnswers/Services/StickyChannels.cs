@@ -1,7 +1,8 @@
 using System.Globalization;
 using Simulation.Kernel.Metrics;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Services;
 
 /// <summary>Checks how many servers stay idle under gRPC's pick-first policy.</summary>
 internal static class StickyChannels

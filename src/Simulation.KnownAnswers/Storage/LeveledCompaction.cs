@@ -1,7 +1,8 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Storage;
 
 /// <summary>Checks the amplification factors and the sustained write rate of an LSM tree.</summary>
 internal static class LeveledCompaction

@@ -2,8 +2,9 @@ using System.Globalization;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Transactions;
 
 /// <summary>
 /// Checks how long two-phase commit participants hold their locks if the coordinator crashes between the

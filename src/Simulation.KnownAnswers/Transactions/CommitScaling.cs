@@ -1,6 +1,7 @@
 using System.Globalization;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Transactions;
 
 /// <summary>Checks Spanner's commit latency for a growing number of participants.</summary>
 internal static class CommitScaling

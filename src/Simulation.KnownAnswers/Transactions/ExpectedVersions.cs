@@ -1,6 +1,7 @@
 using System.Globalization;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Transactions;
 
 /// <summary>Checks the conflict rate of optimistic concurrency control on an event stream.</summary>
 internal static class ExpectedVersions

@@ -1,6 +1,7 @@
 using Simulation.Histories;
+using Simulation.KnownAnswers.Measuring;
 
-namespace Simulation.KnownAnswers;
+namespace Simulation.KnownAnswers.Transactions;
 
 /// <summary>Checks the read-your-writes violations of a projection that polls for events.</summary>
 internal static class ProjectionDelay

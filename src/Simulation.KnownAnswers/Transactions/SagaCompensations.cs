@@ -1,4 +1,6 @@
-namespace Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Measuring;
+
+namespace Simulation.KnownAnswers.Transactions;
 
 /// <summary>
 /// Checks the completion rate and the number of compensations of sagas whose steps fail independently.

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Options;
 
-namespace Simulation.Scenarios.Format;
+namespace Simulation.Language.Format;
 
 /// <summary>An entry of <c>assumptions:</c>. It records a value or a limitation that no evidence confirms.</summary>
 public sealed record AssumptionOptions : IValidatedOptions

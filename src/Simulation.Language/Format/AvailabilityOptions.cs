@@ -2,9 +2,9 @@ using System.ComponentModel;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 
-namespace Simulation.Scenarios.Format;
+namespace Simulation.Language.Format;
 
 /// <summary>The options under <c>availability:</c>.</summary>
 public sealed record AvailabilityOptions : IValidatedOptions

@@ -1,12 +1,12 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Format;
+namespace Simulation.Language.Format;
 
 /// <summary>A table of measured round-trip times between regions, for use in a link's <c>matrix:</c>.</summary>
 /// <param name="Name">The name to write under <c>matrix:</c>.</param>
 /// <param name="Source">A description of the measurement and its date.</param>
 /// <param name="RoundTrips">The pairs that were measured.</param>
-public sealed record LinkMatrix(string Name, string Source, IReadOnlyList<RoundTrip> RoundTrips)
+internal sealed record LinkMatrix(string Name, string Source, IReadOnlyList<RoundTrip> RoundTrips)
 {
     /// <summary>All tables.</summary>
     public static IReadOnlyList<LinkMatrix> All { get; } = [Aws2016()];
@@ -92,7 +92,7 @@ public sealed record LinkMatrix(string Name, string Source, IReadOnlyList<RoundT
 /// <param name="First">One region.</param>
 /// <param name="Second">The other region.</param>
 /// <param name="Length">The mean round-trip time.</param>
-public sealed record RoundTrip(string First, string Second, SimDuration Length)
+internal sealed record RoundTrip(string First, string Second, SimDuration Length)
 {
     /// <summary>Returns whether this entry connects the two regions, in either order.</summary>
     public bool IsOf(string first, string second) =>

@@ -3,7 +3,7 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Format;
+namespace Simulation.Language.Format;
 
 /// <summary>The network properties of one entry of <c>topology.links</c>.</summary>
 public sealed record LinkOptions : IValidatedOptions

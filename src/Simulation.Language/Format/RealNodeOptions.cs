@@ -1,6 +1,6 @@
 using Simulation.Kernel.Options;
 
-namespace Simulation.Scenarios.Format;
+namespace Simulation.Language.Format;
 
 /// <summary>A node of a real system.</summary>
 public sealed record RealNodeOptions : IValidatedOptions

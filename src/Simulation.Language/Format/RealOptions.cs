@@ -1,7 +1,7 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Format;
+namespace Simulation.Language.Format;
 
 /// <summary>The protocol of a real system.</summary>
 public enum RealLanguage

@@ -1,10 +1,10 @@
-namespace Simulation.Scenarios.Format;
+namespace Simulation.Language.Format;
 
 /// <summary>A limit on the size of a scenario. Loading fails quickly if it is exceeded.</summary>
 /// <param name="What">The description of what is counted across the scenario.</param>
 /// <param name="Most">The maximum count.</param>
 /// <param name="Instead">The suggestion for getting under the limit.</param>
-public sealed record ScenarioLimits(string What, int Most, string Instead)
+internal sealed record ScenarioLimits(string What, int Most, string Instead)
 {
     /// <summary>Included files and fragments. Each inclusion counts.</summary>
     public static readonly ScenarioLimits Includes = new(

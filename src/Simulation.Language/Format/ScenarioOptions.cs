@@ -3,9 +3,9 @@ using Simulation.Components.Calls;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Slo;
+using Simulation.Language.Slo;
 
-namespace Simulation.Scenarios.Format;
+namespace Simulation.Language.Format;
 
 /// <summary>
 /// The top-level keys of a scenario file. Blocks that depend on a catalogue (components, workload, faults) and

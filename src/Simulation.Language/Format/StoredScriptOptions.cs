@@ -1,6 +1,6 @@
 using Simulation.Kernel.Options;
 
-namespace Simulation.Scenarios.Format;
+namespace Simulation.Language.Format;
 
 /// <summary>The form of <c>script:</c> in a resolved scenario, which needs no other file.</summary>
 internal sealed record StoredScriptOptions

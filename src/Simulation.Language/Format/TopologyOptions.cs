@@ -4,7 +4,7 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Format;
+namespace Simulation.Language.Format;
 
 /// <summary>The options under <c>topology:</c>.</summary>
 public sealed record TopologyOptions : IValidatedOptions

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Scenarios.Format;
+namespace Simulation.Language.Format;
 
 /// <summary>The rate of a rare event, such as <c>2/year</c>.</summary>
 /// <param name="PerYear">The mean number of events in a year of 365 days.</param>

@@ -1,10 +1,10 @@
 using Simulation.Components;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Matrix;
+namespace Simulation.Language.Matrix;
 
 /// <summary>Merges a design's overrides into a scenario, by the rules in <see cref="Designs.Summary"/>.</summary>
 /// <param name="kinds">The known component kinds and products.</param>

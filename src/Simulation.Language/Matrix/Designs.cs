@@ -1,8 +1,8 @@
 using Simulation.Components;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Matrix;
+namespace Simulation.Language.Matrix;
 
 /// <summary>
 /// The block <c>designs:</c>, whose entries override parts of a scenario. Their names are the values of the matrix key

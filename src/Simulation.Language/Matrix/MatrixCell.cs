@@ -1,9 +1,9 @@
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Matrix;
+namespace Simulation.Language.Matrix;
 
 /// <summary>One combination of matrix values, with the keys in file order.</summary>
-public sealed record MatrixCell(IReadOnlyList<KeyValuePair<string, YamlScalar>> Values)
+internal sealed record MatrixCell(IReadOnlyList<KeyValuePair<string, YamlScalar>> Values)
 {
     /// <summary>The value of a key, or null where the cell has none.</summary>
     public YamlScalar? this[string key] => Values.FirstOrDefault(pair => pair.Key == key).Value;
@@ -28,8 +28,4 @@ public sealed record MatrixCell(IReadOnlyList<KeyValuePair<string, YamlScalar>> 
                     : parameter
             ),
         ];
-
-    /// <summary>Whether the cell has all of these values.</summary>
-    public bool Matches(IEnumerable<KeyValuePair<string, string>> values) =>
-        values.All(pair => this[pair.Key]?.Text == pair.Value);
 }

@@ -1,8 +1,8 @@
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Format;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Matrix;
+namespace Simulation.Language.Matrix;
 
 /// <summary>
 /// Expands <c>matrix:</c> into cells. It takes the product of the lists, with the first key varying slowest,
@@ -13,7 +13,7 @@ namespace Simulation.Scenarios.Matrix;
 /// The parameters that can be matrix keys, in addition to <c>seed</c>. A pinned one keeps its value.
 /// </param>
 /// <param name="problems">The list that receives errors.</param>
-public sealed class MatrixExpander(IReadOnlyList<Parameter> parameters, ProblemList problems)
+internal sealed class MatrixExpander(IReadOnlyList<Parameter> parameters, ProblemList problems)
 {
     /// <summary>The maximum number of runs that does not need <c>--yes</c>.</summary>
     public const int RunsUnaskedMax = 256;

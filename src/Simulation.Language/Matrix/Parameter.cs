@@ -1,14 +1,14 @@
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Matrix;
+namespace Simulation.Language.Matrix;
 
 /// <summary>A key of <c>params:</c> with its current value.</summary>
 /// <param name="Name">The name used in <c>${name}</c>.</param>
 /// <param name="Key">The YAML key that declares the parameter.</param>
 /// <param name="Value">Its default, an override, or a cell's value.</param>
 /// <param name="IsPinned">Whether the command line set the value, which overrides the matrix.</param>
-public sealed record Parameter(string Name, YamlScalar Key, YamlScalar Value, bool IsPinned)
+internal sealed record Parameter(string Name, YamlScalar Key, YamlScalar Value, bool IsPinned)
 {
     /// <summary>
     /// Returns the parameters that a scenario declares, and reports those that are not single values.

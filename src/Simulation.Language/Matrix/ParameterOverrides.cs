@@ -1,11 +1,11 @@
 using System.Globalization;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Matrix;
+namespace Simulation.Language.Matrix;
 
 /// <summary>Applies <c>--set key=value</c> overrides from the command line.</summary>
-public static class ParameterOverrides
+internal static class ParameterOverrides
 {
     /// <summary>The type of a scalar, as inferred from its text.</summary>
     private enum ValueKind
@@ -15,16 +15,6 @@ public static class ParameterOverrides
         Number,
         Quantity,
     }
-
-    /// <summary>
-    /// Returns the parameters with the overrides applied. An override must name a declared parameter and have
-    /// the type of its default: boolean, number, number with a unit, or string.
-    /// </summary>
-    public static IReadOnlyList<Parameter> Apply(
-        IReadOnlyList<Parameter> declared,
-        IReadOnlyList<string> sets,
-        ProblemList problems
-    ) => Apply(declared, sets, problems, scenario: null);
 
     /// <summary>
     /// Applies overrides to a scenario. A value may have another type than the default if the matrix lists it, or
@@ -130,6 +120,6 @@ public static class ParameterOverrides
             ValueKind.Number => "a number",
             ValueKind.Quantity => "a number with a unit",
             ValueKind.Text => "a string",
-            _ => throw new Kernel.InvariantViolation("every value kind has a name"),
+            _ => throw new Simulation.Kernel.InvariantViolation("every value kind has a name"),
         };
 }

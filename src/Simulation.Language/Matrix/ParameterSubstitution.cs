@@ -1,8 +1,8 @@
 using System.Text;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Matrix;
+namespace Simulation.Language.Matrix;
 
 /// <summary>
 /// Replaces <c>${name}</c> and <c>${name:-default}</c> in scalars with parameter values. Nodes keep their
@@ -10,7 +10,7 @@ namespace Simulation.Scenarios.Matrix;
 /// </summary>
 /// <param name="parameters">The parameters and their values.</param>
 /// <param name="problems">The list that receives errors.</param>
-public sealed class ParameterSubstitution(IReadOnlyList<Parameter> parameters, ProblemList problems)
+internal sealed class ParameterSubstitution(IReadOnlyList<Parameter> parameters, ProblemList problems)
 {
     /// <summary>The most characters that parameters may add to one scenario, over all substitutions.</summary>
     private const int InsertedLengthMax = 4_000_000;
@@ -27,7 +27,7 @@ public sealed class ParameterSubstitution(IReadOnlyList<Parameter> parameters, P
             YamlScalar scalar => Replace(scalar),
             YamlList list => list with { Items = [.. list.Items.Select(Apply)] },
             YamlMap map => ApplyToMap(map),
-            _ => throw new Kernel.InvariantViolation("every node has a shape"),
+            _ => throw new Simulation.Kernel.InvariantViolation("every node has a shape"),
         };
 
     /// <summary>The map with all substitutions made in its values.</summary>
@@ -42,9 +42,6 @@ public sealed class ParameterSubstitution(IReadOnlyList<Parameter> parameters, P
 
     /// <summary>Returns whether a parameter has been used so far.</summary>
     internal bool IsUsed(string name) => _usedNames.Contains(name);
-
-    /// <summary>Reports the parameters that no substitution has used so far.</summary>
-    public void ReportUnused() => ReportUnusedTo(problems);
 
     /// <summary>Reports the unused parameters to the given problem list.</summary>
     public void ReportUnusedTo(ProblemList problems)

@@ -1,8 +1,8 @@
 using Simulation.Components.Placement;
 using Simulation.Kernel.Topologies;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
-namespace Simulation.Scenarios.Names;
+namespace Simulation.Language.Names;
 
 /// <summary>Interprets the keys of a workload's <c>clients</c>: a region, a zone, or <c>region/zone</c>.</summary>
 internal sealed class ClientPlaces(IReadOnlyList<KeyValuePair<string, RegionOptions>> regions)

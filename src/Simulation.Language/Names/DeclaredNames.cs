@@ -1,11 +1,11 @@
 using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Kernel.Options;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Slo;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Format;
+using Simulation.Language.Slo;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Names;
+namespace Simulation.Language.Names;
 
 /// <summary>
 /// The names that a scenario declares. Invalid entries are included, so that one error is not reported again at
@@ -112,7 +112,7 @@ internal sealed class DeclaredNames(YamlMap root, KindCatalog kinds)
             NameKind.Component => Components,
             NameKind.Role => kinds.Roles,
             NameKind.None => [],
-            _ => throw new Kernel.InvariantViolation("every kind of name has a case"),
+            _ => throw new Simulation.Kernel.InvariantViolation("every kind of name has a case"),
         };
 
     /// <summary>

@@ -1,6 +1,6 @@
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Names;
+namespace Simulation.Language.Names;
 
 /// <summary>Names each fault without an <c>id</c> after its kind, as in <c>crash</c> and <c>crash-2</c>.</summary>
 internal static class FaultIds

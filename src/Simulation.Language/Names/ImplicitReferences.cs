@@ -1,10 +1,10 @@
 using System.Runtime.CompilerServices;
 using Simulation.Components;
 using Simulation.Kernel.Options;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Options;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Names;
+namespace Simulation.Language.Names;
 
 /// <summary>
 /// Fills in omitted component references that have only one candidate, so that the resolved scenario is

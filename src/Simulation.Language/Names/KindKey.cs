@@ -1,8 +1,8 @@
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Names;
+namespace Simulation.Language.Names;
 
 /// <summary>Handles the key that selects an entry's kind and so determines its other keys.</summary>
 internal static class KindKey

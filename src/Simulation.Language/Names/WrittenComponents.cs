@@ -1,7 +1,7 @@
 using Simulation.Components;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Names;
+namespace Simulation.Language.Names;
 
 /// <summary>Helpers for components in raw YAML, before binding and validation.</summary>
 internal static class WrittenComponents

@@ -1,8 +1,8 @@
 using Simulation.Components.Extensions;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>Checks every <c>assembly</c> key against the <see cref="UserCodeGate"/> before it is bound.</summary>
 internal static class AssemblyKey

@@ -1,12 +1,12 @@
 using Simulation.Components;
 using Simulation.Kernel.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>The settings and services that the options binder needs.</summary>
-public sealed record BindContext
+internal sealed record BindContext
 {
     /// <summary>The list that receives errors and warnings.</summary>
     public required ProblemList Problems { get; init; }

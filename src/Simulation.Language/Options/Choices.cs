@@ -1,7 +1,7 @@
 using System.Reflection;
 using Simulation.Kernel.Options;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>The spellings of an enum option's values in scenario files.</summary>
 internal static class Choices

@@ -3,10 +3,10 @@ using Simulation.Kernel;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>
 /// Binds the distributions that are written as maps: <c>{p50, p99}</c>, <c>{mixture: [...]}</c> and

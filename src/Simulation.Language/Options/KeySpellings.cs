@@ -1,8 +1,8 @@
 using Simulation.Kernel.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>Replaces the other spellings of keys with the options' own, so that later steps see only one.</summary>
 internal static class KeySpellings

@@ -1,8 +1,8 @@
 using Simulation.Components;
 using Simulation.Kernel.Options;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>Suggests the right key for a value that was written under another key or at another level.</summary>
 internal static class KeySuggestions

@@ -4,9 +4,9 @@ using Simulation.Kernel;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>
 /// The inclusive range of a numeric option, in scenario syntax. For a list or map it applies to each element, and for

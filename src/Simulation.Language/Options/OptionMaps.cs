@@ -1,10 +1,10 @@
 using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Components.Workloads;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Format;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>Rewrites every map of a scenario that binds to an options record, before the map is bound.</summary>
 /// <param name="kinds">The kinds that determine the options of components and faults.</param>

@@ -4,10 +4,10 @@ using System.Runtime.CompilerServices;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>Describes one key of an options record, based on its property.</summary>
-public sealed record OptionProperty
+internal sealed record OptionProperty
 {
     private static readonly ConditionalWeakTable<Type, IReadOnlyList<OptionProperty>> Cache = [];
 

@@ -5,15 +5,15 @@ using Simulation.Components.Workloads;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>
 /// Generates JSON Schema (draft 7) for an options record, for completion and validation in editors. Every
 /// scalar may also be <c>${name}</c>.
 /// </summary>
-public static class OptionSchema
+internal static class OptionSchema
 {
     private const string NumberPattern = "\\d+(\\.\\d+)?";
     private const string TimeUnitPattern =
@@ -164,7 +164,7 @@ public static class OptionSchema
                 DurationPattern + "|(constant|linear|exponential)\\(.+\\)"
             ),
             _ when type == typeof(Distribution) => OfDistribution(),
-            _ => throw new Kernel.InvariantViolation($"the type {type.Name} has a schema"),
+            _ => throw new Simulation.Kernel.InvariantViolation($"the type {type.Name} has a schema"),
         };
         return AnyOf(schema, PatternSchema(".*\\$\\{.+\\}.*"));
     }

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>The position of an options record in a scenario.</summary>
 /// <param name="Type">The record's type.</param>

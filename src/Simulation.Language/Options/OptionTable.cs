@@ -1,6 +1,6 @@
 using Simulation.Kernel.Options;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>A row of an option reference table.</summary>
 /// <param name="Key">The full key path, such as <c>replication.mode</c>.</param>
@@ -9,7 +9,7 @@ namespace Simulation.Scenarios.Options;
 /// <param name="Range">The allowed range, or empty.</param>
 /// <param name="Summary">The option's description.</param>
 /// <param name="Choices">The allowed values of an enum option. Empty for other types.</param>
-public sealed record OptionRow(
+internal sealed record OptionRow(
     string Key,
     string Kind,
     string Default,
@@ -19,7 +19,7 @@ public sealed record OptionRow(
 );
 
 /// <summary>Builds the reference table for an options record.</summary>
-public static class OptionTable
+internal static class OptionTable
 {
     /// <summary>Returns one row per key. The keys of a nested record follow its row, unless it nests itself.</summary>
     public static IReadOnlyList<OptionRow> Of(Type optionsType)

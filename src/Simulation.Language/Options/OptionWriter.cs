@@ -1,8 +1,8 @@
 using System.Collections;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>Writes an options record as the YAML map that <see cref="OptionsBinder"/> reads it from.</summary>
 internal static class OptionWriter

@@ -3,16 +3,16 @@ using Simulation.Components;
 using Simulation.Kernel;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>
 /// Binds a YAML map to an options record through its <see cref="OptionAttribute"/> properties, and reports
 /// every invalid key and value.
 /// </summary>
-public sealed class OptionsBinder
+internal sealed class OptionsBinder
 {
     /// <summary>
     /// The maximum number of keys that a suggestion lists. Beyond that it refers to <c>simlab explain</c>.

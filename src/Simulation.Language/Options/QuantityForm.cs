@@ -2,15 +2,15 @@ using Simulation.Components.Calls;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>The syntax of one type of quantity in scenario files.</summary>
 /// <param name="Type">The .NET type that the quantity is parsed into.</param>
 /// <param name="Units">A description of the accepted units or forms.</param>
 /// <param name="Examples">Valid examples.</param>
-public sealed record QuantityForm(Type Type, string Units, IReadOnlyList<string> Examples)
+internal sealed record QuantityForm(Type Type, string Units, IReadOnlyList<string> Examples)
 {
     /// <summary>All quantities that are written as a single scalar.</summary>
     public static IReadOnlyList<QuantityForm> All { get; } =

@@ -4,15 +4,15 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>Parses a quantity. On failure, <paramref name="problem"/> receives a suggested fix.</summary>
-public delegate bool QuantityParser<T>(string text, out T value, out string problem);
+internal delegate bool QuantityParser<T>(string text, out T value, out string problem);
 
 /// <summary>A registry of parsers for quantities, by type.</summary>
-public sealed class QuantityParsers
+internal sealed class QuantityParsers
 {
     private readonly Dictionary<Type, QuantityParser<object>> _parsers = [];
 
@@ -20,7 +20,7 @@ public sealed class QuantityParsers
     public static QuantityParsers Standard { get; } =
         new QuantityParsers
         {
-            LogNormal = Kernel.Randomness.LogNormal.Fit,
+            LogNormal = Simulation.Kernel.Randomness.LogNormal.Fit,
             Mixture = (weights, parts) => new Mixture(weights, parts),
             Empirical = values => new Empirical(values),
         }

@@ -2,10 +2,10 @@ using System.Globalization;
 using Simulation.Kernel;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>Binds scalars: quantities, numbers, booleans, enum values and names.</summary>
 internal sealed class ScalarBinder(BindContext context)

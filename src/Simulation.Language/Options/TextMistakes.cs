@@ -1,9 +1,9 @@
 using System.Globalization;
 using Simulation.Kernel.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Options;
+namespace Simulation.Language.Options;
 
 /// <summary>Reports errors inside the text of an option, such as a query.</summary>
 internal static class TextMistakes

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Problems;
+namespace Simulation.Language.Problems;
 
 /// <summary>
 /// Collects problems that keep their severity only if every matrix cell has them. Otherwise an error becomes a warning,

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Problems;
+namespace Simulation.Language.Problems;
 
 /// <summary>The severity of a problem.</summary>
 public enum ProblemSeverity

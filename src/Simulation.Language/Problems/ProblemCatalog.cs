@@ -1,13 +1,13 @@
-namespace Simulation.Scenarios.Problems;
+namespace Simulation.Language.Problems;
 
 /// <summary>The text that <c>simlab explain</c> prints for a problem code.</summary>
 /// <param name="Code">The code, such as <c>LAB112</c>. A code never changes its meaning.</param>
 /// <param name="Title">What is wrong, in a few words.</param>
 /// <param name="Explanation">The reason for the problem and how to fix it.</param>
-public sealed record ProblemEntry(string Code, string Title, string Explanation);
+internal sealed record ProblemEntry(string Code, string Title, string Explanation);
 
 /// <summary>The catalogue of all problems that simlab can report for a scenario file.</summary>
-public static class ProblemCatalog
+internal static class ProblemCatalog
 {
     /// <summary>All entries by code.</summary>
     public static IReadOnlyList<ProblemEntry> All { get; } =

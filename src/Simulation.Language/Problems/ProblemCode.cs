@@ -1,7 +1,7 @@
-namespace Simulation.Scenarios.Problems;
+namespace Simulation.Language.Problems;
 
 /// <summary>The problem codes. <see cref="ProblemCatalog"/> explains each one.</summary>
-public static class ProblemCode
+internal static class ProblemCode
 {
     /// <summary>The file is not valid YAML.</summary>
     public const string Syntax = "LAB101";

@@ -1,7 +1,7 @@
-namespace Simulation.Scenarios.Problems;
+namespace Simulation.Language.Problems;
 
 /// <summary>Collects the problems of a scenario so that they can all be reported together.</summary>
-public sealed class ProblemList
+internal sealed class ProblemList
 {
     private readonly List<Problem> _problems = [];
     private readonly HashSet<Problem> _seenProblems = [];
@@ -77,7 +77,7 @@ public sealed class ProblemList
     /// <summary>Adds a problem. Duplicates are listed once.</summary>
     public void Add(Problem problem)
     {
-        Kernel.Invariant.That(ProblemCatalog.Find(problem.Code) is not null);
+        Simulation.Kernel.Invariant.That(ProblemCatalog.Find(problem.Code) is not null);
         ErrorCount += problem.Severity == ProblemSeverity.Error ? 1 : 0;
         if (!_suppressedSpans.Exists(value => value.Holds(problem.Where)) && _seenProblems.Add(problem))
         {

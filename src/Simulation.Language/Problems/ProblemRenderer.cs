@@ -1,12 +1,13 @@
 using System.Globalization;
 using System.Text;
+using Simulation.Results.Problems;
 
-namespace Simulation.Scenarios.Problems;
+namespace Simulation.Language.Problems;
 
 /// <summary>
 /// Formats problems for the terminal, with the source line and a caret, or as GitHub annotations.
 /// </summary>
-public static class ProblemRenderer
+internal static class ProblemRenderer
 {
     private const int LineWidthMax = 160;
     private const int MessageLengthMax = 500;

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Problems;
+namespace Simulation.Language.Problems;
 
 /// <summary>
 /// A range within one line of a file. Lines and columns start at 1, and line 0 means no position.

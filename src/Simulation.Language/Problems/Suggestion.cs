@@ -1,9 +1,9 @@
 using Simulation.Kernel.Options;
 
-namespace Simulation.Scenarios.Problems;
+namespace Simulation.Language.Problems;
 
 /// <summary>Suggests corrections for misspelled names.</summary>
-public static class Suggestion
+internal static class Suggestion
 {
     private const string Prefix = "did you mean ";
     private const int ContainingNamesMax = 4;

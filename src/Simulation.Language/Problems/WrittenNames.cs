@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Problems;
+namespace Simulation.Language.Problems;
 
 /// <summary>Adds the real setting names that the user wrote to problems that name the options behind them.</summary>
 internal sealed class WrittenNames

@@ -1,10 +1,10 @@
 using Simulation.Components;
 using Simulation.Components.Products;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Products;
+namespace Simulation.Language.Products;
 
 /// <summary>
 /// Rewrites <c>primary</c> and <c>promote</c> as the keys of <c>primary-backup</c> that they are short for, unless the

@@ -1,12 +1,12 @@
 using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Products;
+namespace Simulation.Language.Products;
 
 /// <summary>The product that a component names under <c>product</c> or <c>failover</c>.</summary>
 /// <param name="Entry">The key and value that name the product.</param>

@@ -1,11 +1,11 @@
 using Simulation.Components;
 using Simulation.Components.Products;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Products;
+namespace Simulation.Language.Products;
 
 /// <summary>Checks the name and the single settings of a component's product.</summary>
 internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)

@@ -1,12 +1,12 @@
 using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Products;
+namespace Simulation.Language.Products;
 
 /// <summary>
 /// Adds the generic keys that a product expands to to each component of one matrix cell. The vendor's settings are

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Simulation.Components;
 using Simulation.Components.Products;
 
-namespace Simulation.Scenarios.Products;
+namespace Simulation.Language.Products;
 
 /// <summary>Adds <c>product</c> and the vendors' settings to the JSON Schema of a component kind.</summary>
 internal static class ProductSchema

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Simulation.Scenarios.Products;
+namespace Simulation.Language.Products;
 
 /// <summary>Adds real setting names to the JSON Schema of a component kind or of workloads.</summary>
 internal static class RealNameSchema

@@ -3,9 +3,9 @@ using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Options;
+using Simulation.Language.Options;
 
-namespace Simulation.Scenarios.Products;
+namespace Simulation.Language.Products;
 
 /// <summary>A product's setting, with the rules for matching its name and converting its values.</summary>
 internal sealed record RealSetting(Product Product, ProductSetting Setting)

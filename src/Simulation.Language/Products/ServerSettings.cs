@@ -1,11 +1,11 @@
 using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Kernel.Quantities;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Products;
+namespace Simulation.Language.Products;
 
 /// <summary>Reads the keys of a real server with the names, units and spellings that its model defines.</summary>
 internal sealed class ServerSettings(ComponentKind kind, ProductModel model)

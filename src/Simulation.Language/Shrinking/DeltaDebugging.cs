@@ -1,10 +1,10 @@
-namespace Simulation.Scenarios.Shrinking;
+namespace Simulation.Language.Shrinking;
 
 /// <summary>
 /// Reduces a failing list until no single element can be removed. This is <c>ddmin</c> from Zeller and
 /// Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (2002), section 3.
 /// </summary>
-public static class DeltaDebugging
+internal static class DeltaDebugging
 {
     /// <summary>Returns a 1-minimal failing list, with the elements in their original order.</summary>
     /// <param name="whole">A list that fails.</param>

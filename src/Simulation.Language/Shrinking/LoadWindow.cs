@@ -1,9 +1,9 @@
 using System.Globalization;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Shrinking;
+namespace Simulation.Language.Shrinking;
 
 /// <summary>
 /// Edits a workload's <c>starts</c>, <c>lasts</c> and <c>only</c> keys, because a failure with fewer operations

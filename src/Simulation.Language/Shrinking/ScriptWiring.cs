@@ -1,6 +1,6 @@
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Shrinking;
+namespace Simulation.Language.Shrinking;
 
 /// <summary>
 /// Finds the keys that decide which functions of a script run, and what its actions do. Without one of them, a check

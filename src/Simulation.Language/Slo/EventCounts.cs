@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Slo;
+namespace Simulation.Language.Slo;
 
 /// <summary>
 /// Counts total and bad operations per second. The time before the run is assumed to resemble the warm-up, or

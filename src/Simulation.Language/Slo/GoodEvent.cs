@@ -2,7 +2,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Slo;
+namespace Simulation.Language.Slo;
 
 /// <summary>
 /// The service level indicator of an SLO, which defines the eligible operations and the good ones.

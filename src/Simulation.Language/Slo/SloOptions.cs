@@ -2,7 +2,7 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Slo;
+namespace Simulation.Language.Slo;
 
 /// <summary>An entry of <c>slo:</c>, which defines a service level objective and its alerts.</summary>
 public sealed record SloOptions : IValidatedOptions

@@ -1,8 +1,8 @@
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Randomness;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Swarms;
+namespace Simulation.Language.Swarms;
 
 /// <summary>
 /// Draws a trial that leaves the system no time to repair itself. One fault, the chase, moves straight to each new

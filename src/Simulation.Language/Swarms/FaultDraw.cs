@@ -1,8 +1,8 @@
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Swarms;
+namespace Simulation.Language.Swarms;
 
 /// <summary>
 /// One version of the algorithm that generates a swarm's faults. Users record failures by their seeds, so a released

@@ -2,9 +2,9 @@ using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Swarms;
+namespace Simulation.Language.Swarms;
 
 /// <summary>
 /// Version 2 of the draw. A trial repeats a few fault kinds many times. Some faults wait for a trigger or coincide

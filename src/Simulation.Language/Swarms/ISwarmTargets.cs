@@ -1,6 +1,6 @@
 using Simulation.Kernel.Faults;
 
-namespace Simulation.Scenarios.Swarms;
+namespace Simulation.Language.Swarms;
 
 /// <summary>What faults can act on, given the options of the components. Versions 1 and 2 ignore this.</summary>
 internal interface ISwarmTargets

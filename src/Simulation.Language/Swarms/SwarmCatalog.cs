@@ -1,7 +1,7 @@
 using Simulation.Kernel.Faults;
-using Simulation.Scenarios.Options;
+using Simulation.Language.Options;
 
-namespace Simulation.Scenarios.Swarms;
+namespace Simulation.Language.Swarms;
 
 /// <summary>The fault kinds that a swarm can generate.</summary>
 internal static class SwarmCatalog

@@ -1,8 +1,8 @@
 using System.Globalization;
 using Simulation.Kernel.Randomness;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Swarms;
+namespace Simulation.Language.Swarms;
 
 /// <summary>
 /// Applies a few small changes to a swarm. A change moves, stretches, adds, removes, retargets or repeats a

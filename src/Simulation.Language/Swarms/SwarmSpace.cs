@@ -5,12 +5,12 @@ using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Format;
+using Simulation.Language.Names;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Swarms;
+namespace Simulation.Language.Swarms;
 
 /// <summary>The fault kinds, time range and targets from which a swarm can choose.</summary>
 internal sealed class SwarmSpace

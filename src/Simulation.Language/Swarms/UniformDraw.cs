@@ -1,9 +1,9 @@
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Format;
+using Simulation.Language.Yaml;
 
-namespace Simulation.Scenarios.Swarms;
+namespace Simulation.Language.Swarms;
 
 /// <summary>
 /// Version 1 of the draw. Every kind is equally likely and has at most one entry. Each kind has its own random stream,

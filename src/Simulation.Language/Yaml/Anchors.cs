@@ -1,7 +1,7 @@
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Format;
+using Simulation.Language.Problems;
 
-namespace Simulation.Scenarios.Yaml;
+namespace Simulation.Language.Yaml;
 
 /// <summary>Resolves the aliases and merge keys of one YAML document, and limits how far they expand.</summary>
 internal sealed class Anchors(ProblemList problems)

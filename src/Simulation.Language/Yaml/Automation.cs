@@ -1,6 +1,6 @@
 using Simulation.Kernel.Faults;
 
-namespace Simulation.Scenarios.Yaml;
+namespace Simulation.Language.Yaml;
 
 /// <summary>
 /// Finds the entries of <c>faults:</c> that a script starts as it sees fit. They are a part of the design, so commands

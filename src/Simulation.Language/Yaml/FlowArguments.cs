@@ -1,6 +1,6 @@
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 
-namespace Simulation.Scenarios.Yaml;
+namespace Simulation.Language.Yaml;
 
 /// <summary>
 /// Rejoins values such as <c>{pick: hot(1, 33%)}</c>. In flow style, YAML splits a value at every comma, even

@@ -1,7 +1,7 @@
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Format;
+using Simulation.Language.Problems;
 
-namespace Simulation.Scenarios.Yaml;
+namespace Simulation.Language.Yaml;
 
 /// <summary>
 /// Replaces <c>include: [file.yaml#fragment]</c> with the fragments' contents. Maps are merged key by key. The
@@ -9,7 +9,7 @@ namespace Simulation.Scenarios.Yaml;
 /// </summary>
 /// <param name="readFile">Returns a file's text, or null if it cannot be read.</param>
 /// <param name="problems">The list that receives errors.</param>
-public sealed class IncludeResolver(Func<string, string?> readFile, ProblemList problems)
+internal sealed class IncludeResolver(Func<string, string?> readFile, ProblemList problems)
 {
     private const string IncludeKey = "include";
 

@@ -1,9 +1,9 @@
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Format;
+using Simulation.Language.Problems;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
-namespace Simulation.Scenarios.Yaml;
+namespace Simulation.Language.Yaml;
 
 /// <summary>Checks a file against the limits on YAML nodes and designs before its node tree is built.</summary>
 /// <remarks>

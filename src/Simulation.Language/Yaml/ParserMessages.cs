@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Yaml;
+namespace Simulation.Language.Yaml;
 
 /// <summary>Translates the YAML parser's error messages for scenario authors.</summary>
 internal static class ParserMessages

@@ -1,7 +1,7 @@
 using System.Buffers;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 
-namespace Simulation.Scenarios.Yaml;
+namespace Simulation.Language.Yaml;
 
 /// <summary>Checks a file for invalid characters before it is parsed.</summary>
 internal static class RawText

@@ -1,17 +1,17 @@
 using System.Globalization;
 using System.Text;
 using Comments = System.Collections.Generic.IReadOnlyDictionary<
-    Simulation.Scenarios.Yaml.YamlMap,
+    Simulation.Language.Yaml.YamlMap,
     System.Collections.Generic.List<string>
 >;
 
-namespace Simulation.Scenarios.Yaml;
+namespace Simulation.Language.Yaml;
 
 /// <summary>
 /// Writes nodes as canonical YAML that round-trips and is identical on every machine. It indents by two spaces,
 /// keeps the key order and quotes only if needed.
 /// </summary>
-public static class ResolvedYamlWriter
+internal static class ResolvedYamlWriter
 {
     /// <summary>Returns the YAML text, which ends with a line feed.</summary>
     public static string Write(YamlNode root) => Write(root, null);
@@ -68,7 +68,7 @@ public static class ResolvedYamlWriter
 
                 break;
             default:
-                throw new Kernel.InvariantViolation("only maps and lists are blocks");
+                throw new Simulation.Kernel.InvariantViolation("only maps and lists are blocks");
         }
     }
 
@@ -129,7 +129,7 @@ public static class ResolvedYamlWriter
             YamlScalar => true,
             YamlMap map => map.Entries.Count == 0,
             YamlList list => list.Items.All(item => item is YamlScalar),
-            _ => throw new Kernel.InvariantViolation("every node has a shape"),
+            _ => throw new Simulation.Kernel.InvariantViolation("every node has a shape"),
         };
 
     private static string FormatInline(YamlNode node) =>
@@ -138,7 +138,7 @@ public static class ResolvedYamlWriter
             YamlScalar scalar => QuoteIfNeeded(scalar),
             YamlMap => "{}",
             YamlList list => "[" + string.Join(", ", list.Items.Select(FormatInline)) + "]",
-            _ => throw new Kernel.InvariantViolation("every node has a shape"),
+            _ => throw new Simulation.Kernel.InvariantViolation("every node has a shape"),
         };
 
     /// <summary>Keeps the quotes of a key such as <c>"n"</c>, which the reader refuses without them.</summary>

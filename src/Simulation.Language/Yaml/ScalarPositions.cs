@@ -1,7 +1,7 @@
 using System.Globalization;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 
-namespace Simulation.Scenarios.Yaml;
+namespace Simulation.Language.Yaml;
 
 /// <summary>
 /// Maps positions in the value of a scalar to positions in its file. Indentation and folding change only white space,

@@ -1,7 +1,7 @@
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 using YamlDotNet.Core;
 
-namespace Simulation.Scenarios.Yaml;
+namespace Simulation.Language.Yaml;
 
 /// <summary>Turns YAML parser failures into problems that describe the file's contents.</summary>
 internal sealed class SyntaxProblems(string file, string text, ProblemList problems)

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Simulation.Scenarios.Yaml;
+namespace Simulation.Language.Yaml;
 
 /// <summary>
 /// Detects the typographic quotes and Unicode spaces that come with text pasted from documents or web pages.

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 
-namespace Simulation.Scenarios.Yaml;
+namespace Simulation.Language.Yaml;
 
 /// <summary>A map, list or scalar of a scenario file, with its source position.</summary>
 public abstract record YamlNode
@@ -29,7 +29,7 @@ public abstract record YamlNode
             YamlList => "a list",
             YamlScalar { IsNull: true } => "an empty value",
             YamlScalar => "a single value",
-            _ => throw new Kernel.InvariantViolation("every node has a shape"),
+            _ => throw new Simulation.Kernel.InvariantViolation("every node has a shape"),
         };
 }
 
@@ -47,7 +47,7 @@ public sealed record YamlScalar(SourceSpan Span, string Text, bool IsPlain) : Ya
 }
 
 /// <summary>A list.</summary>
-public sealed record YamlList(SourceSpan Span, IReadOnlyList<YamlNode> Items) : YamlNode(Span);
+internal sealed record YamlList(SourceSpan Span, IReadOnlyList<YamlNode> Items) : YamlNode(Span);
 
 /// <summary>A map in the order of the file; no key occurs twice.</summary>
 public sealed record YamlMap(SourceSpan Span, IReadOnlyList<YamlEntry> Entries) : YamlNode(Span)

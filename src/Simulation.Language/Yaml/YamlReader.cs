@@ -1,14 +1,14 @@
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
-namespace Simulation.Scenarios.Yaml;
+namespace Simulation.Language.Yaml;
 
 /// <summary>
 /// Parses YAML, including JSON, into nodes with source positions. Invalid input is reported as problems and
 /// never throws.
 /// </summary>
-public sealed class YamlReader
+internal sealed class YamlReader
 {
     private const int DepthMax = 64;
 

@@ -1,16 +1,16 @@
 using System.Globalization;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Expectations;
+namespace Simulation.Measurement.Expectations;
 
 /// <summary>
 /// Evaluates expectations against a run's measurements. A missing measurement gives the verdict unknown.
 /// </summary>
-public static class ExpectationEvaluator
+internal static class ExpectationEvaluator
 {
     /// <summary>Evaluates one expectation.</summary>
     /// <param name="expectation">The parsed expectation.</param>
@@ -58,25 +58,25 @@ public static class ExpectationEvaluator
         Window window
     )
     {
-        Measurement? measurement = measurements.Measure(
+        MetricReading? measurement = measurements.Measure(
             assertion.Metric.Metric,
             assertion.Metric.Filters,
             window
         );
         string label = Describe(assertion.Metric);
-        if (measurement is Measurement.Endless endless)
+        if (measurement is MetricReading.Endless endless)
         {
             return EvaluateEndless(assertion, endless, label, window);
         }
 
-        Measurement? denominator = assertion.Divisor is { } by
+        MetricReading? denominator = assertion.Divisor is { } by
             ? measurements.Measure(by.Metric, by.Filters, window)
             : null;
         if (
             (
                 UnknownReason(measurement)
                 ?? UnknownReason(denominator)
-                ?? (denominator as Measurement.AtLeast)?.Because
+                ?? (denominator as MetricReading.AtLeast)?.Because
             ) is
             { } reason
         )
@@ -101,12 +101,15 @@ public static class ExpectationEvaluator
         }
         int order = value.Against(assertion.Limit);
         ObservedValue was = value.ToObserved();
-        if (measurement is Measurement.AtLeast least && !IsDecidedByLowerBound(assertion.Operator, order))
+        if (measurement is MetricReading.AtLeast least && !IsDecidedByLowerBound(assertion.Operator, order))
         {
             return Evaluation.Of(Judgement.Unknown, was with { IsLowerBound = true }, least.Because);
         }
 
-        was = was with { IsLowerBound = measurement is Measurement.AtLeast { Known: Measurement.Length } };
+        was = was with
+        {
+            IsLowerBound = measurement is MetricReading.AtLeast { Known: MetricReading.Length },
+        };
         string because =
             $"{label} was {was}{DescribeSource(measurement)} between {window.Start} and {window.End}.";
         return Holds(assertion.Operator, order)
@@ -120,12 +123,12 @@ public static class ExpectationEvaluator
         MetricValue Of(MetricCall call) =>
             measurements.Measure(call.Metric, call.Filters, window) switch
             {
-                Measurement.Endless => MetricValue.Missing("It had not ended when the run finished.") with
+                MetricReading.Endless => MetricValue.Missing("It had not ended when the run finished.") with
                 {
                     AtLeast = double.PositiveInfinity,
                 },
-                Measurement.Untold unknown => MetricValue.Missing(unknown.Because),
-                Measurement.AtLeast least => MetricValue.Missing(least.Because) with
+                MetricReading.Untold unknown => MetricValue.Missing(unknown.Because),
+                MetricReading.AtLeast least => MetricValue.Missing(least.Because) with
                 {
                     AtLeast = QuantityOf(call, least, metric.Unit, window) is { } bound
                         ? bound.ToDouble()
@@ -153,8 +156,8 @@ public static class ExpectationEvaluator
             _ => throw new InvalidOperationException($"comparison {comparison}"),
         };
 
-    private static string? UnknownReason(Measurement? measurement) =>
-        (measurement as Measurement.Untold)?.Because;
+    private static string? UnknownReason(MetricReading? measurement) =>
+        (measurement as MetricReading.Untold)?.Because;
 
     /// <summary>Returns whether a lower bound decides the comparison, whatever the true value is.</summary>
     private static bool IsDecidedByLowerBound(Comparison comparison, int order) =>
@@ -163,14 +166,14 @@ public static class ExpectationEvaluator
     /// <summary>Evaluates a duration that had not ended when the run finished.</summary>
     private static Evaluation EvaluateEndless(
         Expectation.Compare assertion,
-        Measurement.Endless endless,
+        MetricReading.Endless endless,
         string label,
         Window window
     )
     {
         Quantity? bound =
             endless.Observed is { } length && assertion.Divisor is null
-                ? QuantityOf(assertion.Metric, new Measurement.Length(length), assertion.Unit, window)
+                ? QuantityOf(assertion.Metric, new MetricReading.Length(length), assertion.Unit, window)
                 : null;
         bool isRunTooShort =
             bound is not null && !IsDecidedByLowerBound(assertion.Operator, bound.Against(assertion.Limit));
@@ -202,7 +205,7 @@ public static class ExpectationEvaluator
 
     private static Quantity? QuantityOf(
         MetricCall call,
-        Measurement? measurement,
+        MetricReading? measurement,
         MetricUnit unit,
         Window window
     ) => measurement is null ? null : MeasuredValue.Of(measurement, call.Aggregate, unit, window);
@@ -365,14 +368,14 @@ public static class ExpectationEvaluator
             : inner;
     }
 
-    private static string DescribeSource(Measurement? measurement) =>
+    private static string DescribeSource(MetricReading? measurement) =>
         measurement switch
         {
-            Measurement.Samples samples => string.Create(
+            MetricReading.Samples samples => string.Create(
                 CultureInfo.InvariantCulture,
                 $" from {samples.Values.Count:N0} samples"
             ),
-            Measurement.Share share => string.Create(
+            MetricReading.Share share => string.Create(
                 CultureInfo.InvariantCulture,
                 $" ({share.Part:N0} of {share.Whole:N0})"
             ),
@@ -386,7 +389,7 @@ public static class ExpectationEvaluator
 /// <param name="Because">
 /// A sentence that explains a failed or unknown verdict. Empty if the expectation held.
 /// </param>
-public sealed record Evaluation(Judgement Judgement, string Was, string Because)
+internal sealed record Evaluation(Judgement Judgement, string Was, string Because)
 {
     /// <summary>The number in <see cref="Was"/>, or null if that is a word.</summary>
     internal ObservedValue? Observed { get; private init; }

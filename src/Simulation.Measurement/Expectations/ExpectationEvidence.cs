@@ -1,9 +1,9 @@
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Expectations;
+namespace Simulation.Measurement.Expectations;
 
 /// <summary>Finds what an expectation or a gate rests on. <see cref="ClaimJudge"/> decides if that suffices.</summary>
 internal sealed class ExpectationEvidence(RunMeasurements measurements)
@@ -97,7 +97,7 @@ internal sealed class ExpectationEvidence(RunMeasurements measurements)
         // A component's metric may have no sample because the action that it times never ended.
         bool lacksOnlyData = claim.Calls.All(call =>
             measurements.Measure(call.Metric, call.Filters, window)
-                is not (Measurement.Untold or Measurement.AtLeast)
+                is not (MetricReading.Untold or MetricReading.AtLeast)
         );
         bool isOfService = MetricCatalog.Find(claim.Metric.Metric)?.Nature!.Subjects == Subjects.Service;
         return outcome with

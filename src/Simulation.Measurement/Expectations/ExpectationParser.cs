@@ -1,9 +1,9 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Quantities;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Measuring;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
 
-namespace Simulation.Scenarios.Expectations;
+namespace Simulation.Measurement.Expectations;
 
 /// <summary>Parses the expressions under <c>expect:</c>.</summary>
 /// <remarks>
@@ -11,7 +11,7 @@ namespace Simulation.Scenarios.Expectations;
 /// <c>history(x) satisfies A, B</c>, <c>converged within D</c>, <c>never EVENT</c>,
 /// <c>alert(x) fired [within D]</c>, <c>alert(x) never fired</c>, <c>run stopped</c>.
 /// </remarks>
-public static class ExpectationParser
+internal static class ExpectationParser
 {
     private static readonly string[] Keywords = ["history", "converged", "never", "alert", "run"];
 
@@ -340,4 +340,4 @@ public static class ExpectationParser
 /// <summary>The result of parsing an expectation.</summary>
 /// <param name="Expectation">The expectation; null when there is any problem.</param>
 /// <param name="Problems">The problems in text order. Empty if the expression is valid.</param>
-public sealed record ParsedExpectation(Expectation? Expectation, IReadOnlyList<ExpressionProblem> Problems);
+internal sealed record ParsedExpectation(Expectation? Expectation, IReadOnlyList<ExpressionProblem> Problems);

@@ -1,8 +1,8 @@
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Measuring;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
 
-namespace Simulation.Scenarios.Expectations;
+namespace Simulation.Measurement.Expectations;
 
 /// <summary>
 /// Parses a metric reference, such as <c>p99(latency, region=us)</c> or <c>availability{region=us}</c>.

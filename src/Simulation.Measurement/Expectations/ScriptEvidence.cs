@@ -1,12 +1,12 @@
 using System.Globalization;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Expectations;
+namespace Simulation.Measurement.Expectations;
 
 /// <summary>Weighs the evidence behind the verdict on a script's metric, which never passes by default.</summary>
 internal static class ScriptEvidence
@@ -106,7 +106,7 @@ internal static class ScriptEvidence
             return outcome;
         }
 
-        (long held, long all) = (Measurement.Share)ScriptMeasurement.Of(check, window);
+        (long held, long all) = (MetricReading.Share)ScriptMeasurement.Of(check, window);
         string first =
             at == check.FirstFailureIn(new Window(SimTime.Zero, window.End))
                 ? check.FirstFailure!

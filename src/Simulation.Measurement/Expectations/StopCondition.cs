@@ -1,9 +1,9 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Measuring;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
 
-namespace Simulation.Scenarios.Expectations;
+namespace Simulation.Measurement.Expectations;
 
 /// <summary>A condition under <c>stop:</c> that ends a run early.</summary>
 /// <param name="Claim">The comparison, which is evaluated for each second of the run.</param>
@@ -69,7 +69,7 @@ public sealed record StopCondition(Expectation.Compare Claim, SimDuration For)
         {
             cursor.ReportExpected(
                 "the end of the expression",
-                Problems.Suggestion.DidYouMean(cursor.Next.Text, Keywords)
+                Simulation.Language.Problems.Suggestion.DidYouMean(cursor.Next.Text, Keywords)
             );
         }
 

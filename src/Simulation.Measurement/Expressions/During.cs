@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Expressions;
+namespace Simulation.Measurement.Expressions;
 
 /// <summary>The part of a run that an expectation covers.</summary>
 public abstract record During

@@ -1,14 +1,14 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 
-namespace Simulation.Scenarios.Expressions;
+namespace Simulation.Measurement.Expressions;
 
 /// <summary>
 /// Parses <c>during:</c>, which is <c>steady</c>, <c>recovery</c>, a fault id, or a range such as
 /// <c>65s..115s</c>.
 /// </summary>
-public static class DuringText
+internal static class DuringText
 {
     private static readonly string[] Keywords = ["steady", "recovery"];
 
@@ -104,4 +104,4 @@ public static class DuringText
 /// <summary>The result of parsing <c>during:</c>.</summary>
 /// <param name="During">The part of the run; null when there is any problem.</param>
 /// <param name="Problems">The problems in text order. Empty if the value is valid.</param>
-public sealed record ParsedDuring(During? During, IReadOnlyList<ExpressionProblem> Problems);
+internal sealed record ParsedDuring(During? During, IReadOnlyList<ExpressionProblem> Problems);

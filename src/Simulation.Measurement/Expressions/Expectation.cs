@@ -1,7 +1,7 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Expressions;
+namespace Simulation.Measurement.Expressions;
 
 /// <summary>A parsed expression under <c>expect:</c>. All its names exist and are canonical.</summary>
 public abstract record Expectation

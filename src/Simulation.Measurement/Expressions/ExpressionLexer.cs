@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Expressions;
+namespace Simulation.Measurement.Expressions;
 
 /// <summary>A token of an expression.</summary>
 /// <param name="Kind">The token's kind.</param>

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Expressions;
+namespace Simulation.Measurement.Expressions;
 
 /// <summary>An error in an expression.</summary>
 /// <param name="Offset">The zero-based offset of the error in the text.</param>

@@ -3,7 +3,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Expressions;
+namespace Simulation.Measurement.Expressions;
 
 /// <summary>Parses the quantities in expressions without rounding.</summary>
 internal static class ExpressionQuantity

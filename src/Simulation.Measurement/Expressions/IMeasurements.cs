@@ -1,10 +1,10 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Expressions;
+namespace Simulation.Measurement.Expressions;
 
 /// <summary>A time window of a run. The end is exclusive.</summary>
-public readonly record struct Window(SimTime Start, SimTime End)
+internal readonly record struct Window(SimTime Start, SimTime End)
 {
     /// <summary>The window's duration.</summary>
     public SimDuration Length => End - Start;
@@ -69,7 +69,7 @@ public readonly record struct Window(SimTime Start, SimTime End)
 }
 
 /// <summary>The measurements of a run, against which expectations are evaluated.</summary>
-public interface IMeasurements
+internal interface IMeasurements
 {
     /// <summary>The stop condition that ended the run early, or null if the run completed.</summary>
     string? StoppedBecause { get; }
@@ -78,7 +78,7 @@ public interface IMeasurements
     /// <param name="metric">The metric's canonical name.</param>
     /// <param name="filters">The filters, sorted by key.</param>
     /// <returns>The measurement; null when nothing was measured.</returns>
-    Measurement? Measure(string metric, IReadOnlyList<(string Key, string Value)> filters, Window window);
+    MetricReading? Measure(string metric, IReadOnlyList<(string Key, string Value)> filters, Window window);
 
     /// <summary>Returns whether a workload's history satisfies a model, or null if it was not checked.</summary>
     ModelOutcome? VerdictOf(string workload, string model);
@@ -94,33 +94,33 @@ public interface IMeasurements
 }
 
 /// <summary>The measured data of one metric.</summary>
-public abstract record Measurement
+internal abstract record MetricReading
 {
-    private Measurement() { }
+    private MetricReading() { }
 
     /// <summary>Unordered samples, in nanoseconds, bytes or plain numbers.</summary>
-    public sealed record Samples(IReadOnlyList<long> Values) : Measurement
+    public sealed record Samples(IReadOnlyList<long> Values) : MetricReading
     {
         /// <summary>Whether the values are known to be in ascending order.</summary>
         internal bool AreSorted { get; init; }
     }
 
     /// <summary>A count of events or bytes.</summary>
-    public sealed record Total(long Value) : Measurement;
+    public sealed record Total(long Value) : MetricReading;
 
     /// <summary>A ratio. A denominator of zero means that there is no data.</summary>
-    public sealed record Share(long Part, long Whole) : Measurement;
+    public sealed record Share(long Part, long Whole) : MetricReading;
 
     /// <summary>A gauge, which is a value that rises and falls over time.</summary>
     /// <param name="Highest">The maximum in each interval of the window.</param>
     /// <param name="Area">The integral of the gauge over the window, in value times nanoseconds.</param>
-    public sealed record Levels(IReadOnlyList<long> Highest, Int128 Area) : Measurement;
+    public sealed record Levels(IReadOnlyList<long> Highest, Int128 Area) : MetricReading;
 
     /// <summary>A simulated duration.</summary>
-    public sealed record Length(SimDuration Value) : Measurement;
+    public sealed record Length(SimDuration Value) : MetricReading;
 
     /// <summary>A duration that had not ended when the run finished.</summary>
-    public sealed record Endless : Measurement
+    public sealed record Endless : MetricReading
     {
         /// <summary>How long it was observed. Null if a longer run would not observe it for longer.</summary>
         internal SimDuration? Observed { get; init; }
@@ -137,16 +137,16 @@ public abstract record Measurement
 
     /// <summary>A metric that could not be measured in this run.</summary>
     /// <param name="Because">A sentence that gives the reason.</param>
-    public sealed record Untold(string Because) : Measurement;
+    public sealed record Untold(string Because) : MetricReading;
 
     /// <summary>A lower bound of a total or a duration.</summary>
     /// <param name="Known">The lower bound.</param>
     /// <param name="Because">A sentence that explains why the true value may be larger.</param>
-    public sealed record AtLeast(Measurement Known, string Because) : Measurement;
+    public sealed record AtLeast(MetricReading Known, string Because) : MetricReading;
 }
 
 /// <summary>Whether and when the replicas converged.</summary>
-public abstract record Convergence
+internal abstract record Convergence
 {
     private Convergence() { }
 

@@ -3,7 +3,7 @@ using Simulation.Kernel.Archives;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Scenarios.Expressions;
+namespace Simulation.Measurement.Expressions;
 
 /// <summary>Reduces a measurement to one exact number.</summary>
 internal static class MeasuredValue
@@ -11,33 +11,38 @@ internal static class MeasuredValue
     private const decimal NanosecondsPerSecond = 1_000_000_000;
 
     /// <summary>Returns the value in the unit of the limit, or null if there are no samples.</summary>
-    public static Quantity? Of(Measurement measurement, Aggregate? aggregate, MetricUnit unit, Window window)
+    public static Quantity? Of(
+        MetricReading measurement,
+        Aggregate? aggregate,
+        MetricUnit unit,
+        Window window
+    )
     {
         switch (measurement)
         {
-            case Measurement.Samples samples:
+            case MetricReading.Samples samples:
                 Invariant.That(aggregate is not null);
                 return FromMillionths(OfSamples(samples, aggregate.Value, unit, window));
-            case Measurement.Levels levels when aggregate == Aggregate.Mean:
+            case MetricReading.Levels levels when aggregate == Aggregate.Mean:
                 return levels.Highest.Count == 0
                     ? null
                     : FromMillionths(
                         new Quantity(unit, (decimal)levels.Area, window.ActiveLength.Nanoseconds)
                     );
-            case Measurement.Levels levels:
+            case MetricReading.Levels levels:
                 Invariant.That(aggregate is not null);
                 return FromMillionths(OfSamples(new(levels.Highest), aggregate.Value, unit, window));
-            case Measurement.Total total when unit == MetricUnit.Rate:
+            case MetricReading.Total total when unit == MetricUnit.Rate:
                 return PerSecond(total.Value, window);
-            case Measurement.Total total:
+            case MetricReading.Total total:
                 return Quantity.Of(unit, total.Value);
-            case Measurement.Share share:
+            case MetricReading.Share share:
                 Invariant.That(unit == MetricUnit.Ratio);
                 return share.Whole > 0 ? new Quantity(unit, share.Part, share.Whole) : null;
-            case Measurement.Length length:
+            case MetricReading.Length length:
                 Invariant.That(unit == MetricUnit.Duration);
                 return Quantity.Of(unit, length.Value.Nanoseconds);
-            case Measurement.AtLeast least:
+            case MetricReading.AtLeast least:
                 return Of(least.Known, aggregate, unit, window);
             default:
                 throw new InvalidOperationException($"measurement {measurement.GetType().Name}");
@@ -54,7 +59,7 @@ internal static class MeasuredValue
             : measured;
 
     private static Quantity? OfSamples(
-        Measurement.Samples measured,
+        MetricReading.Samples measured,
         Aggregate aggregate,
         MetricUnit unit,
         Window window
@@ -91,7 +96,7 @@ internal static class MeasuredValue
 
     // Nearest-rank percentile: the smallest sample that at least perMille thousandths of the samples do not
     // exceed.
-    private static Quantity Percentile(Measurement.Samples measured, int perMille, MetricUnit unit)
+    private static Quantity Percentile(MetricReading.Samples measured, int perMille, MetricUnit unit)
     {
         IReadOnlyList<long> samples = measured.Values;
         var peaks = samples as PooledPeaks;

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Expressions;
+namespace Simulation.Measurement.Expressions;
 
 /// <summary>A reference to a metric in an expectation.</summary>
 /// <param name="Aggregate">

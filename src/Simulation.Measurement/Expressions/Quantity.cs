@@ -1,9 +1,9 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Expressions;
+namespace Simulation.Measurement.Expressions;
 
 /// <summary>An exact fraction with a unit, so that no verdict depends on rounding.</summary>
 /// <param name="Unit">
@@ -19,14 +19,14 @@ public sealed record Quantity(MetricUnit Unit, decimal Numerator, decimal Denomi
     /// <summary>Compares two quantities exactly, with the sign convention of <c>CompareTo</c>.</summary>
     public int Against(Quantity other)
     {
-        Kernel.Invariant.That(Unit == other.Unit);
+        Simulation.Kernel.Invariant.That(Unit == other.Unit);
         return (Numerator * other.Denominator).CompareTo(other.Numerator * Denominator);
     }
 
     /// <summary>Returns the quotient as a plain number or a ratio, or null if the divisor is zero.</summary>
     public Quantity? DividedBy(Quantity other, MetricUnit unit)
     {
-        Kernel.Invariant.That(Unit == other.Unit);
+        Simulation.Kernel.Invariant.That(Unit == other.Unit);
         return other.Numerator == 0
             ? null
             : new Quantity(unit, Numerator * other.Denominator, Denominator * other.Numerator);
@@ -35,7 +35,7 @@ public sealed record Quantity(MetricUnit Unit, decimal Numerator, decimal Denomi
     /// <summary>Converts a duration quantity, rounding to whole nanoseconds.</summary>
     public SimDuration ToDuration()
     {
-        Kernel.Invariant.That(Unit == MetricUnit.Duration);
+        Simulation.Kernel.Invariant.That(Unit == MetricUnit.Duration);
         return new SimDuration(decimal.ToInt64(decimal.Round(Numerator / Denominator)));
     }
 

@@ -1,12 +1,12 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Expressions;
+namespace Simulation.Measurement.Expressions;
 
 /// <summary>The times of a run that determine the windows of its expectations.</summary>
 /// <param name="WarmupEnd">The time at which measurement starts.</param>
 /// <param name="RunEnd">When the run ended, early or not.</param>
 /// <param name="Faults">The faults that were injected, in any order.</param>
-public sealed record RunWindows(SimTime WarmupEnd, SimTime RunEnd, IReadOnlyList<FaultSpan> Faults)
+internal sealed record RunWindows(SimTime WarmupEnd, SimTime RunEnd, IReadOnlyList<FaultSpan> Faults)
 {
     /// <summary>Returns the window that an expectation covers.</summary>
     /// <param name="during">The value of <c>during:</c>, or null for everything after the warm-up.</param>
@@ -58,7 +58,7 @@ public sealed record RunWindows(SimTime WarmupEnd, SimTime RunEnd, IReadOnlyList
 /// <param name="Id">Its id in the scenario.</param>
 /// <param name="Start">When it was injected.</param>
 /// <param name="End">When it healed; null when it lasted to the end of the run.</param>
-public sealed record FaultSpan(string Id, SimTime Start, SimTime? End)
+internal sealed record FaultSpan(string Id, SimTime Start, SimTime? End)
 {
     /// <summary>Whether the fault was injected at all.</summary>
     internal bool HasStarted { get; init; } = true;

@@ -1,6 +1,6 @@
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 
-namespace Simulation.Scenarios.Expressions;
+namespace Simulation.Measurement.Expressions;
 
 /// <summary>Iterates over the tokens of one expression and collects its errors.</summary>
 internal sealed class TokenCursor(string text)

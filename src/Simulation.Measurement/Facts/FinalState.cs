@@ -1,7 +1,7 @@
 using Simulation.Checkers;
 using Simulation.Histories;
 
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>What the final reads show about a workload's keys in a script's class.</summary>
 /// <param name="Losses">The workload's acknowledged writes that no replica returned.</param>

@@ -1,7 +1,7 @@
 using System.Collections;
 using Simulation.Kernel.Archives;
 
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>A list of findings that uses bounded memory. A stopped consumer causes a finding for every write.</summary>
 internal sealed class FindingLog : IReadOnlyList<WriteFinding>

@@ -1,7 +1,7 @@
 using Simulation.Checkers;
 using Simulation.Histories;
 
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>
 /// Decides whether a history has anything that could have violated a model. The checkers give formal verdicts, which

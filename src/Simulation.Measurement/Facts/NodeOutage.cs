@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>A period in which a node was down or paused.</summary>
 /// <param name="Node">The node's number.</param>

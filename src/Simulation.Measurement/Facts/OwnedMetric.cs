@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>A metric of one component.</summary>
 /// <param name="Component">The component's name.</param>

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>A resource at which work waited shortly before the load ended.</summary>
 /// <param name="Name">Its name in messages, such as <c>the workers of api</c>.</param>

@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>The acknowledged commits that a real server has rolled back.</summary>
 /// <param name="Component">The server's name.</param>

@@ -1,6 +1,6 @@
 using Simulation.Histories;
 
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>The operations that an SLO counts, and those that are good.</summary>
 /// <param name="Name">The SLO's name.</param>

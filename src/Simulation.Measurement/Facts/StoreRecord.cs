@@ -2,7 +2,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>The recorded data of a component that stores writes.</summary>
 /// <param name="Name">The component's name.</param>

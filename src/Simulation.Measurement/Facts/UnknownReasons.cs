@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>Explanations for measurements that a run could not make.</summary>
 internal static class UnknownReasons

@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>Distinguishes a request that was merely in flight at an instant from one that was overdue.</summary>
 internal sealed class UsualLatency(History requests)

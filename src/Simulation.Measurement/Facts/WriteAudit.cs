@@ -1,10 +1,10 @@
 using System.Globalization;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>The result of following every client write through the components of a run.</summary>
 internal sealed class WriteAudit

@@ -1,6 +1,6 @@
 using Simulation.Histories;
 
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>An anomaly that the write audit found for one client operation in one component.</summary>
 /// <param name="Component">The component's name.</param>

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Simulation.Histories;
 
-namespace Simulation.Scenarios.Facts;
+namespace Simulation.Measurement.Facts;
 
 /// <summary>
 /// The first writes of each key of a history, which decide whether a read could have observed a write. An operation

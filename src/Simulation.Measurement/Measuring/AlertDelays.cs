@@ -1,15 +1,15 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Slo;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Recovery;
+using Simulation.Results.Slo;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Measures the time until an alert or a page, which may follow the window that selects the start.</summary>
 internal static class AlertDelays
 {
     /// <summary>Returns the time from a window's fault until the first matching alert fired.</summary>
-    public static Measurement? TimeToAlert(RunEvidence run, MetricQuery question)
+    public static MetricReading? TimeToAlert(RunEvidence run, MetricQuery question)
     {
         if (FindFaultStart(run, question.Window) is not { } struck)
         {
@@ -21,7 +21,7 @@ internal static class AlertDelays
     }
 
     /// <summary>Returns the time from a window's first failed request until the first page.</summary>
-    public static Measurement? TimeToPage(RunEvidence run, MetricQuery question)
+    public static MetricReading? TimeToPage(RunEvidence run, MetricQuery question)
     {
         if (
             run.InvokedOperations(question).Where(one => !one.IsAnswered).Min(one => (SimTime?)one.Invoked)
@@ -40,7 +40,7 @@ internal static class AlertDelays
 
     /// <summary>Returns the time from a start until the first notification after it.</summary>
     /// <param name="spans">The alerts that need no new notification while they are firing.</param>
-    private static Measurement TimeUntil(
+    private static MetricReading TimeUntil(
         RunEvidence run,
         Window window,
         SimTime start,
@@ -53,21 +53,21 @@ internal static class AlertDelays
         SimTime? nextFault = StartsOf(run, faultId: null).Where(time => time >= window.End).Min();
         if (notified is { } at && !(nextFault <= at))
         {
-            return new Measurement.Length(at - start);
+            return new MetricReading.Length(at - start);
         }
 
         if (spans.Any(span => span.Fired < start && !(span.Resolved <= start)))
         {
-            return new Measurement.Untold($"The alert was already firing at {start}.");
+            return new MetricReading.Untold($"The alert was already firing at {start}.");
         }
 
         // An alert that follows another fault may belong to either.
         return notified is not null && nextFault is { } next
-            ? new Measurement.AtLeast(
-                new Measurement.Length(next - start),
+            ? new MetricReading.AtLeast(
+                new MetricReading.Length(next - start),
                 $"Another fault began at {next}, before the alert. Start it later."
             )
-            : new Measurement.Endless { Observed = observed.Length };
+            : new MetricReading.Endless { Observed = observed.Length };
     }
 
     /// <summary>Returns the start of the first fault in a window, or else of the last one before it.</summary>

@@ -1,10 +1,10 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Measures the anomalies that the write audit found.</summary>
 internal static class AuditMeasurement
@@ -22,7 +22,7 @@ internal static class AuditMeasurement
         && (IsNeededBy(compare.Metric) || (compare.Divisor is { } divisor && IsNeededBy(divisor)));
 
     /// <summary>Counts the client operations that have an anomaly. Returns null if no write was acknowledged.</summary>
-    public static Measurement? Count(
+    public static MetricReading? Count(
         RunEvidence run,
         MetricQuery question,
         WriteAnomaly kind,
@@ -31,30 +31,32 @@ internal static class AuditMeasurement
     {
         if (WhyUnavailable(run.Facts, question) is { } missing)
         {
-            return new Measurement.Untold(missing);
+            return new MetricReading.Untold(missing);
         }
 
         AuditedStore[] stores = [.. StoresOf(run.Facts.Audit!, question)];
-        var count = new Measurement.Total(WriteAudit.OnePerOrigin(Select(run, question, kind, loss)).Count());
+        var count = new MetricReading.Total(
+            WriteAudit.OnePerOrigin(Select(run, question, kind, loss)).Count()
+        );
         return count.Value == 0 && Array.TrueForAll(stores, store => store.Acknowledged == 0) ? null
             : stores.Select(store => store.UnknownBecause).OfType<string>().FirstOrDefault() is { } reason
-                ? new Measurement.AtLeast(count, reason)
+                ? new MetricReading.AtLeast(count, reason)
             : count;
     }
 
     /// <summary>Counts the missed writes. The count is a lower bound while writes are pending.</summary>
-    public static Measurement? CountMissed(RunEvidence run, MetricQuery question)
+    public static MetricReading? CountMissed(RunEvidence run, MetricQuery question)
     {
-        Measurement? missed = Count(run, question, WriteAnomaly.Missed);
+        MetricReading? missed = Count(run, question, WriteAnomaly.Missed);
         return
-            missed is Measurement.Total total
+            missed is MetricReading.Total total
             && (
                 FindExample(run, question, WriteAnomaly.Pending)?.Description
                 ?? DescribeEarlierMisses(run, question)
                 ?? run.Facts.Script?.WhyWritesMayBeMissed
             )
                 is { } reason
-            ? new Measurement.AtLeast(total, reason)
+            ? new MetricReading.AtLeast(total, reason)
             : missed;
     }
 

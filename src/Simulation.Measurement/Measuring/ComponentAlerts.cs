@@ -1,8 +1,8 @@
 using Simulation.Components.Scrapes;
 using Simulation.Kernel.Nodes;
-using Simulation.Scenarios.Slo;
+using Simulation.Results.Slo;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>
 /// Collects the alerts that components raised from their own monitoring data, as opposed to SLO alerts, which

@@ -2,11 +2,11 @@ using System.Globalization;
 using Simulation.Histories;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Finds the work that a component's own metric rests on.</summary>
 /// <param name="query">The window, and the workloads that can reach the component.</param>
@@ -82,7 +82,7 @@ internal sealed class ComponentEvidence(RunEvidence run, MetricQuery query, Owne
         if (
             Metric is not { Shape: MetricShape.Samples, Unit: MetricUnit.Duration }
             || call.Aggregate == Aggregate.Rate
-            || Measure(Metric.Name, [], Window) is not Measurement.Samples { Values: var samples }
+            || Measure(Metric.Name, [], Window) is not MetricReading.Samples { Values: var samples }
         )
         {
             return null;
@@ -120,7 +120,7 @@ internal sealed class ComponentEvidence(RunEvidence run, MetricQuery query, Owne
     {
         long slowest = samples.DefaultIfEmpty().Max();
         Window next = new(Window.End, Window.End + new SimDuration(slowest));
-        return Measure(Metric.Name, [], next) is Measurement.Samples later
+        return Measure(Metric.Name, [], next) is MetricReading.Samples later
             ? later.Values.Count(one => one <= slowest)
             : 0;
     }
@@ -156,20 +156,20 @@ internal sealed class ComponentEvidence(RunEvidence run, MetricQuery query, Owne
                 call.Filters,
                 new(Window.Start + (length * slice), Window.Start + (length * (slice + 1)))
             )
-                is Measurement.Samples { Values.Count: > 0 };
+                is MetricReading.Samples { Values.Count: > 0 };
         return call.Filters.Count > 0 && Enumerable.Range(0, Slices).Count(HasSample) * 2 > Slices;
     }
 
     private bool IsAboveZero(string name, Window period) =>
         Measure(name, [], period) switch
         {
-            Measurement.Total total => total.Value > 0,
-            Measurement.Levels levels => levels.Area > 0,
-            Measurement.Samples samples => samples.Values.Count > 0,
+            MetricReading.Total total => total.Value > 0,
+            MetricReading.Levels levels => levels.Area > 0,
+            MetricReading.Samples samples => samples.Values.Count > 0,
             _ => false,
         };
 
-    private Measurement? Measure(
+    private MetricReading? Measure(
         string name,
         IReadOnlyList<(string Key, string Value)> filters,
         Window period

@@ -2,11 +2,11 @@ using Simulation.Kernel;
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Aggregates a component's own metrics over a window.</summary>
 internal static class ComponentMeasurement
@@ -16,7 +16,7 @@ internal static class ComponentMeasurement
     /// <param name="metric">The component and its metric: <c>products-db.reads</c>.</param>
     /// <param name="filters">The label filters.</param>
     /// <param name="window">The window, widened to whole buckets.</param>
-    public static Measurement? Of(
+    public static MetricReading? Of(
         RunFacts facts,
         string metric,
         IReadOnlyList<(string Key, string Value)> filters,
@@ -31,7 +31,7 @@ internal static class ComponentMeasurement
         ];
         if (matching.Count == 0 && filters.Count == 0 && facts.Counts.Contains(metric))
         {
-            return new Measurement.Total(0);
+            return new MetricReading.Total(0);
         }
 
         foreach ((string key, string value) in filters)
@@ -44,7 +44,7 @@ internal static class ComponentMeasurement
     }
 
     /// <summary>Returns the sum of a counter over all components, or null if none has it.</summary>
-    public static Measurement.Total? Total(IReadOnlyList<MetricSeries> all, string metric, Window window)
+    public static MetricReading.Total? Total(IReadOnlyList<MetricSeries> all, string metric, Window window)
     {
         List<CountSeries> matching =
         [
@@ -52,13 +52,13 @@ internal static class ComponentMeasurement
         ];
         return matching.Count == 0
             ? null
-            : new Measurement.Total(matching.Sum(series => SumOf(series, window)));
+            : new MetricReading.Total(matching.Sum(series => SumOf(series, window)));
     }
 
     /// <summary>
     /// Returns the fraction of keys that moved in a window, or since the start of the filtered fault.
     /// </summary>
-    public static Measurement.Share? KeysMoved(
+    public static MetricReading.Share? KeysMoved(
         RunFacts facts,
         IReadOnlyList<(string Key, string Value)> filters,
         Window window
@@ -78,7 +78,7 @@ internal static class ComponentMeasurement
                 )
             );
         return Total(facts.Series, "keys-moved", since) is { } moved && keys > 0
-            ? new Measurement.Share(moved.Value, keys)
+            ? new MetricReading.Share(moved.Value, keys)
             : null;
     }
 
@@ -108,14 +108,14 @@ internal static class ComponentMeasurement
             );
     }
 
-    private static Measurement Sum(List<MetricSeries> series, Window window) =>
+    private static MetricReading Sum(List<MetricSeries> series, Window window) =>
         series[0] switch
         {
-            CountSeries => new Measurement.Total(
+            CountSeries => new MetricReading.Total(
                 series.Cast<CountSeries>().Sum(count => SumOf(count, window))
             ),
             LevelSeries => SumOfLevels([.. series.Cast<LevelSeries>()], window),
-            SampleSeries => new Measurement.Samples(
+            SampleSeries => new MetricReading.Samples(
                 NumberSorter.Sort(
                     from samples in series.Cast<SampleSeries>()
                     from part in window.Parts
@@ -127,7 +127,7 @@ internal static class ComponentMeasurement
         };
 
     /// <summary>Combines gauges by pooling their per-interval maxima and adding their areas.</summary>
-    private static Measurement.Levels SumOfLevels(List<LevelSeries> levels, Window window)
+    private static MetricReading.Levels SumOfLevels(List<LevelSeries> levels, Window window)
     {
         PooledPeaks[] parts = [.. window.Parts.Select(part => new PooledPeaks(levels, part.Start, part.End))];
         return parts is [var only]

@@ -1,10 +1,10 @@
 using Simulation.Components.Stores.Raft;
 using Simulation.Histories;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Measures message counts, events, rollbacks and cost in a window.</summary>
 internal static class CounterMeasurement
@@ -26,13 +26,13 @@ internal static class CounterMeasurement
         facts.EventsNamed(name)?.Count(happening => window.Contains(happening.Time));
 
     /// <summary>Counts leader elections.</summary>
-    public static Measurement MeasureElections(RunFacts facts, Window window) =>
+    public static MetricReading MeasureElections(RunFacts facts, Window window) =>
         CountEvents(facts, RaftStore.LeaderElected, window) is { } count
-            ? new Measurement.Total(count)
-            : new Measurement.Untold(UnknownReasons.EventsNotRecorded);
+            ? new MetricReading.Total(count)
+            : new MetricReading.Untold(UnknownReasons.EventsNotRecorded);
 
     /// <summary>Counts the messages that nodes sent, or only those that the network dropped.</summary>
-    public static Measurement.Total? MeasureMessages(
+    public static MetricReading.Total? MeasureMessages(
         RunFacts facts,
         IReadOnlyList<(string Key, string Value)> filters,
         Window window,
@@ -48,7 +48,7 @@ internal static class CounterMeasurement
             .Nodes.Select((node, index) => (node, index))
             .Where(one => filters.All(filter => Matches(one.node, filter)))
             .Select(one => one.index);
-        return new Measurement.Total(
+        return new MetricReading.Total(
             window.Parts.Sum(part =>
                 areDropped
                     ? counts.DroppedIn(nodes, part.Start, part.End)
@@ -58,13 +58,13 @@ internal static class CounterMeasurement
     }
 
     /// <summary>Counts the acknowledged writes that replicas rolled back.</summary>
-    public static Measurement MeasureRolledBack(RunEvidence run, MetricQuery question)
+    public static MetricReading MeasureRolledBack(RunEvidence run, MetricQuery question)
     {
         if (run.Facts.Audit is null && AuditMeasurement.ComponentOf(question) is null)
         {
             GroundTruth?[] truths = [.. run.RecordsOf(question).Select(record => record.Truth)];
             return truths.Contains(null)
-                ? new Measurement.Untold(
+                ? new MetricReading.Untold(
                     run.RecordsOf(question).First(record => record.Truth is null).WhyNoTruth
                 )
                 : CountRollbacks(truths.OfType<GroundTruth>(), question.Window);
@@ -72,17 +72,17 @@ internal static class CounterMeasurement
 
         if (AuditMeasurement.WhyUnavailable(run.Facts, question) is { } missing)
         {
-            return new Measurement.Untold(missing);
+            return new MetricReading.Untold(missing);
         }
 
         AuditedStore[] stores = [.. AuditMeasurement.StoresOf(run.Facts.Audit!, question)];
-        Measurement.Total total = CountRollbacks(stores.Select(store => store.Truth), question.Window);
+        MetricReading.Total total = CountRollbacks(stores.Select(store => store.Truth), question.Window);
         return stores.Select(store => store.UnknownBecause).OfType<string>().FirstOrDefault() is { } reason
-            ? new Measurement.AtLeast(total, reason)
+            ? new MetricReading.AtLeast(total, reason)
             : total;
     }
 
-    private static Measurement.Total CountRollbacks(IEnumerable<GroundTruth> stores, Window window) =>
+    private static MetricReading.Total CountRollbacks(IEnumerable<GroundTruth> stores, Window window) =>
         new(
             stores
                 .Distinct()
@@ -97,11 +97,15 @@ internal static class CounterMeasurement
     /// The window. If it covers everything after the warm-up, the cost is the one in the report.
     /// </param>
     /// <param name="part">Selects the value to return.</param>
-    public static Measurement.Total? MeasureCost(RunFacts facts, Window window, Func<CostOutcome, long> part)
+    public static MetricReading.Total? MeasureCost(
+        RunFacts facts,
+        Window window,
+        Func<CostOutcome, long> part
+    )
     {
         bool isWhole = facts.Records.All(record => record.Start == window.Start && record.End == window.End);
         return (isWhole ? facts.Cost : facts.CostIn?.Invoke(window)) is { } cost
-            ? new Measurement.Total(part(cost))
+            ? new MetricReading.Total(part(cost))
             : null;
     }
 

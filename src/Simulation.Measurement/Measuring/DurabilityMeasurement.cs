@@ -1,17 +1,17 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Recovery;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Recovery;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Measures lost writes, duplicate writes and replica convergence.</summary>
 internal static class DurabilityMeasurement
 {
     /// <summary>Counts lost acknowledged writes. Returns null if no write was acknowledged.</summary>
     /// <param name="kind">The kind of loss to count, or null for both.</param>
-    public static Measurement? LostWrites(RunEvidence run, MetricQuery question, LossKind? kind)
+    public static MetricReading? LostWrites(RunEvidence run, MetricQuery question, LossKind? kind)
     {
         string? component = AuditMeasurement.ComponentOf(question);
         bool isUnclassified = component is null
@@ -20,7 +20,7 @@ internal static class DurabilityMeasurement
             : run.Facts.Audit?.Find(component) is { Truth.ClassifiesLosses: false };
         if (kind is not null && isUnclassified)
         {
-            return new Measurement.Untold(UnknownReasons.ConflictsNotRecorded);
+            return new MetricReading.Untold(UnknownReasons.ConflictsNotRecorded);
         }
 
         if (component is not null)
@@ -29,9 +29,9 @@ internal static class DurabilityMeasurement
         }
 
         int acknowledged = run.WorkloadsOf(question).Sum(workload => workload.AcknowledgedWrites);
-        var lost = new Measurement.Total(LostWritesIn(run, question, kind).Count());
+        var lost = new MetricReading.Total(LostWritesIn(run, question, kind).Count());
         return acknowledged == 0 && lost.Value == 0 ? null
-            : run.WhyLossesAreUnknown(question) is { } reason ? new Measurement.AtLeast(lost, reason)
+            : run.WhyLossesAreUnknown(question) is { } reason ? new MetricReading.AtLeast(lost, reason)
             : lost;
     }
 
@@ -60,26 +60,26 @@ internal static class DurabilityMeasurement
     /// <summary>
     /// Counts the keys in which a derived store differs from its source. Null if no workload uses one.
     /// </summary>
-    public static Measurement? DivergentKeys(RunEvidence run, MetricQuery question)
+    public static MetricReading? DivergentKeys(RunEvidence run, MetricQuery question)
     {
         List<int> counts =
         [
             .. run.WorkloadsOf(question).Select(workload => workload.DivergentKeys?.Count).OfType<int>(),
         ];
-        return counts.Count == 0 ? null : new Measurement.Total(counts.Sum());
+        return counts.Count == 0 ? null : new MetricReading.Total(counts.Sum());
     }
 
     /// <summary>
     /// Returns the time from the last heal until all replicas converged, or null if they never did.
     /// </summary>
-    public static Measurement? ConvergenceDelay(RunEvidence run, MetricQuery question)
+    public static MetricReading? ConvergenceDelay(RunEvidence run, MetricQuery question)
     {
         SimTime end = question.Window.End;
         SimTime heal = run.Facts.Faults.Select(fault => fault.End ?? end).DefaultIfEmpty(end).Max();
         return ConvergedAfter(run, question with { Window = question.Window with { Start = heal } }) switch
         {
-            Convergence.After after => new Measurement.Length(after.Delay),
-            Convergence.Unmeasured when WhyNoTruth(run, question) is { } reason => new Measurement.Untold(
+            Convergence.After after => new MetricReading.Length(after.Delay),
+            Convergence.Unmeasured when WhyNoTruth(run, question) is { } reason => new MetricReading.Untold(
                 reason
             ),
             _ => null,

@@ -1,10 +1,10 @@
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Measures the longest period without a successful operation, apart from time without load.</summary>
 internal sealed class LongestOutage
@@ -46,7 +46,7 @@ internal sealed class LongestOutage
     }
 
     /// <summary>Returns the duration, or a lower bound if the load or the run ended during the outage.</summary>
-    public static Measurement? Measure(RunEvidence run, MetricQuery query)
+    public static MetricReading? Measure(RunEvidence run, MetricQuery query)
     {
         (SimDuration? longest, string? whyOpen) = (null, null);
         foreach (Window part in query.Window.Parts)
@@ -66,8 +66,8 @@ internal sealed class LongestOutage
         }
 
         return longest is not { } known ? null
-            : whyOpen is null ? new Measurement.Length(known)
-            : new Measurement.AtLeast(new Measurement.Length(known), whyOpen);
+            : whyOpen is null ? new MetricReading.Length(known)
+            : new MetricReading.AtLeast(new MetricReading.Length(known), whyOpen);
     }
 
     /// <summary>Returns the number of sorted times that are before a limit.</summary>

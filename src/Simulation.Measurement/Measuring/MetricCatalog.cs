@@ -1,12 +1,12 @@
 using Simulation.Components;
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>The built-in metrics, which are available in every scenario.</summary>
-public static class MetricCatalog
+internal static class MetricCatalog
 {
     /// <summary>The name of the metric that counts the invoked operations.</summary>
     internal const string Operations = "operations";
@@ -369,7 +369,7 @@ public static class MetricCatalog
         string summary,
         string[] filterKeys,
         MetricNature nature,
-        Func<RunEvidence, MetricQuery, Measurement?> measure
+        Func<RunEvidence, MetricQuery, MetricReading?> measure
     ) =>
         MetricDefinition.BuiltIn(name, aliases, unit, summary, filterKeys, nature, measure) with
         {

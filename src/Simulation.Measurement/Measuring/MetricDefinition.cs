@@ -1,7 +1,7 @@
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Expressions;
+using Simulation.Measurement.Expressions;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>A metric that expectations can refer to.</summary>
 /// <param name="Name">The canonical name.</param>
@@ -23,7 +23,7 @@ public sealed record MetricDefinition(
     internal MetricNature? Nature { get; private init; }
 
     /// <summary>Measures the metric in a run. Returns null if there is no data.</summary>
-    internal Func<RunEvidence, MetricQuery, Measurement?> Measure { get; private init; } = (_, _) => null;
+    internal Func<RunEvidence, MetricQuery, MetricReading?> Measure { get; private init; } = (_, _) => null;
 
     /// <summary>Finds an example to show with a failed expectation. Null if the metric has no examples.</summary>
     internal Func<RunEvidence, MetricQuery, FailureExample?>? FindExample { get; init; }
@@ -54,7 +54,7 @@ public sealed record MetricDefinition(
         string summary,
         string[] filterKeys,
         MetricNature nature,
-        Func<RunEvidence, MetricQuery, Measurement?> measure
+        Func<RunEvidence, MetricQuery, MetricReading?> measure
     ) =>
         new(name, aliases, unit, summary, IsDistribution: false, filterKeys)
         {

@@ -1,10 +1,10 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Slo;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
+using Simulation.Results.Slo;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Finds the observations that the measurement of a metric examined.</summary>
 internal sealed class MetricEvidence(RunEvidence run, MetricQuery query)
@@ -198,7 +198,7 @@ internal sealed class MetricEvidence(RunEvidence run, MetricQuery query)
 
     private bool HasFaultIn(SimTime start) =>
         run
-            .Facts.Faults.SelectMany(Recovery.FaultTimeline.ActivationsOf)
+            .Facts.Faults.SelectMany(Simulation.Measurement.Recovery.FaultTimeline.ActivationsOf)
             .Any(one => one.Start >= start && one.Start < Window.End);
 
     /// <summary>Counts the requests behind a script's calls. Returns null if the query says which it means.</summary>

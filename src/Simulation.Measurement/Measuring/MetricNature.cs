@@ -1,6 +1,6 @@
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>The observations that a metric rests on. <see cref="MetricEvidence"/> looks for them in a run.</summary>
 internal enum Basis

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>The names that an expression may use.</summary>
 public sealed record MetricVocabulary

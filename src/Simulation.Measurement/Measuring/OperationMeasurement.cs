@@ -1,32 +1,32 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Measures the outcomes and latencies of client operations.</summary>
 internal static class OperationMeasurement
 {
     /// <summary>Counts aborted transactions.</summary>
-    public static Measurement CountAborted(RunEvidence run, MetricQuery question) =>
-        new Measurement.Total(run.Count(question).Aborted);
+    public static MetricReading CountAborted(RunEvidence run, MetricQuery question) =>
+        new MetricReading.Total(run.Count(question).Aborted);
 
     /// <summary>Returns the fraction of operations that succeeded.</summary>
-    public static Measurement Availability(RunEvidence run, MetricQuery question) =>
+    public static MetricReading Availability(RunEvidence run, MetricQuery question) =>
         FractionOf(run.Count(question), tally => tally.Answered);
 
     /// <summary>Returns the fraction of operations that succeeded before the end of the window.</summary>
-    public static Measurement Served(RunEvidence run, MetricQuery question) =>
+    public static MetricReading Served(RunEvidence run, MetricQuery question) =>
         FractionOf(run.Count(question), tally => tally.Served);
 
     /// <summary>Returns the fraction of operations that failed.</summary>
-    public static Measurement ErrorRate(RunEvidence run, MetricQuery question) =>
+    public static MetricReading ErrorRate(RunEvidence run, MetricQuery question) =>
         FractionOf(run.Count(question), tally => tally.Failed);
 
     /// <summary>Returns the latency of each successful operation.</summary>
-    public static Measurement Latency(RunEvidence run, MetricQuery question) =>
-        new Measurement.Samples(RequestSelection.SortLatencies([.. run.Select(question)]))
+    public static MetricReading Latency(RunEvidence run, MetricQuery question) =>
+        new MetricReading.Samples(RequestSelection.SortLatencies([.. run.Select(question)]))
         {
             AreSorted = true,
         };
@@ -35,7 +35,7 @@ internal static class OperationMeasurement
     public static SimDuration? PercentileOf(IReadOnlyList<long> sorted, Aggregate percentile) =>
         MeasuredValue
             .Of(
-                new Measurement.Samples(sorted) { AreSorted = true },
+                new MetricReading.Samples(sorted) { AreSorted = true },
                 percentile,
                 MetricUnit.Duration,
                 default
@@ -43,22 +43,22 @@ internal static class OperationMeasurement
             ?.ToDuration();
 
     /// <summary>Counts all invoked operations.</summary>
-    public static Measurement CountOperations(RunEvidence run, MetricQuery question) =>
-        new Measurement.Total(run.Count(question).Sent);
+    public static MetricReading CountOperations(RunEvidence run, MetricQuery question) =>
+        new MetricReading.Total(run.Count(question).Sent);
 
     /// <summary>Counts the operations that definitely had no effect.</summary>
-    public static Measurement CountRefused(RunEvidence run, MetricQuery question) =>
+    public static MetricReading CountRefused(RunEvidence run, MetricQuery question) =>
         OfCalls(question, run.Count(question).Refused);
 
     /// <summary>Counts the operations with an unknown outcome.</summary>
-    public static Measurement CountLost(RunEvidence run, MetricQuery question) =>
+    public static MetricReading CountLost(RunEvidence run, MetricQuery question) =>
         OfCalls(question, run.Count(question).Lost);
 
-    private static Measurement OfCalls(MetricQuery question, int count) =>
+    private static MetricReading OfCalls(MetricQuery question, int count) =>
         question.CountsRequests
-            ? new Measurement.Untold("Only a single call is refused or lost. Use error_rate for requests.")
-            : new Measurement.Total(count);
+            ? new MetricReading.Untold("Only a single call is refused or lost. Use error_rate for requests.")
+            : new MetricReading.Total(count);
 
-    private static Measurement.Share FractionOf(RequestTally tally, Func<RequestTally, int> part) =>
+    private static MetricReading.Share FractionOf(RequestTally tally, Func<RequestTally, int> part) =>
         new(part(tally), tally.Sent);
 }

@@ -1,9 +1,10 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Recovery;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Recovery;
+using Simulation.Results.Recovery;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Measures RPO and RTO in a window. The result is the worst among its faults and workloads.</summary>
 internal static class RecoveryMeasurement
@@ -11,9 +12,9 @@ internal static class RecoveryMeasurement
     /// <summary>
     /// Returns the RPO, the time span of the lost acknowledged writes. Null if there is no fault.
     /// </summary>
-    public static Measurement? Rpo(RunEvidence run, MetricQuery question) =>
+    public static MetricReading? Rpo(RunEvidence run, MetricQuery question) =>
         run.WhyLossesAreUnknown(question) is { } reason
-            ? new Measurement.Untold(reason)
+            ? new MetricReading.Untold(reason)
             : ToMeasurement(
                 run.Recoveries.RepetitionsIn(question.Window)
                     .Where(recovery => question.Matches("workload", recovery.Workload))
@@ -21,29 +22,29 @@ internal static class RecoveryMeasurement
             );
 
     /// <summary>Returns the RTO, the time for which clients were not served.</summary>
-    public static Measurement? Rto(RunEvidence run, MetricQuery question)
+    public static MetricReading? Rto(RunEvidence run, MetricQuery question)
     {
         IReadOnlyList<RecoveryOutcome> recoveries = RecoveriesOf(run, question);
         if (recoveries.Where(recovery => recovery.IsNever).MinBy(recovery => recovery.Struck) is { } first)
         {
-            return new Measurement.Endless
+            return new MetricReading.Endless
             {
                 Observed = run.Facts.RunEnd - first.Struck,
                 IsExpectedToLast = true,
             };
         }
 
-        Measurement? longest = ToMeasurement(
+        MetricReading? longest = ToMeasurement(
             recoveries.Max(recovery => recovery.Time ?? recovery.TimeAtLeast)
         );
         bool areAllObserved = recoveries
             .GroupBy(recovery => recovery.Fault, StringComparer.Ordinal)
             .All(fault => fault.Any(recovery => recovery.IsTimeKnown));
         return recoveries.Any(recovery => recovery.TimeAtLeast is not null)
-                ? new Measurement.AtLeast(longest!, WhyOpen(recoveries))
+                ? new MetricReading.AtLeast(longest!, WhyOpen(recoveries))
             : areAllObserved ? longest
-            : longest is null ? new Measurement.Untold(UnknownReasons.NoRequestsAtFault)
-            : new Measurement.AtLeast(longest, UnknownReasons.NoRequestsAtFault);
+            : longest is null ? new MetricReading.Untold(UnknownReasons.NoRequestsAtFault)
+            : new MetricReading.AtLeast(longest, UnknownReasons.NoRequestsAtFault);
     }
 
     /// <summary>Returns the recovery that determines the RTO, or null if no fault interrupted service.</summary>
@@ -58,25 +59,25 @@ internal static class RecoveryMeasurement
     /// Returns a function that measures one phase of the RTO. Its result is null or a lower bound if service never
     /// resumed after some fault.
     /// </summary>
-    public static Func<RunEvidence, MetricQuery, Measurement?> MeasurerForPhase(string name) =>
+    public static Func<RunEvidence, MetricQuery, MetricReading?> MeasurerForPhase(string name) =>
         (run, question) =>
         {
             IReadOnlyList<RecoveryOutcome> recoveries = RecoveriesOf(run, question);
-            Measurement? longest = ToMeasurement(
+            MetricReading? longest = ToMeasurement(
                 recoveries
                     .SelectMany(recovery => recovery.Phases)
                     .Where(phase => phase.Name == name)
                     .Max(phase => (SimDuration?)phase.Length)
             );
-            return run.Facts.Happenings is null ? new Measurement.Untold(UnknownReasons.EventsNotRecorded)
+            return run.Facts.Happenings is null ? new MetricReading.Untold(UnknownReasons.EventsNotRecorded)
                 : longest is null ? null
                 : Rto(run, question) switch
                 {
-                    Measurement.Endless => new Measurement.AtLeast(
+                    MetricReading.Endless => new MetricReading.AtLeast(
                         longest,
                         "Service never resumed after one of the faults."
                     ),
-                    Measurement.AtLeast least => least with { Known = longest },
+                    MetricReading.AtLeast least => least with { Known = longest },
                     _ => longest,
                 };
         };
@@ -98,6 +99,6 @@ internal static class RecoveryMeasurement
         : $"The run or its load ended before clients had been served again for {RecoveryTime.QuietPeriod}. "
             + "Extend both.";
 
-    private static Measurement.Length? ToMeasurement(SimDuration? longest) =>
-        longest is { } known ? new Measurement.Length(known) : null;
+    private static MetricReading.Length? ToMeasurement(SimDuration? longest) =>
+        longest is { } known ? new MetricReading.Length(known) : null;
 }

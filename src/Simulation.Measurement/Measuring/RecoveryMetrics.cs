@@ -1,8 +1,8 @@
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Recovery;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>The built-in metrics of recovery.</summary>
 internal static class RecoveryMetrics

@@ -1,11 +1,11 @@
 using Simulation.Histories;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>
 /// Finds the deleted values that a read returned, or that a replica holds at the end, after the store had forgotten
@@ -52,19 +52,19 @@ internal sealed class ResurrectedKeys
             IncludesWarmup = true,
         };
 
-    private static Measurement? Count(RunEvidence run, MetricQuery query)
+    private static MetricReading? Count(RunEvidence run, MetricQuery query)
     {
         if (!run.RecordsOf(query).Any(HasDeleted))
         {
             return null;
         }
 
-        var count = new Measurement.Total(
+        var count = new MetricReading.Total(
             FindAll(run, query).DistinctBy(one => (one.Data, one.Delete.Key)).Count()
         );
         string? hidden = run.RecordsOf(query).FirstOrDefault(record => record.Class is not null)?.WhyNoTruth;
         return (hidden ?? run.WhyLossesAreUnknown(query)) is { } reason
-            ? new Measurement.AtLeast(count, reason)
+            ? new MetricReading.AtLeast(count, reason)
             : count;
     }
 

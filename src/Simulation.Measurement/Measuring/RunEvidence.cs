@@ -1,11 +1,11 @@
 using Simulation.Histories;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Slo;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Recovery;
+using Simulation.Results.Running;
+using Simulation.Results.Slo;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>The filters and time window with which a metric is measured.</summary>
 /// <param name="Filters">The filters, sorted by key.</param>

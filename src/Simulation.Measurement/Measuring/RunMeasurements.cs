@@ -1,12 +1,13 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Recovery;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
+using Simulation.Results.Slo;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Slo;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Provides a run's measurements to the expectation evaluator.</summary>
 internal sealed class RunMeasurements(
@@ -17,7 +18,7 @@ internal sealed class RunMeasurements(
 ) : IMeasurements
 {
     /// <summary>The latest measurement, which the aggregates of one metric share.</summary>
-    private (string Metric, MetricQuery Query, Measurement? Measured)? _latest;
+    private (string Metric, MetricQuery Query, MetricReading? Measured)? _latest;
 
     /// <summary>The data from which the metrics are computed.</summary>
     public RunEvidence Evidence { get; } = new(facts, workloads, slos);
@@ -26,7 +27,7 @@ internal sealed class RunMeasurements(
     public string? StoppedBecause => facts.StoppedBecause;
 
     /// <inheritdoc/>
-    public Measurement? Measure(
+    public MetricReading? Measure(
         string metric,
         IReadOnlyList<(string Key, string Value)> filters,
         Window window
@@ -44,7 +45,7 @@ internal sealed class RunMeasurements(
         return latest.Measured;
     }
 
-    private Measurement? Compute(
+    private MetricReading? Compute(
         string metric,
         IReadOnlyList<(string Key, string Value)> filters,
         Window window
@@ -56,12 +57,12 @@ internal sealed class RunMeasurements(
         }
 
         MetricDefinition? definition = MetricCatalog.Find(metric);
-        Measurement? measured = definition is null
+        MetricReading? measured = definition is null
             ? ComponentMeasurement.Of(facts, metric, filters, window)
             : definition.Measure(Evidence, new MetricQuery(filters, window));
         bool isSimulationOnly = definition is null or { IsSimulationOnly: true };
         return measured is null && isSimulationOnly && facts.World != RunResult.SimulatedWorld
-            ? new Measurement.Untold(UnknownReasons.MetricsNotRecorded)
+            ? new MetricReading.Untold(UnknownReasons.MetricsNotRecorded)
             : measured;
     }
 

@@ -1,32 +1,32 @@
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Measures a script's checks, counts and timings.</summary>
 internal static class ScriptMeasurement
 {
     /// <summary>Returns the measurement in a window. An incomplete check has a value only if it failed.</summary>
-    public static Measurement Of(ScriptSeries series, Window window)
+    public static MetricReading Of(ScriptSeries series, Window window)
     {
         IEnumerable<long> samples = series.In(series.Samples, window);
         if (series.Unit == MetricUnit.Duration)
         {
-            return new Measurement.Samples(NumberSorter.Sort(samples));
+            return new MetricReading.Samples(NumberSorter.Sort(samples));
         }
 
         long count = samples.LongCount();
         long failed = series.In(series.Failures, window).LongCount();
         return (series.IsCheck, window.End < series.LoadEnd ? null : series.WhyIncomplete) switch
         {
-            (true, { } reason) when failed == 0 => new Measurement.Untold(reason),
-            (true, _) => new Measurement.Share(count - failed, count),
-            (false, { } reason) => new Measurement.AtLeast(new Measurement.Total(count), reason),
-            _ => new Measurement.Total(count),
+            (true, { } reason) when failed == 0 => new MetricReading.Untold(reason),
+            (true, _) => new MetricReading.Share(count - failed, count),
+            (false, { } reason) => new MetricReading.AtLeast(new MetricReading.Total(count), reason),
+            _ => new MetricReading.Total(count),
         };
     }
 

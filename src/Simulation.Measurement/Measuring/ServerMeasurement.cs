@@ -1,9 +1,9 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Measures the duplicate and rolled-back writes of a run with real servers.</summary>
 internal static class ServerMeasurement
@@ -12,16 +12,18 @@ internal static class ServerMeasurement
     public static bool AppliesTo(RunEvidence run) => run.Facts.Servers.Count > 0;
 
     /// <summary>Counts the writes that have several rows. Returns null if no write was acknowledged.</summary>
-    public static Measurement? Duplicates(RunEvidence run, MetricQuery question)
+    public static MetricReading? Duplicates(RunEvidence run, MetricQuery question)
     {
         if (AuditMeasurement.ComponentOf(question) is not null)
         {
-            return new Measurement.Untold("The duplicates in a real server are counted only for a workload.");
+            return new MetricReading.Untold(
+                "The duplicates in a real server are counted only for a workload."
+            );
         }
 
-        var count = new Measurement.Total(DuplicatesIn(run, question).Count());
+        var count = new MetricReading.Total(DuplicatesIn(run, question).Count());
         return count.Value == 0 && run.WorkloadsOf(question).All(one => one.AcknowledgedWrites == 0) ? null
-            : run.WhyLossesAreUnknown(question) is { } reason ? new Measurement.AtLeast(count, reason)
+            : run.WhyLossesAreUnknown(question) is { } reason ? new MetricReading.AtLeast(count, reason)
             : count;
     }
 
@@ -33,20 +35,20 @@ internal static class ServerMeasurement
             )
             : null;
 
-    public static Measurement RolledBack(RunEvidence run, MetricQuery question)
+    public static MetricReading RolledBack(RunEvidence run, MetricQuery question)
     {
         ServerRollbacks[] servers = [.. ServersOf(run, question)];
         if (servers.Length == 0 || question.Filters.Any(filter => filter.Key == "workload"))
         {
-            return new Measurement.Untold(
+            return new MetricReading.Untold(
                 "Rolled-back writes are counted for each real server, and not for workloads or other components."
             );
         }
 
-        var count = new Measurement.Total(RollbacksIn(run, question).Sum(one => (long)one.Writes));
+        var count = new MetricReading.Total(RollbacksIn(run, question).Sum(one => (long)one.Writes));
         string? reason = servers.Select(one => one.UnknownBecause).OfType<string>().FirstOrDefault()
             ?? (servers.Any(one => one.HasCommits) ? null : "No commit was acknowledged to an application.");
-        return reason is null ? count : new Measurement.AtLeast(count, reason);
+        return reason is null ? count : new MetricReading.AtLeast(count, reason);
     }
 
     public static FailureExample? FindRollback(RunEvidence run, MetricQuery question) =>

@@ -1,12 +1,12 @@
 using Simulation.Components.Scrapes;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Slo;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
+using Simulation.Results.Slo;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Measures error budgets, alerts and pages.</summary>
 internal static class SloMeasurement
@@ -14,12 +14,12 @@ internal static class SloMeasurement
     private const long Millionths = 1_000_000;
 
     /// <summary>Returns the highest error budget consumption among the matching SLOs.</summary>
-    public static Measurement? BudgetUsed(RunEvidence run, MetricQuery question) =>
+    public static MetricReading? BudgetUsed(RunEvidence run, MetricQuery question) =>
         run
             .Slos.Where(slo => question.Matches("slo", slo.Name))
             .Max(slo => (long?)MillionthsUsed(run, slo, question.Window))
             is { } worst
-            ? new Measurement.Share(worst, Millionths)
+            ? new MetricReading.Share(worst, Millionths)
             : null;
 
     /// <summary>Returns the SLOs that a query selects by their own name or by that of an alert.</summary>
@@ -82,11 +82,11 @@ internal static class SloMeasurement
     }
 
     /// <summary>Counts the pages with no failed request or SLO alert in the preceding ten minutes.</summary>
-    public static Measurement? FalsePages(RunEvidence run, MetricQuery question)
+    public static MetricReading? FalsePages(RunEvidence run, MetricQuery question)
     {
         return run.Facts.Happenings is null
             ? null
-            : new Measurement.Total(PagesIn(run, question.Window).Count(page => !IsJustified(page)));
+            : new MetricReading.Total(PagesIn(run, question.Window).Count(page => !IsJustified(page)));
 
         bool IsJustified(SimTime page)
         {

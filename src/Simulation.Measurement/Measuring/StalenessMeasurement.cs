@@ -1,30 +1,30 @@
 using Simulation.Histories;
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Measures the number and age of stale reads and queries.</summary>
 internal static class StalenessMeasurement
 {
     /// <summary>Reads of values that were already replaced.</summary>
-    public static Measurement? StaleReads(RunEvidence run, MetricQuery question) =>
+    public static MetricReading? StaleReads(RunEvidence run, MetricQuery question) =>
         AreReadsChecked(run, question) ? Count(run, question, StaleReadsIn(run, question), IsRead) : null;
 
     /// <summary>The age of what each read returned.</summary>
-    public static Measurement? Staleness(RunEvidence run, MetricQuery question) =>
+    public static MetricReading? Staleness(RunEvidence run, MetricQuery question) =>
         AreReadsChecked(run, question)
             ? AgeSamples(run, question, StaleReadsIn(run, question), IsRead)
             : null;
 
     /// <summary>Counts the multi-key queries that returned a stale result for any key.</summary>
-    public static Measurement? StaleQueries(RunEvidence run, MetricQuery question) =>
+    public static MetricReading? StaleQueries(RunEvidence run, MetricQuery question) =>
         Count(run, question, Filter(run, question, workload => workload.StaleQueries), IsQuery);
 
     /// <summary>Returns how long each query's result had been out of date.</summary>
-    public static Measurement QueryStaleness(RunEvidence run, MetricQuery question) =>
+    public static MetricReading QueryStaleness(RunEvidence run, MetricQuery question) =>
         AgeSamples(run, question, Filter(run, question, workload => workload.StaleQueries), IsQuery);
 
     /// <summary>The stalest read of a window.</summary>
@@ -41,7 +41,7 @@ internal static class StalenessMeasurement
     public static bool IsQuery(string function) => function is Functions.Query or Functions.Scan;
 
     /// <summary>Returns the number of stale responses, or null if no response could have been stale.</summary>
-    private static Measurement.Total? Count(
+    private static MetricReading.Total? Count(
         RunEvidence run,
         MetricQuery question,
         IEnumerable<(Operation Read, SimDuration Age)> stale,
@@ -86,7 +86,7 @@ internal static class StalenessMeasurement
         select read;
 
     /// <summary>Returns the staleness of every response in the window, with zero for fresh ones.</summary>
-    private static Measurement.Samples AgeSamples(
+    private static MetricReading.Samples AgeSamples(
         RunEvidence run,
         MetricQuery question,
         IEnumerable<(Operation Read, SimDuration Age)> stale,

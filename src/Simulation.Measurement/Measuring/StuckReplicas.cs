@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>
 /// Finds replicas that stopped following the others. Under load, replicas usually differ by the writes in flight,

@@ -1,15 +1,15 @@
 using System.Globalization;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Adds up the <see cref="WindowThroughput"/> of each workload and each part of a window.</summary>
 internal static class ThroughputMeasurement
 {
     /// <summary>Returns the number of successes that count toward the throughput of a window.</summary>
-    public static Measurement Measure(RunEvidence run, MetricQuery query) =>
-        new Measurement.Total(Count(run, query).Counted);
+    public static MetricReading Measure(RunEvidence run, MetricQuery query) =>
+        new MetricReading.Total(Count(run, query).Counted);
 
     /// <summary>Explains a throughput that is lower than the rate of the successes. Returns null otherwise.</summary>
     public static FailureExample? FindExample(RunEvidence run, MetricQuery query) =>

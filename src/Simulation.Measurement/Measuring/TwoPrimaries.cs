@@ -1,9 +1,9 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Measures how long any replica group had more than one leader or primary.</summary>
 internal static class TwoPrimaries
@@ -30,11 +30,11 @@ internal static class TwoPrimaries
                     : null,
         };
 
-    private static Measurement Measure(RunEvidence run, MetricQuery query)
+    private static MetricReading Measure(RunEvidence run, MetricQuery query)
     {
         if (!TermsIn(run, query).Any())
         {
-            return new Measurement.Untold(
+            return new MetricReading.Untold(
                 "No matching component reported a leader or primary in this window."
             );
         }
@@ -49,7 +49,7 @@ internal static class TwoPrimaries
             }
         }
 
-        return new Measurement.Length(total);
+        return new MetricReading.Length(total);
     }
 
     private static IEnumerable<LeaderTerm> TermsIn(RunEvidence run, MetricQuery query) =>

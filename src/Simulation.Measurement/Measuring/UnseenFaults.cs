@@ -1,9 +1,9 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Recovery;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>Finds the faults of a window that took place, but that no request met.</summary>
 internal sealed class UnseenFaults(RunEvidence run, MetricQuery query)

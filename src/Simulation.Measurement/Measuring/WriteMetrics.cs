@@ -1,10 +1,10 @@
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Measuring;
+namespace Simulation.Measurement.Measuring;
 
 /// <summary>The built-in metrics that account for writes. Each covers the whole path, or one component.</summary>
 internal static class WriteMetrics
@@ -101,7 +101,7 @@ internal static class WriteMetrics
         string name,
         string summary,
         MetricNature nature,
-        Func<RunEvidence, MetricQuery, Measurement?> measure,
+        Func<RunEvidence, MetricQuery, MetricReading?> measure,
         Func<RunEvidence, MetricQuery, FailureExample?> findExample
     ) =>
         MetricDefinition.BuiltIn(

@@ -1,8 +1,8 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 
-namespace Simulation.Scenarios.Recovery;
+namespace Simulation.Measurement.Recovery;
 
 /// <summary>How the last copy of a lost write disappeared.</summary>
 /// <param name="Time">When it disappeared.</param>

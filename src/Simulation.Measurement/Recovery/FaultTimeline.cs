@@ -1,9 +1,9 @@
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Recovery;
+namespace Simulation.Measurement.Recovery;
 
 /// <summary>What a fault does, in increasing order of how likely it is to lose data.</summary>
 internal enum FaultImpact

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Recovery;
+namespace Simulation.Measurement.Recovery;
 
 /// <summary>Detects an overload from the latency that clients see, before any of their requests times out.</summary>
 internal static class LatencyTrend

@@ -1,10 +1,10 @@
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Recovery;
+namespace Simulation.Measurement.Recovery;
 
 /// <summary>
 /// Decides which faults caused each write of a workload that a store lost. A loss has several causes if the faults

@@ -1,10 +1,11 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Recovery;
+namespace Simulation.Measurement.Recovery;
 
 /// <summary>Measures the RPO and RTO of each fault for each workload.</summary>
 /// <param name="facts">What the run recorded.</param>

@@ -1,8 +1,9 @@
 using Simulation.Components;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Results.Recovery;
 
-namespace Simulation.Scenarios.Recovery;
+namespace Simulation.Measurement.Recovery;
 
 /// <summary>Splits a recovery time into phases, based on component events.</summary>
 internal static class RecoveryPhases

@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Recovery;
+namespace Simulation.Measurement.Recovery;
 
 /// <summary>Computes the recovery point (RPO), the time span of the writes that a fault lost.</summary>
 /// <remarks>Source: ISO/IEC 27031, recovery point objective: the point in time to which data must be

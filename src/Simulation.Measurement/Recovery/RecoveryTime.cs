@@ -1,8 +1,8 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
-namespace Simulation.Scenarios.Recovery;
+namespace Simulation.Measurement.Recovery;
 
 /// <summary>One activation of a fault, as a possible cause of outages.</summary>
 /// <param name="Start">When it began.</param>

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Scenarios.Recovery;
+namespace Simulation.Measurement.Recovery;
 
 /// <summary>The network paths from the replicas that had a write to the replicas that needed it.</summary>
 /// <param name="senders">The nodes that had the write.</param>

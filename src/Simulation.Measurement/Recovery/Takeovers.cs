@@ -2,7 +2,7 @@ using Simulation.Components;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Recovery;
+namespace Simulation.Measurement.Recovery;
 
 /// <summary>Finds the failovers in a run's events.</summary>
 internal static class Takeovers

@@ -1,4 +1,6 @@
-namespace Simulation.Components.Consumers;
+using Simulation.Components;
+
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>The destinations of a consumer group's side effects, shared by all its members.</summary>
 internal sealed class ConsumerEffects

@@ -3,7 +3,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>Records for the report why a group repeated, skipped or delayed messages. No process reads it.</summary>
 internal sealed class ConsumerMechanisms(World world, string component)

@@ -2,7 +2,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>The metrics of log and queue consumers.</summary>
 internal sealed class ConsumerMeters(World world, string component)

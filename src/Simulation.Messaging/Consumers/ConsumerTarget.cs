@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>A component that consumers write to, and the write that each message becomes there.</summary>
 /// <param name="Function">The operation that consumers send.</param>

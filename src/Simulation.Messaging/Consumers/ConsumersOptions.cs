@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Histories;
@@ -6,10 +7,10 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>The partition assignment strategy of a consumer group.</summary>
-public enum AssignRule
+internal enum AssignRule
 {
     /// <summary>
     /// The group leader assigns contiguous ranges. All members first revoke all their partitions.
@@ -24,7 +25,7 @@ public enum AssignRule
 }
 
 /// <summary>When a consumer group commits offsets.</summary>
-public enum CommitRule
+internal enum CommitRule
 {
     /// <summary>Periodically during a poll, for the records returned by earlier polls.</summary>
     Auto,
@@ -40,7 +41,7 @@ public enum CommitRule
 }
 
 /// <summary>Where a group starts reading if it has no committed offset (<c>auto.offset.reset</c>).</summary>
-public enum StartRule
+internal enum StartRule
 {
     /// <summary>At the end of the log.</summary>
     Latest,
@@ -50,7 +51,7 @@ public enum StartRule
 }
 
 /// <summary>The consumer's isolation level (<c>isolation.level</c>).</summary>
-public enum ReadRule
+internal enum ReadRule
 {
     /// <summary>All records below the high watermark are visible.</summary>
     ReadUncommitted,
@@ -60,7 +61,7 @@ public enum ReadRule
 }
 
 /// <summary>When a queue consumer acknowledges a message.</summary>
-public enum SettleRule
+internal enum SettleRule
 {
     /// <summary>After processing. The message is redelivered if the consumer crashes first.</summary>
     After,
@@ -70,7 +71,7 @@ public enum SettleRule
 }
 
 /// <summary>How consumers handle a poison message, which none of them can process.</summary>
-public enum PoisonRule
+internal enum PoisonRule
 {
     /// <summary>Retry the message indefinitely.</summary>
     Retry,
@@ -92,7 +93,7 @@ public enum PoisonRule
 /// Source of names and defaults: Apache Kafka 4.0 documentation, "Consumer Configs"; RabbitMQ 4
 /// documentation, "Consumer Prefetch".
 /// </remarks>
-public sealed record ConsumersOptions : IEndpointCaller, IValidatedOptions
+internal sealed record ConsumersOptions : IEndpointCaller, IValidatedOptions
 {
     [Option("The message-broker to consume from.", Names = NameKind.Component)]
     public required string Of { get; init; }

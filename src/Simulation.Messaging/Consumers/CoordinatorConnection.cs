@@ -1,10 +1,10 @@
-using Simulation.Components.Groups;
-using Simulation.Components.Logs;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Groups;
+using Simulation.Messaging.Logs;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>
 /// A member's dedicated connection to its coordinator. If that stops answering, the member looks for another.

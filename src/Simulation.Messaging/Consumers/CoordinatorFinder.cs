@@ -1,10 +1,10 @@
-using Simulation.Components.Logs;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>Asks random brokers for the group coordinator, over the connections that also carry fetches.</summary>
 /// <remarks>Source: <c>lookupCoordinator</c> in Kafka's <c>AbstractCoordinator</c>.</remarks>

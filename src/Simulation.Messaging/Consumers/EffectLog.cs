@@ -3,7 +3,7 @@ using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>Records a consumer's side effects in the history. Several can be in flight at once.</summary>
 internal sealed class EffectLog(World world, ProcessRef self, string broker)

@@ -1,9 +1,9 @@
 using System.Globalization;
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Records;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>Finds the records that a consumer group may still process, for the write audit.</summary>
 internal static class GroupBacklog

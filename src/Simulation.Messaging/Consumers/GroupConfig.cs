@@ -1,10 +1,10 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Logs;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>The configuration shared by all members of a group.</summary>
 internal sealed class GroupConfig

@@ -1,11 +1,11 @@
-using Simulation.Components.Groups;
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Records;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Groups;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>
 /// A member's client for the group coordinator. It joins the group, fetches the assignment, sends heartbeats

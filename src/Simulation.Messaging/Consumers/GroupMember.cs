@@ -1,13 +1,13 @@
 using System.Globalization;
 using Simulation.Components.Calls;
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Cluster;
-using Simulation.Components.Producers;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Cluster;
+using Simulation.Messaging.Producers;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>
 /// The process of one consumer group member. It dispatches messages and timers to its parts.

@@ -1,8 +1,8 @@
-using Simulation.Components.Logs;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Logs;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>
 /// Tracks a group's partition owners, lag and redeliveries for metrics. Simulated processes never read it.

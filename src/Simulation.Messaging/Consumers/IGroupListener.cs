@@ -1,7 +1,7 @@
-using Simulation.Components.Groups;
-using Simulation.Components.Logs;
+using Simulation.Messaging.Groups;
+using Simulation.Messaging.Logs;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>Receives consumer group events on behalf of a member.</summary>
 internal interface IGroupListener

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>Tracks the progress of log readers for metrics.</summary>
 internal interface IReadTracker

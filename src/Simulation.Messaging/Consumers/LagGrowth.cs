@@ -3,7 +3,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>Records for the report the partitions that receive more than their running owners process.</summary>
 internal sealed class LagGrowth(World world, string component, int partitions)

@@ -1,9 +1,9 @@
-using Simulation.Components.Logs;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
 using Simulation.Histories;
+using Simulation.Messaging.Logs;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>A message as seen by its consumer.</summary>
 /// <param name="Source">The name of its partition or queue in the history.</param>

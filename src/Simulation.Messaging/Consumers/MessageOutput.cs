@@ -1,14 +1,15 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Records;
-using Simulation.Components.LogTransactions;
-using Simulation.Components.Producers;
 using Simulation.Components.Waits;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Records;
+using Simulation.Messaging.LogTransactions;
+using Simulation.Messaging.Producers;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>
 /// Forwards a consumer's output to another log, either record by record or in one transaction per poll. A

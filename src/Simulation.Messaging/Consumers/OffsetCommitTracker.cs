@@ -1,12 +1,12 @@
 using System.Globalization;
-using Simulation.Components.Groups;
-using Simulation.Components.Logs;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Groups;
+using Simulation.Messaging.Logs;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>
 /// Tracks a member's committed offsets, and records its polls and per-partition commits in the history.

@@ -1,9 +1,9 @@
-using Simulation.Components.Groups;
-using Simulation.Components.Logs;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Groups;
+using Simulation.Messaging.Logs;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>A consumer's loop: it polls, processes records in order, commits, and rebalances between polls.</summary>
 internal sealed class PollLoop(

@@ -1,6 +1,6 @@
-using Simulation.Components.Logs;
+using Simulation.Messaging.Logs;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>The records of a consumer's last poll that it has not processed yet.</summary>
 internal sealed class PolledRecords

@@ -1,9 +1,9 @@
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Records;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>A fetched record with its partition and offset.</summary>
 internal readonly record struct FetchedRecord(

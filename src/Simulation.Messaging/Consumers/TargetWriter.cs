@@ -2,7 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 
-namespace Simulation.Components.Consumers;
+namespace Simulation.Messaging.Consumers;
 
 /// <summary>Sends one consumer's writes to a component, one at a time, and records them for the audit.</summary>
 internal sealed class TargetWriter

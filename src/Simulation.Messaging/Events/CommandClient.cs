@@ -4,7 +4,7 @@ using Simulation.Components.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>
 /// The client through which another component calls an event store. A read loads the key's stream, and a write

@@ -3,7 +3,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>The configuration and state shared by all processes of an event store.</summary>
 internal sealed class EventLayout(EventStoreOptions options, EventMeters meters, GroundTruth truth)

@@ -1,7 +1,7 @@
 using Simulation.Components.Stores;
 using Simulation.Histories;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>A replica's copy of all events, which checks and applies appends.</summary>
 /// <param name="shared">The table shared with other replicas. It is copied if this replica diverges.</param>

@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>The type of an event.</summary>
 internal enum EventKind : byte
@@ -29,7 +30,7 @@ internal readonly record struct NewEvent(EventId Id, EventKind Kind, Value Paylo
     /// <summary>Whether the event uses the new schema version.</summary>
     public bool IsOfNewVersion { get; init; }
 
-    public long SizeBytes => Components.Payload.Mark + Components.Payload.Of(Payload);
+    public long SizeBytes => Simulation.Components.Payload.Mark + Simulation.Components.Payload.Of(Payload);
 }
 
 /// <summary>A request from an application to a replica.</summary>

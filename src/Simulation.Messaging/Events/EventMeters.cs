@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>The metrics of an event store.</summary>
 internal sealed class EventMeters(MetricRegistry metrics, string component)

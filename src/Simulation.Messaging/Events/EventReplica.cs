@@ -6,7 +6,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>
 /// A replica of an event store. It holds all events and, as leader, accepts appends whose expected version

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>Builds the report table for an event store.</summary>
 internal static class EventReport

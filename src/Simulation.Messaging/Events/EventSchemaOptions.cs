@@ -1,14 +1,14 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>The options of a rolling upgrade to a new event schema version.</summary>
 /// <remarks>
 /// Source: Young, "Versioning in an Event Sourced System", 2017. Upgraded applications upcast older events on
 /// read. Other applications cannot read the new version.
 /// </remarks>
-public sealed record EventSchemaOptions : IValidatedOptions
+internal sealed record EventSchemaOptions : IValidatedOptions
 {
     [Option(
         "The new schema version. Older events have version 1 and are upcast on read, one version at a "

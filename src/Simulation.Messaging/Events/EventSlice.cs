@@ -1,6 +1,6 @@
 using Simulation.Histories;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>An event stored in a stream.</summary>
 /// <param name="Id">The event ID.</param>

@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Placement;
 using Simulation.Components.Stores;
@@ -7,13 +8,13 @@ using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>
 /// The <c>event-store</c> component: a replicated event log and the event-sourced applications that use it.
 /// Each stream holds the events of one aggregate, whose state is rebuilt by replaying them.
 /// </summary>
-public static class EventStore
+internal static class EventStore
 {
     /// <summary>The catalogue entry.</summary>
     public static ComponentKind Kind { get; } = new EventStoreDefinition().ToKind();

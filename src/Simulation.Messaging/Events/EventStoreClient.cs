@@ -3,7 +3,7 @@ using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>
 /// An application's client for the event store. It tries the last known leader, follows redirects and moves

@@ -1,13 +1,14 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>The replica that applications load streams from.</summary>
-public enum EventReads
+internal enum EventReads
 {
     /// <summary>The leader, which has all committed events.</summary>
     [AlsoWritten("primary")]
@@ -20,7 +21,7 @@ public enum EventReads
 }
 
 /// <summary>The concurrency check of an append.</summary>
-public enum ExpectRule
+internal enum ExpectRule
 {
     /// <summary>
     /// The stream must still be at the version that was read. Otherwise the command is retried.
@@ -36,7 +37,7 @@ public enum ExpectRule
 /// Source of names and defaults: KurrentDB 25 documentation, "Clustering", "Networking" and "Appending
 /// events". The application-side options are specific to simlab.
 /// </remarks>
-public sealed record EventStoreOptions : IValidatedOptions, IVersionedChanges
+internal sealed record EventStoreOptions : IValidatedOptions, IVersionedChanges
 {
     [Option(
         "The nodes, zones, regions or clouds in which each node runs an application that serves clients. "

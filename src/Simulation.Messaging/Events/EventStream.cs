@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>The events of one stream.</summary>
 internal sealed class EventStream(string name, bool isSnapshot)

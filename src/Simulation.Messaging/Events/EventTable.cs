@@ -1,4 +1,4 @@
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>
 /// Stores events in global order and by stream. The table is append-only, so replicas that agree can share

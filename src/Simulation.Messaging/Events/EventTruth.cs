@@ -2,7 +2,7 @@ using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>
 /// Reports the last event of each stream on one replica to the ground truth. It survives replica crashes.

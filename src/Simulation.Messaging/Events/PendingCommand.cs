@@ -1,10 +1,11 @@
+using Simulation.Components;
 using Simulation.Components.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Events;
+namespace Simulation.Messaging.Events;
 
 /// <summary>
 /// A command in progress, with its loaded state and resulting events. All its steps must target one stream.

@@ -1,17 +1,17 @@
 using Akka.Actor;
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Cluster;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Cluster;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Messaging.Faults;
 
 /// <summary>The options of <c>inject: move-leaders</c>.</summary>
-public sealed record MoveLeadersOptions : IComponentTarget
+internal sealed record MoveLeadersOptions : IComponentTarget
 {
     [Option(
         "The message-broker (log mode), kv-store or database whose leaders are moved.",
@@ -34,7 +34,7 @@ public sealed record MoveLeadersOptions : IComponentTarget
 /// Moves the leadership of each partition, store or shard to a replica that is in sync, as an operator does
 /// before maintenance.
 /// </summary>
-public sealed class MoveLeaders(MoveLeadersOptions options) : Fault
+internal sealed class MoveLeaders(MoveLeadersOptions options) : Fault
 {
     /// <summary>The time after which a new partition leader no longer counts as the result of the request.</summary>
     private static readonly SimDuration PartitionMoveTimeMax = 10.Seconds;

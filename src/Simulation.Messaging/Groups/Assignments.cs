@@ -1,4 +1,4 @@
-namespace Simulation.Components.Groups;
+namespace Simulation.Messaging.Groups;
 
 /// <summary>
 /// Partition assignment strategies. They are pure functions, so any member computes the same result.

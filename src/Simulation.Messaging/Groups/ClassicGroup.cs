@@ -1,7 +1,7 @@
-using Simulation.Components.Logs.Records;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Groups;
+namespace Simulation.Messaging.Groups;
 
 /// <summary>
 /// A consumer group that uses the classic protocol. All members join, the first computes the assignment, and

@@ -1,10 +1,10 @@
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Records;
+using Simulation.Components;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
-using Simulation.Kernel.Tracing;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Groups;
+namespace Simulation.Messaging.Groups;
 
 /// <summary>The error codes of the group coordinator.</summary>
 internal enum GroupError
@@ -86,7 +86,6 @@ internal sealed record GroupHeartbeat(string Group, long Member, int Generation)
 /// A heartbeat with server-side assignment. It lists the owned partitions, and the response has the
 /// assignment.
 /// </summary>
-[TraceName("Simulation.Components.Groups.ServedHeartbeat")]
 internal sealed record ConsumerGroupHeartbeat(
     string Group,
     long Member,
@@ -163,7 +162,6 @@ internal sealed record SyncedGroup(GroupError Error, int Generation, IReadOnlyLi
 }
 
 /// <summary>The response to a heartbeat or leave request.</summary>
-[TraceName("Simulation.Components.Groups.GroupHeard")]
 internal sealed record HeartbeatResponse(GroupError Error) : IControlMessage;
 
 /// <summary>The response to an offset commit.</summary>

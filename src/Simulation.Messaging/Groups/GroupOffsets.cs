@@ -1,9 +1,9 @@
 using System.Globalization;
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Records;
 using Simulation.Histories;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Groups;
+namespace Simulation.Messaging.Groups;
 
 /// <summary>The coordinator's view of committed offsets, built from the offsets partition.</summary>
 /// <param name="broker">The coordinator's broker.</param>

@@ -1,7 +1,7 @@
-using Simulation.Components.Logs;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
 
-namespace Simulation.Components.Groups;
+namespace Simulation.Messaging.Groups;
 
 /// <summary>
 /// A consumer group with server-side assignment. Heartbeat responses specify for each member which partitions to

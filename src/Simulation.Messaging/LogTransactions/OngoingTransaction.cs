@@ -1,8 +1,8 @@
-using Simulation.Components.Logs.Records;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.LogTransactions;
+namespace Simulation.Messaging.LogTransactions;
 
 /// <summary>The state of a producer's transaction.</summary>
 internal enum TransactionPhase

@@ -1,8 +1,9 @@
-using Simulation.Components.Logs.Records;
+using Simulation.Components;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.LogTransactions;
+namespace Simulation.Messaging.LogTransactions;
 
 /// <summary>The error codes of the transaction coordinator.</summary>
 internal enum TransactionError

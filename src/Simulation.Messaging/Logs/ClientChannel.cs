@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>
 /// The broker's side of a client connection. It serves one request at a time and queues the rest, so

@@ -1,6 +1,6 @@
 using Simulation.Kernel;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>Tracks the leader of each partition epoch, to assert that no epoch has two leaders.</summary>
 internal sealed class EpochLeaders

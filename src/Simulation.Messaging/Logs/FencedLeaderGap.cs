@@ -1,6 +1,6 @@
 using Simulation.Components.Products;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>The known gap that a leader which was cut off loses fewer writes than a real one.</summary>
 internal static class FencedLeaderGap

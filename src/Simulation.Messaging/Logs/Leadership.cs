@@ -1,7 +1,7 @@
-using Simulation.Components.Logs.Cluster;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs.Cluster;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>The kind of follower whose missing fetches hold back a high watermark.</summary>
 internal enum SilentFollower

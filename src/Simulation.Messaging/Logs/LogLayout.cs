@@ -1,12 +1,12 @@
 using System.Globalization;
-using Simulation.Components.Logs.Cluster;
-using Simulation.Components.Logs.Records;
 using Simulation.Components.Placement;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Logs.Cluster;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>The configuration shared by all brokers and clients of a log.</summary>
 internal sealed class LogLayout

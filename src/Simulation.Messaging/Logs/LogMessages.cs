@@ -1,8 +1,9 @@
-using Simulation.Components.Logs.Records;
+using Simulation.Components;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Networking;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>The error codes of produce and fetch requests.</summary>
 internal enum LogError

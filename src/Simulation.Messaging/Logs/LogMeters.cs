@@ -1,7 +1,7 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>The metrics of a log's brokers.</summary>
 internal sealed class LogMeters(World world, string component)

@@ -3,10 +3,10 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>How a follower decides where to truncate its log after a leader change.</summary>
-public enum TruncateRule
+internal enum TruncateRule
 {
     /// <summary>Compare leader epochs with the leader, as in KIP-101.</summary>
     LeaderEpoch,
@@ -16,7 +16,7 @@ public enum TruncateRule
 }
 
 /// <summary>When appended records are flushed to disk.</summary>
-public enum FlushRule
+internal enum FlushRule
 {
     /// <summary>Only when the operating system writes back its page cache.</summary>
     Never,
@@ -26,7 +26,7 @@ public enum FlushRule
 }
 
 /// <summary>Deliberate bugs for scenarios that test the checkers.</summary>
-public enum PlantedLogBug
+internal enum PlantedLogBug
 {
     /// <summary>No bug.</summary>
     None,
@@ -47,7 +47,7 @@ public enum PlantedLogBug
 }
 
 /// <summary>The cleanup policy of a topic (<c>cleanup.policy</c>).</summary>
-public enum CleanupRule
+internal enum CleanupRule
 {
     /// <summary>Delete records older than the retention period.</summary>
     Delete,

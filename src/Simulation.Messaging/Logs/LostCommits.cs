@@ -1,7 +1,7 @@
-using Simulation.Components.Logs.Records;
 using Simulation.Histories;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>
 /// Corrects a partition's ground truth after committed records were lost. The ground truth treats a record as

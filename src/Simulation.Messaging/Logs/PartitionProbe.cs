@@ -1,8 +1,8 @@
 using Simulation.Components.Coverage;
-using Simulation.Components.Logs.Records;
 using Simulation.Kernel.Storage;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>Describes a replica of a partition for the coverage of replica states.</summary>
 internal sealed class PartitionProbe(PartitionReplica replica, DiskFile file) : ReplicaProbe

@@ -1,10 +1,10 @@
-using Simulation.Components.Logs.Cluster;
-using Simulation.Components.Logs.Records;
 using Simulation.Kernel;
 using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs.Cluster;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>Waits for appended records to be committed.</summary>
 internal interface ICommitWaiter

@@ -1,9 +1,9 @@
 using System.Globalization;
-using Simulation.Components.Logs.Cluster;
 using Simulation.Components.Products;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs.Cluster;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>
 /// Applies leader and follower transitions to a broker's replicas, and proposes ISR changes for the

@@ -1,9 +1,9 @@
-using Simulation.Components.Logs.Records;
 using Simulation.Components.Waits;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>
 /// Handles produce requests on a leader: validates and appends batches, and responds once enough replicas

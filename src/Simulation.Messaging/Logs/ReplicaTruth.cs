@@ -1,9 +1,9 @@
-using Simulation.Components.Logs.Records;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>
 /// Reports a replica's last visible record to the ground truth. A follower reports all records, and a leader

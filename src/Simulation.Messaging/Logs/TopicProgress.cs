@@ -1,4 +1,4 @@
-namespace Simulation.Components.Logs;
+namespace Simulation.Messaging.Logs;
 
 /// <summary>Observes the offsets of a topic on behalf of one consumer group.</summary>
 internal interface ITopicObserver

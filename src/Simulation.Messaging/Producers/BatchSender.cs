@@ -1,13 +1,13 @@
 using System.Runtime.InteropServices;
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Cluster;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Cluster;
 
-namespace Simulation.Components.Producers;
+namespace Simulation.Messaging.Producers;
 
 /// <summary>The facilities that a producer needs from its host process.</summary>
 /// <param name="Connect">Opens a connection to a broker.</param>
@@ -28,9 +28,9 @@ internal sealed record ProducerContext(
 internal sealed class BatchSender
 {
     /// <summary>Kafka's <c>reconnect.backoff.ms</c> and <c>reconnect.backoff.max.ms</c>.</summary>
-    private static readonly Calls.Backoff ReconnectBackoff = new(
+    private static readonly Simulation.Components.Calls.Backoff ReconnectBackoff = new(
         50.Milliseconds,
-        Calls.BackoffGrowth.Exponential,
+        Simulation.Components.Calls.BackoffGrowth.Exponential,
         1.Seconds
     );
 

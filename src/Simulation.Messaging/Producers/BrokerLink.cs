@@ -1,8 +1,8 @@
-using Simulation.Components.Logs;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
 
-namespace Simulation.Components.Producers;
+namespace Simulation.Messaging.Producers;
 
 /// <summary>A producer's connection to one broker, and its requests in flight.</summary>
 internal sealed class BrokerLink(int broker)

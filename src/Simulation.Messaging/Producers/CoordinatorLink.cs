@@ -1,12 +1,12 @@
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Cluster;
-using Simulation.Components.LogTransactions;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Cluster;
+using Simulation.Messaging.LogTransactions;
 
-namespace Simulation.Components.Producers;
+namespace Simulation.Messaging.Producers;
 
 /// <summary>
 /// A producer's client for the transaction coordinator. It sends one request at a time and retries until it

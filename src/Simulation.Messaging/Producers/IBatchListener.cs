@@ -1,4 +1,4 @@
-namespace Simulation.Components.Producers;
+namespace Simulation.Messaging.Producers;
 
 /// <summary>Receives the results of sending batches.</summary>
 internal interface IBatchListener

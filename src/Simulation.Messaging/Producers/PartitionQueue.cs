@@ -1,8 +1,8 @@
-using Simulation.Components.Logs.Records;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Producers;
+namespace Simulation.Messaging.Producers;
 
 /// <summary>A producer's queued and in-flight batches for one partition, in order.</summary>
 /// <param name="identity">The producer ID, unless a transaction coordinator assigns another.</param>

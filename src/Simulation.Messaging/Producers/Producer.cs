@@ -1,12 +1,12 @@
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Records;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Producers;
+namespace Simulation.Messaging.Producers;
 
 /// <summary>A workload client that sends records to a log, optionally in transactions.</summary>
 internal sealed class Producer(Workload workload, int number, LogLayout layout) : Process, ISendListener

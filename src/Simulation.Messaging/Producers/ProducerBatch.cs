@@ -1,7 +1,7 @@
-using Simulation.Components.Logs.Records;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Producers;
+namespace Simulation.Messaging.Producers;
 
 /// <summary>A producer's batch for one partition, with its retry state.</summary>
 internal sealed class ProducerBatch(int partition, SimTime createdAt)

@@ -1,10 +1,10 @@
-using Simulation.Components.Logs;
-using Simulation.Components.LogTransactions;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.LogTransactions;
 
-namespace Simulation.Components.Producers;
+namespace Simulation.Messaging.Producers;
 
 /// <summary>
 /// The producer's side of transactions. It obtains a producer ID, adds each partition before sending to it,

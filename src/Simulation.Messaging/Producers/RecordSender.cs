@@ -1,13 +1,13 @@
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Cluster;
-using Simulation.Components.Logs.Records;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Cluster;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Producers;
+namespace Simulation.Messaging.Producers;
 
 /// <summary>Receives the results of sending records.</summary>
 internal interface ISendListener

@@ -2,7 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Producers;
+namespace Simulation.Messaging.Producers;
 
 /// <summary>Computes producer retry delays.</summary>
 internal static class RetryDelays

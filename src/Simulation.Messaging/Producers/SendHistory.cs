@@ -6,7 +6,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Producers;
+namespace Simulation.Messaging.Producers;
 
 /// <summary>Records a producer's sends in the history and metrics, from invocation to completion.</summary>
 internal sealed class SendHistory

@@ -1,13 +1,13 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Records;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Records;
 
-namespace Simulation.Components.Producers;
+namespace Simulation.Messaging.Producers;
 
 /// <summary>Publishes to a topic through a producer with Kafka's defaults: idempotent, with <c>acks=all</c>.</summary>
 internal sealed class TopicClient : PublishingClient

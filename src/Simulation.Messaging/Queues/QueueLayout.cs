@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Queues.State;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
@@ -5,7 +6,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Queues;
+namespace Simulation.Messaging.Queues;
 
 /// <summary>The configuration shared by the brokers and clients of a queue.</summary>
 internal sealed class QueueLayout(World world, string name, QueueRules rules)

@@ -2,7 +2,7 @@ using Simulation.Components.Queues.State;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Queues;
+namespace Simulation.Messaging.Queues;
 
 /// <summary>The metrics of a queue. Each change is counted once, when the first replica applies it.</summary>
 internal sealed class QueueMeters(World world, string component)

@@ -3,7 +3,7 @@ using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Queues;
+namespace Simulation.Messaging.Queues;
 
 /// <summary>
 /// Reports the last message enqueued on a replica to the ground truth. It survives broker crashes.

@@ -1,11 +1,12 @@
-using Simulation.Components.Consumers;
-using Simulation.Components.Events;
-using Simulation.Components.Logs;
+using Simulation.Components;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Consumers;
+using Simulation.Messaging.Events;
+using Simulation.Messaging.Logs;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>Deploys a choreographed saga, in which each service reacts to the others' events.</summary>
 internal static class ChoreographedSaga

@@ -1,12 +1,13 @@
 using System.Globalization;
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Logs;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>The configuration shared by the services of a choreographed saga.</summary>
 /// <param name="saga">The steps and their databases.</param>

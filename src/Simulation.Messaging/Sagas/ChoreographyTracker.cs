@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>
 /// Tracks the progress of every choreographed saga, for metrics and for the audit. The services do not

@@ -1,14 +1,14 @@
 using System.Globalization;
 using Simulation.Components.Calls;
-using Simulation.Components.Producers;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Producers;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>
 /// A replicated saga orchestrator. It acts on a decision only after a majority has logged it, so a new leader

@@ -1,14 +1,14 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Logs.Records;
-using Simulation.Components.Producers;
 using Simulation.Components.Transactions;
 using Simulation.Components.Waits;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs.Records;
+using Simulation.Messaging.Producers;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>
 /// Publishes the events that a node's services have committed, and deletes their outbox rows once the broker

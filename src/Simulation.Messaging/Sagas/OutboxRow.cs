@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>An unsent event in an outbox.</summary>
 /// <param name="Place">The zero-based index of the step whose database holds the row.</param>

@@ -1,10 +1,11 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Histories;
 using Simulation.Kernel.Randomness;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>
 /// Executes one step for an orchestrator. The step's store keeps a list of each saga's executions and

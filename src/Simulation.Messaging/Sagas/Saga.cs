@@ -1,4 +1,4 @@
-using Simulation.Components.Events;
+using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
@@ -8,14 +8,15 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
+using Simulation.Messaging.Events;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>
 /// The <c>saga</c> component: a sequence of local transactions with compensations, instead of one distributed
 /// transaction.
 /// </summary>
-public static class Saga
+internal static class Saga
 {
     /// <summary>The catalogue entry.</summary>
     public static ComponentKind Kind { get; } = new SagaDefinition().ToKind();

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Simulation.Histories;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>The outcome of a step in a choreographed saga.</summary>
 internal enum SagaStepOutcome

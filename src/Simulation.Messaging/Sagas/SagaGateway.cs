@@ -1,11 +1,11 @@
 using System.Globalization;
 using Simulation.Components.Calls;
-using Simulation.Components.Producers;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Producers;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>
 /// The gateway of a choreographed saga. It accepts client requests, runs the first step and replies when the

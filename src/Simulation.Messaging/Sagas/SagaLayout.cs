@@ -1,9 +1,10 @@
 using System.Globalization;
+using Simulation.Components;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>
 /// The configuration shared by the processes of a saga component. <c>stores</c> has each step's participant.

@@ -1,6 +1,6 @@
 using Simulation.Histories;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>
 /// A semantic lock on a saga's key, stored in a step's store. Releasing it increments a counter even if it

@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Placement;
 using Simulation.Components.Sharding.Partitioning;
@@ -8,10 +9,10 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>Deliberate bugs for scenarios that test the checkers.</summary>
-public enum PlantedSagaBug
+internal enum PlantedSagaBug
 {
     /// <summary>No bug.</summary>
     None,
@@ -29,7 +30,7 @@ public enum PlantedSagaBug
 }
 
 /// <summary>How a saga is coordinated.</summary>
-public enum SagaRule
+internal enum SagaRule
 {
     /// <summary>An orchestrator calls each step in turn.</summary>
     Orchestration,
@@ -43,7 +44,7 @@ public enum SagaRule
 /// Source of defaults: MassTransit's documentation, "Transactional Outbox": QueryDelay, QueryMessageLimit,
 /// DuplicateDetectionWindow.
 /// </remarks>
-public sealed record SagaOutboxOptions
+internal sealed record SagaOutboxOptions
 {
     [Option(
         "How often outboxes are polled for committed events that a crashed sender did not publish.",
@@ -67,7 +68,7 @@ public sealed record SagaOutboxOptions
 }
 
 /// <summary>The options of one saga step.</summary>
-public sealed record SagaStepOptions
+internal sealed record SagaStepOptions
 {
     [Option(
         "The component that executes the step. With orchestration, a database, an event-store, a kv-store "
@@ -111,7 +112,7 @@ public sealed record SagaStepOptions
 }
 
 /// <summary>The retry policy for saga steps.</summary>
-public sealed record SagaRetryOptions
+internal sealed record SagaRetryOptions
 {
     [Option(
         "The maximum number of retries of a step before the pivot. When they are exhausted, the saga is "
@@ -130,7 +131,7 @@ public sealed record SagaRetryOptions
 /// Source of defaults: Temporal's documentation, "Retry Policies"; Stripe's API reference, "Idempotent
 /// requests". Temporal has no default attempt timeout; simlab uses 10 seconds.
 /// </remarks>
-public sealed record SagaOptions : IValidatedOptions
+internal sealed record SagaOptions : IValidatedOptions
 {
     private static readonly SimDuration DefaultKeyRetention = 86_400.Seconds;
     private static readonly DiskOptions DefaultDisk = new();

@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>The result of a step.</summary>
 internal enum StepResult

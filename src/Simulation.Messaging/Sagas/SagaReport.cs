@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>Builds the report table for a saga component.</summary>
 internal static class SagaReport

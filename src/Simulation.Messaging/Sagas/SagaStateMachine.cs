@@ -1,4 +1,4 @@
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>The orchestrators' replicated state machine, which holds the progress of all sagas.</summary>
 internal sealed class SagaStateMachine(int stepCount)

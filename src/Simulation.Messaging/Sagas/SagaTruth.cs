@@ -1,8 +1,8 @@
 using System.Runtime.InteropServices;
-using Simulation.Components.Events;
 using Simulation.Histories;
+using Simulation.Messaging.Events;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>Reports the last committed saga of each key to the ground truth. It survives crashes.</summary>
 internal sealed class SagaTruth(EventTruth truth)

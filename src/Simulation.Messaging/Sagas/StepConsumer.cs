@@ -1,11 +1,11 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Consumers;
 using Simulation.Components.Transactions;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Consumers;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>
 /// Consumes saga events, and executes or compensates its own step when an event calls for it.

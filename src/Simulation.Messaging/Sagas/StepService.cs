@@ -1,13 +1,14 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Producers;
 using Simulation.Components.Transactions;
 using Simulation.Components.Waits;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Producers;
 
-namespace Simulation.Components.Sagas;
+namespace Simulation.Messaging.Sagas;
 
 /// <summary>
 /// Executes or compensates one step of a choreographed saga. One database transaction writes the change, a

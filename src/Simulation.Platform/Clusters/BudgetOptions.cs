@@ -1,11 +1,11 @@
-using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>The options under a deployment's <c>budget</c> key (a PodDisruptionBudget).</summary>
-public sealed record BudgetOptions : IValidatedOptions
+internal sealed record BudgetOptions : IValidatedOptions
 {
     [Option(
         "The pods that must remain available after an eviction. Write a count, or a percentage of the "

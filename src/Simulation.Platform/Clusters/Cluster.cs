@@ -1,7 +1,5 @@
-using Simulation.Components.Clusters.Controllers;
-using Simulation.Components.Clusters.Nodes;
+using Simulation.Components;
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Clusters.Serving;
 using Simulation.Components.Placement;
 using Simulation.Components.Services;
 using Simulation.Components.Stores;
@@ -9,8 +7,16 @@ using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
+using Simulation.Platform.Clusters.Controllers;
+using Simulation.Platform.Clusters.Nodes;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.Clusters.Serving;
+using Simulation.Services;
+using Simulation.Services.Handlers;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>
 /// A Kubernetes cluster: API servers backed by a replicated object store, controllers that reconcile actual
@@ -19,13 +25,13 @@ namespace Simulation.Components.Clusters;
 /// <remarks>
 /// A process that uses the cluster's API is an <see cref="Reconciling.ApiProcess"/> whose
 /// <see cref="Reconciling.ApiClient"/> connects to <see cref="ClusterControl.Servers"/> (see
-/// <see cref="ClusterControl.Find"/>). It watches object kinds into an <see cref="Reconciling.ObjectView"/> and
+/// <see cref="ClusterControl.Find"/>). It watches object kinds into an <see cref="Simulation.Components.Clusters.Reconciling.ObjectView"/> and
 /// queues changed keys on a <see cref="Reconciling.Controller"/>, which calls an
-/// <see cref="Reconciling.IReconciler"/>. To add an object kind, derive a record from
+/// <see cref="Simulation.Components.Clusters.Reconciling.IReconciler"/>. To add an object kind, derive a record from
 /// <see cref="ClusterObject"/>. To roll out a version, update the <see cref="Deployment"/>.
 /// <see cref="ClusterControl.VersionOverrides"/> defines how each version behaves.
 /// </remarks>
-public static class Cluster
+internal static class Cluster
 {
     /// <summary>The initial version of every deployment.</summary>
     internal const string FirstVersion = "v1";

@@ -1,9 +1,10 @@
-using Simulation.Components.Clusters.Nodes;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
+using Simulation.Platform.Clusters.Nodes;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>
 /// Checks cluster invariants against committed objects and running processes, independently of controller

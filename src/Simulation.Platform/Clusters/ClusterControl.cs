@@ -1,15 +1,18 @@
 using Akka.Actor;
-using Simulation.Components.Clusters.Controllers;
-using Simulation.Components.Clusters.Nodes;
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Clusters.Scaling;
-using Simulation.Components.Clusters.Serving;
-using Simulation.Components.Services;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Controllers;
+using Simulation.Platform.Clusters.Nodes;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Scaling;
+using Simulation.Platform.Clusters.Serving;
+using Simulation.Services;
+using Simulation.Services.Handlers;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>Deploys a cluster's processes, and gives other components and faults access to them.</summary>
 /// <remarks>

@@ -1,11 +1,12 @@
-using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Services.Policies;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Controllers;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Services.Policies;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>Records for the report how committed changes affected the traffic of pods. No process reads it.</summary>
 internal sealed class ClusterMechanisms(World world, string cluster, ClusterOptions options)

@@ -1,10 +1,11 @@
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Clusters.Reconciling;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>Derives cluster metrics from committed objects, like kube-state-metrics.</summary>
 internal sealed class ClusterMeters(World world, string cluster, int serverCount)

@@ -1,14 +1,14 @@
-using Simulation.Components.Clusters.Controllers;
-using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.Clusters.Scaling;
-using Simulation.Components.Clusters.Serving;
 using Simulation.Components.Placement;
 using Simulation.Kernel.Options;
+using Simulation.Platform.Clusters.Controllers;
+using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.Clusters.Scaling;
+using Simulation.Platform.Clusters.Serving;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>The options of a <c>cluster</c> component.</summary>
-public sealed record ClusterOptions : IValidatedOptions
+internal sealed record ClusterOptions : IValidatedOptions
 {
     [Option(
         "The worker nodes, given by node, zone, region or cloud.",

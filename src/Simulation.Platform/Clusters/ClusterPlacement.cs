@@ -1,10 +1,12 @@
-using Simulation.Components.Clusters.Controllers;
+using Simulation.Components;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Placement;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
+using Simulation.Platform.Clusters.Controllers;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>Interprets the <c>placement</c> keys of a cluster and of its deployments.</summary>
 internal static class ClusterPlacement
@@ -33,7 +35,7 @@ internal static class ClusterPlacement
             yield return need;
             yield return need with
             {
-                Path = [.. need.Path, Services.Service.Kind.Name],
+                Path = [.. need.Path, Simulation.Services.Service.Kind.Name],
                 Unused = "the scheduler places pods by the deployment's own 'placement'",
             };
         }

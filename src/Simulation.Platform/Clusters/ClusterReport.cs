@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>Builds the report table of a cluster's pod and controller activity.</summary>
 internal static class ClusterReport

@@ -1,11 +1,11 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Clusters.Nodes;
-using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Nodes;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>The pod slots and current endpoints of a deployment.</summary>
 internal sealed class DeployedPods(World world, string name)

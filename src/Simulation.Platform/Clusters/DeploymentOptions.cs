@@ -1,16 +1,17 @@
-using Simulation.Components.Clusters.Nodes;
+using Simulation.Components;
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Clusters.Scaling;
 using Simulation.Components.Placement;
-using Simulation.Components.Services;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Nodes;
+using Simulation.Platform.Clusters.Scaling;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>The options of an entry in <c>deployments</c>.</summary>
-public sealed record DeploymentOptions : IValidatedOptions, IConditionalOptions
+internal sealed record DeploymentOptions : IValidatedOptions, IConditionalOptions
 {
     [Option("The service that each pod runs. It takes the options of a service component.")]
     public ServiceOptions Service { get; init; } = new();
@@ -124,7 +125,7 @@ public sealed record DeploymentOptions : IValidatedOptions, IConditionalOptions
         if (Service.RunsOn.Count > 0 || Service.Replicas is not null || Service.Autoscale is not null)
         {
             yield return (
-                Services.Service.Kind.Name,
+                Simulation.Services.Service.Kind.Name,
                 "the cluster places and scales pods: remove 'runs-on', 'replicas' and 'autoscale' from "
                     + "'service'"
             );
@@ -202,7 +203,7 @@ public sealed record DeploymentOptions : IValidatedOptions, IConditionalOptions
 }
 
 /// <summary>The options under a <c>requests</c> key.</summary>
-public sealed record RequestOptions
+internal sealed record RequestOptions
 {
     private readonly Cores? _cpu;
 

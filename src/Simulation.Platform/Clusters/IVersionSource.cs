@@ -1,4 +1,6 @@
-namespace Simulation.Components.Clusters;
+using Simulation.Components;
+
+namespace Simulation.Platform.Clusters;
 
 /// <summary>Options of a component or fault that can change the version of a deployment's pods.</summary>
 internal interface IVersionSource

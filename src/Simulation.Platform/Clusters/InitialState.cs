@@ -1,9 +1,10 @@
-using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Controllers;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>Builds the initial objects of a run, with all pods that fit already running and ready.</summary>
 internal static class InitialState

@@ -4,8 +4,9 @@ using Simulation.Kernel;
 using Simulation.Kernel.Events;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>
 /// Applies the object edits of faults like an administrator, retrying until each one commits.

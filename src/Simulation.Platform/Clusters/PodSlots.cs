@@ -1,7 +1,7 @@
-using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
+using Simulation.Platform.Clusters.Controllers;
 
-namespace Simulation.Components.Clusters;
+namespace Simulation.Platform.Clusters;
 
 /// <summary>Computes how many pod addresses a cluster reserves on its nodes.</summary>
 internal static class PodSlots

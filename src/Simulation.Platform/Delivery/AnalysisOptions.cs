@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>The options of an entry in <c>analyses</c>, like an Argo Rollouts AnalysisTemplate.</summary>
-public sealed record AnalysisOptions
+internal sealed record AnalysisOptions
 {
     [Option("The monitoring component to query.", Names = NameKind.Component)]
     public required string Monitoring { get; init; }

@@ -1,8 +1,9 @@
-using Simulation.Components.Monitoring;
-using Simulation.Components.Monitoring.Queries;
+using Simulation.Components;
 using Simulation.Kernel.Options;
+using Simulation.Platform.Monitoring;
+using Simulation.Platform.Monitoring.Queries;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>Checks the queries of analyses against the series of their monitoring components.</summary>
 internal static class AnalysisQueries

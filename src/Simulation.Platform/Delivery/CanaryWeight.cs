@@ -1,6 +1,6 @@
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>Converts a canary weight to numbers of pods, for rollouts without traffic routing.</summary>
 /// <remarks>Source: Argo Rollouts, utils/replicaset/canary.go.</remarks>

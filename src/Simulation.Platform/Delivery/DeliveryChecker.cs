@@ -1,12 +1,13 @@
-using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Services.Policies;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Controllers;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Services.Policies;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>
 /// Emits sync and rollout events and checks their invariants. It observes committed changes, so each write

@@ -2,7 +2,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>The metrics of a GitOps component. They survive crashes of its server.</summary>
 internal sealed class DeliveryMeters(World world, string component)

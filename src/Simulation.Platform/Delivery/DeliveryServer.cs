@@ -1,13 +1,15 @@
-using Simulation.Components.Clusters;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.Clusters.Serving;
-using Simulation.Components.Monitoring;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.Clusters.Serving;
+using Simulation.Platform.Monitoring;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>
 /// Polls the repository, syncs the cluster to it and runs progressive rollouts. Progress is stored in cluster

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Simulation.Components.Clusters.Objects;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>The desired version and replica count of a deployment. Null leaves a field unmanaged.</summary>
 internal sealed record DesiredDeployment(string? Version, int? Replicas)

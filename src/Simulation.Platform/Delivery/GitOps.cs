@@ -1,19 +1,20 @@
-using Simulation.Components.Clusters;
-using Simulation.Components.Monitoring;
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Monitoring;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>
 /// A Git repository that defines a cluster's desired state, and a server that syncs the cluster to it. New
 /// versions are applied directly, or in canary or blue-green steps that monitoring queries check.
 /// </summary>
-public static class GitOps
+internal static class GitOps
 {
     /// <summary>The catalogue entry for the <c>gitops</c> component.</summary>
     public static ComponentKind Kind { get; } = new GitOpsDefinition().ToKind();

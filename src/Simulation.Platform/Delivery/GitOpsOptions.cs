@@ -1,16 +1,17 @@
-using Simulation.Components.Clusters;
+using Simulation.Components;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>The options of a <c>gitops</c> component.</summary>
 /// <remarks>
 /// Source of names and defaults: Argo CD 3 documentation, "Automated Sync Policy" and "Reconcile
 /// Optimization"; Argo Rollouts 1.9 documentation, "Canary" and "Analysis".
 /// </remarks>
-public sealed record GitOpsOptions : IValidatedOptions, IVersionSource
+internal sealed record GitOpsOptions : IValidatedOptions, IVersionSource
 {
     [Option("The cluster whose deployments are synced to the repository.", Names = NameKind.Component)]
     public required string Cluster { get; init; }
@@ -157,7 +158,7 @@ public sealed record GitOpsOptions : IValidatedOptions, IVersionSource
 }
 
 /// <summary>The options of an entry in <c>commits</c>.</summary>
-public sealed record CommitOptions : IValidatedOptions
+internal sealed record CommitOptions : IValidatedOptions
 {
     [Option("The time of the commit.")]
     public required SimDuration At { get; init; }
@@ -182,7 +183,7 @@ public sealed record CommitOptions : IValidatedOptions
 }
 
 /// <summary>The options of an entry in <c>blue-green</c>.</summary>
-public sealed record BlueGreenOptions
+internal sealed record BlueGreenOptions
 {
     [Option("The delay from when all new pods are available until traffic switches to them.", Min = "0s")]
     public SimDuration PromoteAfter { get; init; }
@@ -201,7 +202,7 @@ public sealed record BlueGreenOptions
 }
 
 /// <summary>The options of an entry in <c>canary</c>.</summary>
-public sealed record CanaryOptions : IValidatedOptions
+internal sealed record CanaryOptions : IValidatedOptions
 {
     [Option("The canary steps, in order. The new version is promoted after the last one.")]
     public required IReadOnlyList<StepOptions> Steps { get; init; }
@@ -225,7 +226,7 @@ public sealed record CanaryOptions : IValidatedOptions
 }
 
 /// <summary>A canary step, which sets a weight, pauses or runs an analysis.</summary>
-public sealed record StepOptions : IValidatedOptions
+internal sealed record StepOptions : IValidatedOptions
 {
     [Option(
         "The percentage of pods that run the new version from this step on. With 'routing', it is the "

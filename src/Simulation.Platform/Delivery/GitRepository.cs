@@ -1,16 +1,13 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Kernel.Tracing;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>Requests a repository's latest commit.</summary>
-[TraceName("Simulation.Components.Delivery.AskLatest")]
 internal sealed record HeadRequest;
 
 /// <summary>The reply to <see cref="HeadRequest"/>: the number of commits so far.</summary>
-[TraceName("Simulation.Components.Delivery.Latest")]
 internal sealed record HeadResponse(int Count);
 
 /// <summary>A Git repository whose commits appear on schedule, regardless of faults.</summary>

@@ -1,8 +1,8 @@
-using Simulation.Components.Clusters;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel;
+using Simulation.Platform.Clusters;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>Divides a cluster's initial deployments among the repositories that sync to it.</summary>
 internal sealed class InitialManifests(ClusterControl cluster)

@@ -1,7 +1,8 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>Deployments that a sync applies, or prunes, together.</summary>
 internal sealed record SyncWave(IReadOnlyList<string> Deployments, bool IsPruned);

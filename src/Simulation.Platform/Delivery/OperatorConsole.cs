@@ -1,9 +1,10 @@
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Clusters.Reconciling;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>A manual edit of a deployment.</summary>
 internal sealed record Edit(string Deployment, DesiredDeployment Wanted)

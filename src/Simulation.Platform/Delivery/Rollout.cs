@@ -1,7 +1,7 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>
 /// The progress of a canary or blue-green rollout. The deployment of the same name holds the desired state.

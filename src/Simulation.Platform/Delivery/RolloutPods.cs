@@ -1,8 +1,9 @@
-using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
+using Simulation.Platform.Clusters.Controllers;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>
 /// Resizes the replica sets of a deployment that has a rollout strategy. An instance serves one reconciliation.

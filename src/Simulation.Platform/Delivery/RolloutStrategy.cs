@@ -1,7 +1,7 @@
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>
 /// The steps of a rollout. Blue-green is the special case in which all new pods start at once and their

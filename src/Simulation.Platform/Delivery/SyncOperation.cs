@@ -1,8 +1,9 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>
 /// Syncs one commit wave by wave, and restarts from the first wave after a failure. As in Argo CD, a newer

@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>The options under the <c>retry</c> key of a <c>gitops</c> component.</summary>
-public sealed record SyncRetryOptions : IValidatedOptions
+internal sealed record SyncRetryOptions : IValidatedOptions
 {
     [Option(
         "The maximum number of retries of a failed sync. After that, only a new commit starts a sync.",

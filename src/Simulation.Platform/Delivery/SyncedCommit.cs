@@ -1,7 +1,7 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>The result of the latest sync, written once when each sync ends.</summary>
 internal sealed record SyncedCommit(string Name) : ClusterObject(Name)

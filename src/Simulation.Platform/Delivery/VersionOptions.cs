@@ -1,15 +1,15 @@
-using Simulation.Components.Services;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Delivery;
+namespace Simulation.Platform.Delivery;
 
 /// <summary>
 /// The options of an entry in <c>versions</c>, which define how it differs from the initial version.
 /// </summary>
-public sealed record VersionOptions : IValidatedOptions
+internal sealed record VersionOptions : IValidatedOptions
 {
     [Option(
         "The fraction of requests that fail because of a bug in this version.",

@@ -1,12 +1,12 @@
-using Simulation.Components.Clusters;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>The options of the <c>api-lag</c> fault.</summary>
-public sealed record ApiLagOptions : ClusterFaultOptions
+internal sealed record ApiLagOptions : ClusterFaultOptions
 {
     [Option("How far the API server's watch cache lags behind the store.", Min = "1ms")]
     public SimDuration By { get; init; } = 30.Seconds;
@@ -20,7 +20,7 @@ public sealed record ApiLagOptions : ClusterFaultOptions
 }
 
 /// <summary>Makes API servers return stale lists and delayed watch events. Writes are not affected.</summary>
-public sealed class ApiLag(ApiLagOptions options) : Fault
+internal sealed class ApiLag(ApiLagOptions options) : Fault
 {
     /// <summary>The catalogue entry for the <c>api-lag</c> fault.</summary>
     public static FaultKind Kind { get; } =

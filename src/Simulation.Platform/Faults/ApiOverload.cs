@@ -1,22 +1,22 @@
-using Simulation.Components.Clusters;
-using Simulation.Components.Clusters.Serving;
 using Simulation.Kernel.Events;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Clusters.Serving;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>The options of the <c>api-overload</c> fault.</summary>
-public sealed record ApiOverloadOptions : ClusterFaultOptions
+internal sealed record ApiOverloadOptions : ClusterFaultOptions
 {
     [Option("The rate of requests to list all objects, per API server.")]
     public Rate Lists { get; init; } = new(100, 1.Seconds);
 }
 
 /// <summary>Floods API servers with requests to list all objects, which delays lists, writes and watches.</summary>
-public sealed class ApiOverload(ApiOverloadOptions options) : Fault
+internal sealed class ApiOverload(ApiOverloadOptions options) : Fault
 {
     private int _injectionGeneration;
 

@@ -1,12 +1,12 @@
-using Simulation.Components.ModelRegistry;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
+using Simulation.Platform.ModelRegistry;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>The options of the <c>data-drift</c> fault.</summary>
-public sealed record DataDriftOptions : IComponentTarget
+internal sealed record DataDriftOptions : IComponentTarget
 {
     [Option("The model registry whose model receives the shifted inputs.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -16,7 +16,7 @@ public sealed record DataDriftOptions : IComponentTarget
 }
 
 /// <summary>Shifts a model's inputs away from its training data.</summary>
-public sealed class DataDrift(DataDriftOptions options)
+internal sealed class DataDrift(DataDriftOptions options)
     : InputFault(
         options.Component,
         new InputChange(Shift: options.By.Millionths, Missing: 0),

@@ -1,12 +1,12 @@
-using Simulation.Components.ModelRegistry;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
+using Simulation.Platform.ModelRegistry;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>The options of the <c>feature-null</c> fault.</summary>
-public sealed record FeatureNullOptions : IComponentTarget
+internal sealed record FeatureNullOptions : IComponentTarget
 {
     [Option("The model registry whose model receives null inputs.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -16,7 +16,7 @@ public sealed record FeatureNullOptions : IComponentTarget
 }
 
 /// <summary>Makes some of a model's inputs null, as when an upstream pipeline breaks.</summary>
-public sealed class FeatureNull(FeatureNullOptions options)
+internal sealed class FeatureNull(FeatureNullOptions options)
     : InputFault(
         options.Component,
         new InputChange(Shift: 0, Missing: options.Share.Millionths),

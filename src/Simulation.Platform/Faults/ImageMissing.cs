@@ -1,11 +1,11 @@
-using Simulation.Components.Clusters;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
+using Simulation.Platform.Clusters;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>The options of the <c>image-missing</c> fault.</summary>
-public sealed record ImageMissingOptions : IComponentTarget
+internal sealed record ImageMissingOptions : IComponentTarget
 {
     [Option("The deployment whose image is missing, such as shop.web.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -15,7 +15,7 @@ public sealed record ImageMissingOptions : IComponentTarget
 }
 
 /// <summary>Makes an image pull fail, as when the image was never pushed or the registry is down.</summary>
-public sealed class ImageMissing(ImageMissingOptions options) : Fault
+internal sealed class ImageMissing(ImageMissingOptions options) : Fault
 {
     private string? _image;
 

@@ -1,10 +1,10 @@
-using Simulation.Components.ModelRegistry;
 using Simulation.Kernel.Faults;
+using Simulation.Platform.ModelRegistry;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>The base class of faults that change a model's inputs until they are healed.</summary>
-public abstract class InputFault : Fault
+internal abstract class InputFault : Fault
 {
     private readonly InputChange _change;
     private readonly (string One, string Many) _effectText;

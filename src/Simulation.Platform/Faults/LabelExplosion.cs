@@ -1,11 +1,11 @@
-using Simulation.Components.Monitoring;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
+using Simulation.Platform.Monitoring;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>The options of the <c>label-explosion</c> fault.</summary>
-public sealed record LabelExplosionOptions : IComponentTarget
+internal sealed record LabelExplosionOptions : IComponentTarget
 {
     [Option("The monitoring component whose targets expose the label.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -15,7 +15,7 @@ public sealed record LabelExplosionOptions : IComponentTarget
 }
 
 /// <summary>Makes scrape targets expose a high-cardinality label, such as a user id.</summary>
-public sealed class LabelExplosion(LabelExplosionOptions options) : Fault
+internal sealed class LabelExplosion(LabelExplosionOptions options) : Fault
 {
     /// <summary>The catalogue entry for the <c>label-explosion</c> fault.</summary>
     public static FaultKind Kind { get; } =

@@ -1,14 +1,15 @@
 using Akka.Actor;
-using Simulation.Components.Clusters;
-using Simulation.Components.Delivery;
+using Simulation.Components;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Delivery;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>The options of the <c>manual-edit</c> fault.</summary>
-public sealed record ManualEditOptions : IValidatedOptions, IVersionSource, IComponentTarget
+internal sealed record ManualEditOptions : IValidatedOptions, IVersionSource, IComponentTarget
 {
     [Option("The gitops component whose cluster is edited without a commit.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -28,7 +29,7 @@ public sealed record ManualEditOptions : IValidatedOptions, IVersionSource, ICom
 }
 
 /// <summary>Edits deployments directly in the cluster, bypassing the Git repository.</summary>
-public sealed class ManualEdit(ManualEditOptions options) : Fault
+internal sealed class ManualEdit(ManualEditOptions options) : Fault
 {
     /// <summary>The catalogue entry for the <c>manual-edit</c> fault.</summary>
     public static FaultKind Kind { get; } =

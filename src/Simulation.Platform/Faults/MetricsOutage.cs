@@ -1,10 +1,10 @@
-using Simulation.Components.Clusters;
 using Simulation.Kernel.Faults;
+using Simulation.Platform.Clusters;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>Makes pod usage metrics unavailable, so that autoscalers stop scaling.</summary>
-public sealed class MetricsOutage(ClusterFaultOptions options) : Fault
+internal sealed class MetricsOutage(ClusterFaultOptions options) : Fault
 {
     /// <summary>The catalogue entry for the <c>metrics-outage</c> fault.</summary>
     public static FaultKind Kind { get; } =

@@ -1,5 +1,3 @@
-using Simulation.Components.Clusters;
-using Simulation.Components.Clusters.Controllers;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel;
 using Simulation.Kernel.Events;
@@ -7,18 +5,21 @@ using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Clusters.Controllers;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>The options of the <c>node-drain</c> fault.</summary>
-public record NodeDrainOptions : NodeTarget, IComponentTarget
+internal record NodeDrainOptions : NodeTarget, IComponentTarget
 {
     [Option("The cluster that the nodes belong to.", Names = NameKind.Component, Evident = Cluster.PartName)]
     public required string Component { get; init; }
 }
 
 /// <summary>The options of the <c>spot-loss</c> fault.</summary>
-public sealed record SpotLossOptions : NodeDrainOptions
+internal sealed record SpotLossOptions : NodeDrainOptions
 {
     [Option(
         "The time from the interruption notice, which starts the drain, until the node is shut down.",
@@ -31,7 +32,7 @@ public sealed record SpotLossOptions : NodeDrainOptions
 /// Cordons and drains nodes, as for maintenance. As <c>spot-loss</c>, it also shuts them down after a notice
 /// period.
 /// </summary>
-public sealed class NodeDrain : Fault
+internal sealed class NodeDrain : Fault
 {
     private readonly NodeDrainOptions _options;
     private readonly SimDuration? _noticePeriod;

@@ -1,12 +1,12 @@
-using Simulation.Components.Operators;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Operators;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>The options of the <c>operator-fault</c> fault.</summary>
-public sealed record OperatorFaultOptions : IComponentTarget
+internal sealed record OperatorFaultOptions : IComponentTarget
 {
     [Option("The operator to inject the fault into.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -35,7 +35,7 @@ public sealed record OperatorFaultOptions : IComponentTarget
 /// <summary>
 /// Injects a fault right after one of an operator's writes, so that a matrix can test each write.
 /// </summary>
-public sealed class OperatorFault(OperatorFaultOptions options) : Fault
+internal sealed class OperatorFault(OperatorFaultOptions options) : Fault
 {
     private WriteTrigger? _trigger;
 

@@ -1,11 +1,11 @@
 using System.Globalization;
-using Simulation.Components.Clusters;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>How a rollout or a drain has ended.</summary>
 /// <param name="IsCompleted">Whether the cluster has the requested state.</param>

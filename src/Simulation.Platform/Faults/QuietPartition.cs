@@ -1,13 +1,13 @@
 using System.Globalization;
-using Simulation.Components.Pipelines;
-using Simulation.Components.Pipelines.Streams;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
+using Simulation.Platform.Pipelines;
+using Simulation.Platform.Pipelines.Streams;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>The options of the <c>quiet-partition</c> fault.</summary>
-public sealed record QuietPartitionOptions : IComponentTarget
+internal sealed record QuietPartitionOptions : IComponentTarget
 {
     [Option("The streaming pipeline. It must use its built-in source.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -17,7 +17,7 @@ public sealed record QuietPartitionOptions : IComponentTarget
 }
 
 /// <summary>Stops new records in one partition of a pipeline's built-in source, making it idle.</summary>
-public sealed class QuietPartition(QuietPartitionOptions options) : Fault
+internal sealed class QuietPartition(QuietPartitionOptions options) : Fault
 {
     private QuietTimes? _quietTimes;
 

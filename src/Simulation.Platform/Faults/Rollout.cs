@@ -1,17 +1,18 @@
-using Simulation.Components.Clusters;
-using Simulation.Components.Clusters.Controllers;
+using Simulation.Components;
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Delivery;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Clusters.Controllers;
+using Simulation.Platform.Delivery;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>The options of the <c>rollout</c> fault.</summary>
-public sealed record RolloutFaultOptions : IVersionSource, IComponentTarget
+internal sealed record RolloutFaultOptions : IVersionSource, IComponentTarget
 {
     [Option("The deployment to update, such as shop.web.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -25,7 +26,7 @@ public sealed record RolloutFaultOptions : IVersionSource, IComponentTarget
 }
 
 /// <summary>Starts a rolling update of a deployment to another version.</summary>
-public sealed class Rollout(RolloutFaultOptions options) : Fault
+internal sealed class Rollout(RolloutFaultOptions options) : Fault
 {
     private readonly List<Start> _starts = [];
 

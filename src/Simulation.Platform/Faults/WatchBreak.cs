@@ -1,12 +1,12 @@
-using Simulation.Components.Clusters;
-using Simulation.Components.Clusters.Serving;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Clusters.Serving;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Platform.Faults;
 
 /// <summary>Closes all watches, so that clients must reconnect and catch up on missed changes.</summary>
-public sealed class WatchBreak(ClusterFaultOptions options) : Fault
+internal sealed class WatchBreak(ClusterFaultOptions options) : Fault
 {
     /// <summary>The catalogue entry for the <c>watch-break</c> fault.</summary>
     public static FaultKind Kind { get; } =

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Metering;
+namespace Simulation.Platform.Metering;
 
 /// <summary>
 /// Declares a component's metrics and creates their series in one step, so that each is named once. With a

@@ -1,12 +1,12 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Components.ModelRegistry;
+namespace Simulation.Platform.ModelRegistry;
 
 /// <summary>
 /// The options under <c>promotion</c>, which decide when a challenger becomes the champion.
 /// </summary>
-public sealed record PromotionOptions
+internal sealed record PromotionOptions
 {
     [Option("The number of labelled predictions needed from each version before a decision.", Min = "10")]
     public int Labels { get; init; } = 1_000;

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.ModelRegistry;
+namespace Simulation.Platform.ModelRegistry;
 
 /// <summary>
 /// Detects input drift immediately, and accuracy loss once labels arrive. Its state is lost in a crash.

@@ -2,10 +2,10 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.ModelRegistry;
+namespace Simulation.Platform.ModelRegistry;
 
 /// <summary>The statistic used to detect drift.</summary>
-public enum DriftMeasure
+internal enum DriftMeasure
 {
     /// <summary>The population stability index.</summary>
     Psi,
@@ -15,7 +15,7 @@ public enum DriftMeasure
 }
 
 /// <summary>The action taken when input drift is detected.</summary>
-public enum DriftAnswer
+internal enum DriftAnswer
 {
     /// <summary>Only emits an event.</summary>
     Alert,
@@ -28,7 +28,7 @@ public enum DriftAnswer
 }
 
 /// <summary>The options under <c>drift</c>: the input data and the drift monitor.</summary>
-public sealed record DriftOptions : IValidatedOptions
+internal sealed record DriftOptions : IValidatedOptions
 {
     /// <summary>The minimum number of inputs per bin, below which the PSI is mostly noise.</summary>
     private const int InputsPerBinMin = 10;

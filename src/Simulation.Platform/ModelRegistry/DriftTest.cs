@@ -1,6 +1,6 @@
 using Simulation.Kernel.Randomness;
 
-namespace Simulation.Components.ModelRegistry;
+namespace Simulation.Platform.ModelRegistry;
 
 /// <summary>
 /// Compares a window of inputs with a model's training data by the population stability index (PSI), over

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Simulation.Kernel.Randomness;
 
-namespace Simulation.Components.ModelRegistry;
+namespace Simulation.Platform.ModelRegistry;
 
 /// <summary>
 /// A normal distribution of model inputs. The mean and the positive standard deviation are in whole

@@ -4,7 +4,7 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.ModelRegistry;
+namespace Simulation.Platform.ModelRegistry;
 
 /// <summary>An immutable model version, with the distribution of its training data.</summary>
 internal sealed record ModelVersion(string Name, ModelVersionOptions Options, InputDistribution TrainedOn);

@@ -3,7 +3,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.ModelRegistry;
+namespace Simulation.Platform.ModelRegistry;
 
 /// <summary>
 /// A sidecar of a model server. It polls the registry, then loads and warms up the champion while the old

@@ -1,17 +1,18 @@
-using Simulation.Components.Clusters;
-using Simulation.Components.Metering;
-using Simulation.Components.Services;
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Metering;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.ModelRegistry;
+namespace Simulation.Platform.ModelRegistry;
 
 /// <summary>
 /// A model registry, like MLflow's: model versions, champion and challenger aliases, and drift monitoring.
 /// </summary>
-public static class Registry
+internal static class Registry
 {
     /// <summary>
     /// The event emitted when inputs drift from the champion's training data. The detail is the version.

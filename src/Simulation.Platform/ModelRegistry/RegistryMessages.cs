@@ -1,15 +1,11 @@
-using Simulation.Kernel.Tracing;
-
-namespace Simulation.Components.ModelRegistry;
+namespace Simulation.Platform.ModelRegistry;
 
 /// <summary>A model server's poll for the current aliases.</summary>
 /// <param name="Inputs">The inputs received since the last poll. Null represents a missing value.</param>
 /// <param name="Failed">The challenger if it failed to load on this server, otherwise null.</param>
-[TraceName("Simulation.Components.ModelRegistry.ChampionQuestion")]
 internal sealed record AliasPoll(IReadOnlyList<long?> Inputs, string? Failed);
 
 /// <summary>The reply to a poll: the names of the champion and of the challenger, if there is one.</summary>
-[TraceName("Simulation.Components.ModelRegistry.ChampionAnswer")]
 internal sealed record AliasPollReply(string Version, string? Challenger);
 
 /// <summary>

@@ -1,7 +1,7 @@
-using Simulation.Components.Metering;
 using Simulation.Kernel.Metrics;
+using Simulation.Platform.Metering;
 
-namespace Simulation.Components.ModelRegistry;
+namespace Simulation.Platform.ModelRegistry;
 
 /// <summary>The metrics of a registry's model.</summary>
 internal sealed class RegistryMeters(MeterList meters)

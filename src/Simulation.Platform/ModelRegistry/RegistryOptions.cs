@@ -3,10 +3,10 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.ModelRegistry;
+namespace Simulation.Platform.ModelRegistry;
 
 /// <summary>A bug planted in the registry, to show that a checker detects it.</summary>
-public enum PlantedRegistryBug
+internal enum PlantedRegistryBug
 {
     /// <summary>No planted bug.</summary>
     None,
@@ -18,7 +18,7 @@ public enum PlantedRegistryBug
 }
 
 /// <summary>The immutable properties of a model version.</summary>
-public sealed record ModelVersionOptions
+internal sealed record ModelVersionOptions
 {
     [Option("The accuracy on inputs that match the training data.", Max = "100%")]
     public Ratio Quality { get; init; } = new(900_000);
@@ -34,7 +34,7 @@ public sealed record ModelVersionOptions
 }
 
 /// <summary>A scheduled move of an alias to another version.</summary>
-public sealed record AliasMove
+internal sealed record AliasMove
 {
     [Option("The time of the move.", Min = "0s")]
     public required SimDuration At { get; init; }
@@ -51,7 +51,7 @@ public sealed record AliasMove
 /// Sources of defaults: MLflow documentation, "Model Registry" (versions and aliases), and NVIDIA Triton
 /// Inference Server documentation, "Model Management" (the repository is polled every 15 s).
 /// </remarks>
-public sealed record RegistryOptions : IValidatedOptions, IHasBackends
+internal sealed record RegistryOptions : IValidatedOptions, IHasBackends
 {
     IReadOnlyList<string> IHasBackends.Backends => [Store];
 

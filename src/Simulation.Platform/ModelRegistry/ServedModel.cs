@@ -1,7 +1,7 @@
-using Simulation.Components.Services;
 using Simulation.Kernel.Time;
+using Simulation.Services.Workers;
 
-namespace Simulation.Components.ModelRegistry;
+namespace Simulation.Platform.ModelRegistry;
 
 /// <summary>Tracks one replica's inputs and prediction accuracy.</summary>
 internal sealed class ServedModel

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Simulation.Components.Scrapes;
 
-namespace Simulation.Components.Monitoring;
+namespace Simulation.Platform.Monitoring;
 
 /// <summary>
 /// A high-cardinality label, with one value per user, that a fault adds to all of a server's targets.

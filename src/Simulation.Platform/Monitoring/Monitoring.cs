@@ -1,19 +1,21 @@
+using Simulation.Components;
 using Simulation.Components.Scrapes;
-using Simulation.Components.Services;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
+using Simulation.Services;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Monitoring;
+namespace Simulation.Platform.Monitoring;
 
 /// <summary>
 /// A server that scrapes services, evaluates rules and sends alert notifications, like Prometheus and
 /// Alertmanager. Its data is delayed and can have gaps.
 /// </summary>
-public static class Monitoring
+internal static class Monitoring
 {
     /// <summary>The event emitted when a notification is sent. The detail lists the firing alerts.</summary>
     public const string Paged = AlertEvents.Paged;

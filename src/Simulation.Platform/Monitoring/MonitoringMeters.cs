@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Monitoring;
+namespace Simulation.Platform.Monitoring;
 
 /// <summary>A monitoring server's own metrics.</summary>
 internal sealed class MonitoringMeters(MetricRegistry metrics, string component)

@@ -1,15 +1,15 @@
-using Simulation.Components.Monitoring.Queries;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Monitoring.Queries;
 
-namespace Simulation.Components.Monitoring;
+namespace Simulation.Platform.Monitoring;
 
 /// <summary>The options of a <c>monitoring</c> component.</summary>
 /// <remarks>
 /// Source of names and defaults: Prometheus 3 and Alertmanager documentation, "Configuration".
 /// </remarks>
-public sealed record MonitoringOptions : IValidatedOptions
+internal sealed record MonitoringOptions : IValidatedOptions
 {
     [Option("The node that runs the monitoring server.", Default = "a dedicated node", Names = NameKind.Node)]
     public string? RunsOn { get; init; }
@@ -129,7 +129,7 @@ public sealed record MonitoringOptions : IValidatedOptions
 }
 
 /// <summary>A recording rule in <c>rules</c>.</summary>
-public sealed record RecordingOptions : IValidatedOptions
+internal sealed record RecordingOptions : IValidatedOptions
 {
     [Option("The name of the series to record.")]
     public required string Record { get; init; }
@@ -153,7 +153,7 @@ public sealed record RecordingOptions : IValidatedOptions
 }
 
 /// <summary>An alerting rule in <c>alerts</c>.</summary>
-public sealed record AlertingOptions : IValidatedOptions
+internal sealed record AlertingOptions : IValidatedOptions
 {
     [Option("The alert's name, unique in the scenario.")]
     public required string Name { get; init; }
@@ -206,7 +206,7 @@ public sealed record AlertingOptions : IValidatedOptions
 /// lets the alert resolve quickly.
 /// </summary>
 /// <remarks>Source: Beyer et al., "The Site Reliability Workbook", 2018, chapter 5, approach 6.</remarks>
-public sealed record BurnOptions : IValidatedOptions
+internal sealed record BurnOptions : IValidatedOptions
 {
     [Option("The fraction of requests that must succeed, such as 99.9%.")]
     public required Ratio Slo { get; init; }
@@ -249,7 +249,7 @@ public sealed record BurnOptions : IValidatedOptions
 }
 
 /// <summary>The options under <c>notify</c>, like an Alertmanager route.</summary>
-public sealed record NotifyOptions
+internal sealed record NotifyOptions
 {
     [Option(
         "The labels by which alerts are grouped into one notification, such as alertname. If empty, all "

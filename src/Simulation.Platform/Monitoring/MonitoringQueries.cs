@@ -1,12 +1,13 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
-using Simulation.Components.Monitoring.Alerts;
-using Simulation.Components.Monitoring.Queries;
-using Simulation.Components.Services;
+using Simulation.Components;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Monitoring.Alerts;
+using Simulation.Platform.Monitoring.Queries;
+using Simulation.Services;
 
-namespace Simulation.Components.Monitoring;
+namespace Simulation.Platform.Monitoring;
 
 /// <summary>The parsed queries of a monitoring server, cached per options instance.</summary>
 internal sealed class MonitoringQueries

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Monitoring;
+namespace Simulation.Platform.Monitoring;
 
 /// <summary>Builds the report table of scrapes and notifications.</summary>
 internal static class MonitoringReport

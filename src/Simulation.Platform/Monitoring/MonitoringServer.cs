@@ -1,17 +1,18 @@
-using Simulation.Components.Monitoring.Alerts;
-using Simulation.Components.Monitoring.Queries;
-using Simulation.Components.Monitoring.Series;
+using Simulation.Components;
 using Simulation.Components.Scrapes;
-using Simulation.Components.Services;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
-using static Simulation.Components.Monitoring.MonitoringQueries;
+using Simulation.Platform.Monitoring.Alerts;
+using Simulation.Platform.Monitoring.Queries;
+using Simulation.Platform.Monitoring.Series;
+using Simulation.Services;
+using static Simulation.Platform.Monitoring.MonitoringQueries;
 
-namespace Simulation.Components.Monitoring;
+namespace Simulation.Platform.Monitoring;
 
 /// <summary>
 /// Scrapes targets, stores their samples, evaluates rules and sends notifications. It knows only what it has

@@ -1,9 +1,10 @@
-using Simulation.Components.Clusters;
+using Simulation.Components;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
+using Simulation.Platform.Clusters;
 
-namespace Simulation.Components.Monitoring;
+namespace Simulation.Platform.Monitoring;
 
 /// <summary>Kubernetes service discovery, which lists a deployment's pods whether or not they are ready.</summary>
 internal static class PodDiscovery

@@ -1,8 +1,8 @@
-using Simulation.Components.Monitoring.Alerts;
-using Simulation.Components.Monitoring.Queries;
-using Simulation.Components.Monitoring.Series;
+using Simulation.Platform.Monitoring.Alerts;
+using Simulation.Platform.Monitoring.Queries;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.Components.Monitoring;
+namespace Simulation.Platform.Monitoring;
 
 /// <summary>The times at which alerts became pending, as of <c>Time</c>, like <c>ALERTS_FOR_STATE</c>.</summary>
 internal sealed record SavedAlerts(

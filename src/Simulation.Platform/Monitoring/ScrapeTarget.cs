@@ -1,8 +1,9 @@
-using Simulation.Components.Monitoring.Series;
+using Simulation.Components;
 using Simulation.Components.Scrapes;
 using Simulation.Kernel.Nodes;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.Components.Monitoring;
+namespace Simulation.Platform.Monitoring;
 
 /// <summary>The scrape state of one replica.</summary>
 internal sealed class ScrapeTarget(Component job, ProcessRef replica)

@@ -1,11 +1,13 @@
-using Simulation.Components.Clusters;
-using Simulation.Components.Monitoring.Queries;
+using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Scrapes;
-using Simulation.Components.Services;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Monitoring.Queries;
+using Simulation.Services;
+using Simulation.Services.Options;
 using Shape = System.Collections.Immutable.ImmutableSortedDictionary<string, string[]?>;
 
-namespace Simulation.Components.Monitoring;
+namespace Simulation.Platform.Monitoring;
 
 /// <summary>The series that a monitoring server scrapes, and the values that their labels can have.</summary>
 internal static class ScrapedSeries

@@ -1,7 +1,7 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Operators;
+namespace Simulation.Platform.Operators;
 
 /// <summary>
 /// A custom resource that describes a group of members. Each member is a pod (<c>NAME-0</c>, <c>NAME-1</c>
@@ -9,7 +9,7 @@ namespace Simulation.Components.Operators;
 /// </summary>
 /// <param name="Resource">The object kind, from the operator's <c>resource</c> option.</param>
 /// <param name="Name">The group's name.</param>
-public sealed record CustomObject(string Resource, string Name) : ClusterObject(Name)
+internal sealed record CustomObject(string Resource, string Name) : ClusterObject(Name)
 {
     /// <inheritdoc/>
     public override string Kind => Resource;
@@ -33,7 +33,7 @@ public sealed record CustomObject(string Resource, string Name) : ClusterObject(
 
 /// <summary>A member's persistent volume claim. Deleting it destroys the member's data.</summary>
 /// <param name="Name">The member's name.</param>
-public sealed record VolumeClaim(string Name) : ClusterObject(Name)
+internal sealed record VolumeClaim(string Name) : ClusterObject(Name)
 {
     /// <summary>The name of this object kind.</summary>
     public const string KindName = "volume-claim";
@@ -47,7 +47,7 @@ public sealed record VolumeClaim(string Name) : ClusterObject(Name)
 
 /// <summary>A backup of a group's data, made before the group is deleted.</summary>
 /// <param name="Name">The group's name followed by its UID.</param>
-public sealed record Backup(string Name) : ClusterObject(Name)
+internal sealed record Backup(string Name) : ClusterObject(Name)
 {
     /// <summary>The name of this object kind.</summary>
     public const string KindName = "backup";

@@ -1,10 +1,12 @@
+using Simulation.Components;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Operators;
+namespace Simulation.Platform.Operators;
 
 /// <summary>
 /// Compares the desired and actual state of groups, using only committed objects. It therefore works for any

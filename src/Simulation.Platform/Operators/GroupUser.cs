@@ -1,9 +1,10 @@
-using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Clusters.Reconciling;
+using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
 
-namespace Simulation.Components.Operators;
+namespace Simulation.Platform.Operators;
 
 /// <summary>A user's scheduled creation, update or deletion of a group.</summary>
 internal sealed record GroupChange(SimTime At, CustomObject Group, bool IsDeletion);

@@ -1,20 +1,21 @@
-using Simulation.Components.Clusters;
-using Simulation.Components.Clusters.Reconciling;
+using Simulation.Components;
 using Simulation.Components.Placement;
-using Simulation.Components.Services;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Operators;
+namespace Simulation.Platform.Operators;
 
 /// <summary>
 /// A Kubernetes operator. Users declare custom resources, and a built-in or user-supplied reconciler brings
 /// the cluster to that state.
 /// </summary>
-public static class Operator
+internal static class Operator
 {
     /// <summary>The catalogue entry for the <c>operator</c> component.</summary>
     public static ComponentKind Kind { get; } = new OperatorDefinition().ToKind();

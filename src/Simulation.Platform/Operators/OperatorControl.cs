@@ -3,12 +3,13 @@ using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Operators;
+namespace Simulation.Platform.Operators;
 
 /// <summary>The ways in which a fault can distort an operator's view of the cluster.</summary>
 /// <remarks>Source: Sun et al., OSDI 2022: intermediate, stale and unobserved states.</remarks>
-public enum OperatorFaultPattern
+internal enum OperatorFaultPattern
 {
     /// <summary>The operator crashes between two writes (intermediate state).</summary>
     Crash,

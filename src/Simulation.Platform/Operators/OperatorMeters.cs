@@ -3,7 +3,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Operators;
+namespace Simulation.Platform.Operators;
 
 /// <summary>The reconciliation metrics of one operator instance.</summary>
 internal sealed class OperatorMeters(World world, string name)

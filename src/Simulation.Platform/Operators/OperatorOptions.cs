@@ -1,14 +1,16 @@
-using Simulation.Components.Clusters;
+using Simulation.Components;
 using Simulation.Components.Clusters.Reconciling;
 using Simulation.Components.Extensions;
 using Simulation.Components.Placement;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Clusters.Reconciling;
 
-namespace Simulation.Components.Operators;
+namespace Simulation.Platform.Operators;
 
 /// <summary>The options of an <c>operator</c> component.</summary>
-public sealed record OperatorOptions : IValidatedOptions, IVersionSource
+internal sealed record OperatorOptions : IValidatedOptions, IVersionSource
 {
     [Option(
         "The deployment that serves as the template for members, such as shop.db. It must have "
@@ -114,7 +116,7 @@ public sealed record OperatorOptions : IValidatedOptions, IVersionSource
 }
 
 /// <summary>The desired state of a group during a period.</summary>
-public sealed record WantedGroup : IValidatedOptions
+internal sealed record WantedGroup : IValidatedOptions
 {
     [Option(
         "The group's name. A later entry with the same name updates the group, or recreates it if it was "
@@ -145,7 +147,7 @@ public sealed record WantedGroup : IValidatedOptions
 }
 
 /// <summary>The options under an operator's <c>reconciler</c> key.</summary>
-public sealed record ReconcilerOptions : IValidatedOptions
+internal sealed record ReconcilerOptions : IValidatedOptions
 {
     [Option("The full name of a class that implements IReconciler.")]
     public required string Type { get; init; }
@@ -164,7 +166,7 @@ public sealed record ReconcilerOptions : IValidatedOptions
 }
 
 /// <summary>The source from which an operator reads objects.</summary>
-public enum OperatorReads
+internal enum OperatorReads
 {
     /// <summary>The watch cache, which may be stale.</summary>
     Cache,
@@ -174,7 +176,7 @@ public enum OperatorReads
 }
 
 /// <summary>Bugs that can be planted in an operator.</summary>
-public enum PlantedOperatorBug
+internal enum PlantedOperatorBug
 {
     /// <summary>No planted bug.</summary>
     None,

@@ -1,6 +1,7 @@
+using Simulation.Components;
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Operators;
+namespace Simulation.Platform.Operators;
 
 /// <summary>Builds the report table of an operator's writes and errors.</summary>
 internal static class OperatorReport

@@ -3,8 +3,10 @@ using Simulation.Components.Clusters.Reconciling;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
 
-namespace Simulation.Components.Operators;
+namespace Simulation.Platform.Operators;
 
 /// <summary>
 /// Protects a reconciler from a stale cache in two optional ways. A quorum read waits until the cache has the

@@ -2,7 +2,7 @@ using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Operators;
+namespace Simulation.Platform.Operators;
 
 /// <summary>
 /// The built-in reconciler, which works like a StatefulSet. Each member has a volume. Members are created or

@@ -3,7 +3,7 @@ using Simulation.Components.Clusters.Reconciling;
 using Simulation.Components.Extensions;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Operators;
+namespace Simulation.Platform.Operators;
 
 /// <summary>Wraps a user's reconciler, and ends the run if its requeues keep simulated time from advancing.</summary>
 internal sealed class UserReconciler(IReconciler inner) : IReconciler

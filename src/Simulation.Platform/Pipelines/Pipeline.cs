@@ -1,22 +1,24 @@
 using System.Globalization;
-using Simulation.Components.Clusters;
-using Simulation.Components.Logs;
-using Simulation.Components.ModelRegistry;
-using Simulation.Components.Pipelines.Dags;
-using Simulation.Components.Pipelines.Streams;
+using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging;
+using Simulation.Messaging.Logs;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.ModelRegistry;
+using Simulation.Platform.Pipelines.Dags;
+using Simulation.Platform.Pipelines.Streams;
 
-namespace Simulation.Components.Pipelines;
+namespace Simulation.Platform.Pipelines;
 
 /// <summary>
 /// A data pipeline: either a streaming job like Flink's, or a DAG of steps such as a training workflow.
 /// </summary>
-public static class Pipeline
+internal static class Pipeline
 {
     /// <summary>The catalogue entry for the <c>pipeline</c> component.</summary>
     public static ComponentKind Kind { get; } = new PipelineDefinition().ToKind();

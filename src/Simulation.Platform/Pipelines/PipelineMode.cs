@@ -1,7 +1,7 @@
-namespace Simulation.Components.Pipelines;
+namespace Simulation.Platform.Pipelines;
 
 /// <summary>The kind of pipeline.</summary>
-public enum PipelineMode
+internal enum PipelineMode
 {
     /// <summary>A streaming job that reads a log continuously, like Flink.</summary>
     Stream,

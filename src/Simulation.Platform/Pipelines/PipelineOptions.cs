@@ -1,16 +1,17 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Pipelines.Dags;
-using Simulation.Components.Pipelines.Streams;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Pipelines.Dags;
+using Simulation.Platform.Pipelines.Streams;
 
-namespace Simulation.Components.Pipelines;
+namespace Simulation.Platform.Pipelines;
 
 /// <summary>The options of a <c>pipeline</c> component.</summary>
 /// <remarks>
 /// Source of names and defaults: Apache Flink 2 documentation, "Timely Stream Processing", "Checkpointing".
 /// </remarks>
-public sealed record PipelineOptions : IValidatedOptions
+internal sealed record PipelineOptions : IValidatedOptions
 {
     private const int DefaultParallelism = 4;
 

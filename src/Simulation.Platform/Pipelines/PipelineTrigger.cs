@@ -1,7 +1,7 @@
-namespace Simulation.Components.Pipelines;
+namespace Simulation.Platform.Pipelines;
 
 /// <summary>The condition that starts a DAG pipeline.</summary>
-public enum PipelineTrigger
+internal enum PipelineTrigger
 {
     /// <summary>Runs once, at the start of the simulation.</summary>
     Start,

@@ -1,8 +1,8 @@
-using Simulation.Components.Pipelines.Streams;
 using Simulation.Components.Products;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Pipelines.Streams;
 
-namespace Simulation.Components.Pipelines;
+namespace Simulation.Platform.Pipelines;
 
 /// <summary>The known gap that a job without checkpoints restarts although no restart strategy is set.</summary>
 internal static class RestartGap

@@ -1,6 +1,6 @@
 using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
 namespace Simulation.Real.Adapters;
 

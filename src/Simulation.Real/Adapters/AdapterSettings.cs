@@ -2,7 +2,7 @@ using System.Net;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
 namespace Simulation.Real.Adapters;
 

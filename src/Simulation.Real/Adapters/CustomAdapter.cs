@@ -3,7 +3,7 @@ using System.Reflection;
 using Simulation.Components.Extensions;
 using Simulation.Components.Stores;
 using Simulation.Histories;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
 namespace Simulation.Real.Adapters;
 

@@ -1,7 +1,7 @@
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Real.Adapters;

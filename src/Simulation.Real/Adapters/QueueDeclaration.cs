@@ -1,7 +1,7 @@
 using System.Globalization;
-using Simulation.Components;
-using Simulation.Components.Queues.State;
 using Simulation.Kernel.Time;
+using Simulation.Messaging;
+using Simulation.Messaging.Queues.State;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Real.Adapters;

@@ -3,7 +3,7 @@ using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
 namespace Simulation.Real.Adapters;
 

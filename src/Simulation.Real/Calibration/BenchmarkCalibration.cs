@@ -2,9 +2,9 @@ using System.Globalization;
 using System.Text;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Time;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Real.Calibration;
 

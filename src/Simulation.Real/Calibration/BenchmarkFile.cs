@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 
 namespace Simulation.Real.Calibration;
 

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text;
 using Simulation.Kernel.Time;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Real.Calibration;
 

@@ -4,10 +4,10 @@ using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.Language.Problems;
 using Simulation.Real.Adapters;
 using Simulation.Real.Targets;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Real.Calibration;
 
@@ -15,17 +15,10 @@ namespace Simulation.Real.Calibration;
 /// Measures the real systems of a scenario. Requests are sent one at a time to avoid queueing, and a single
 /// started server is killed once to time its restart. Maximum throughput is measured only on request.
 /// </summary>
-public static class Calibrator
+internal static class Calibrator
 {
     private const int WarmUpCount = 100;
     private const int SampleCount = 500;
-
-    /// <summary>Measures the systems and writes the results into a copy of the scenario.</summary>
-    /// <param name="wishes">The options of the run.</param>
-    /// <param name="findsLimit">Whether to also measure the maximum throughput.</param>
-    /// <returns>The calibrated scenario, or the problems that prevented the measurement.</returns>
-    public static Task<Calibrated> Run(ScenarioCell cell, RealWishes wishes, bool findsLimit = false) =>
-        Run(cell, wishes, findsLimit, measuresCpu: false);
 
     /// <summary>Calibrates a scenario, optionally including the CPU time of reads and writes.</summary>
     internal static async Task<Calibrated> Run(
@@ -181,7 +174,7 @@ public static class Calibrator
 /// <summary>The result of a calibration.</summary>
 /// <param name="Text">The calibrated scenario as YAML, or null if nothing could be measured.</param>
 /// <param name="Problems">The problems that prevented the measurement.</param>
-public sealed record Calibrated(string? Text, IReadOnlyList<Problem> Problems);
+internal sealed record Calibrated(string? Text, IReadOnlyList<Problem> Problems);
 
 /// <summary>The measurements of a real system from one client region.</summary>
 /// <param name="Component">The component that the system replaces.</param>

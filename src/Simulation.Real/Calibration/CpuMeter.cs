@@ -2,10 +2,10 @@ using System.Diagnostics;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Time;
+using Simulation.Language.Format;
+using Simulation.Language.Problems;
 using Simulation.Real.Adapters;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Real.Calibration;
 

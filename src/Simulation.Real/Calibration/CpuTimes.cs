@@ -1,7 +1,7 @@
 using System.Globalization;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Real.Calibration;
 

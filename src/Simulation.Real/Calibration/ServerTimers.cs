@@ -1,7 +1,7 @@
 using System.Globalization;
 using Simulation.Kernel.Time;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Calibration;
 

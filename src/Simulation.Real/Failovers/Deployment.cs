@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
 using Simulation.Real.Faults;
 using Simulation.Real.Guarding;
 using Simulation.Real.Targets;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Failovers;
 

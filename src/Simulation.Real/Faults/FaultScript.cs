@@ -1,4 +1,3 @@
-using Simulation.Components.Consumers;
 using Simulation.Components.Placement;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
@@ -7,7 +6,9 @@ using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
+using Simulation.Messaging.Consumers;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

@@ -7,7 +7,7 @@ namespace Simulation.Real.Guarding;
 /// The main loop of the guard process. It starts programs for simlab and cleans up when the pipe from simlab
 /// closes for any reason. Each resource is registered before it is created.
 /// </summary>
-public sealed class GuardDuty
+internal sealed class GuardDuty
 {
     private readonly List<GuardRequest> _resources = [];
     private readonly TextWriter _replyWriter;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Guarding;
 

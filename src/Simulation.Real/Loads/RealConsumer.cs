@@ -1,10 +1,10 @@
 using System.Threading.Channels;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Events;
-using Simulation.Components.Consumers;
 using Simulation.Histories;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Consumers;
 using Simulation.Real.Adapters;
 
 namespace Simulation.Real.Loads;

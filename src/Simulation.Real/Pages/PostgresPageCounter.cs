@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Npgsql;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
 using Simulation.Real.Guarding;
 using Simulation.Real.Targets;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Pages;
 

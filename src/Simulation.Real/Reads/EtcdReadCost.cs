@@ -2,10 +2,10 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
 using Simulation.Real.Guarding;
 using Simulation.Real.Targets;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Reads;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Targets;
 

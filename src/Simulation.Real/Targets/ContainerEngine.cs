@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
 using Simulation.Real.Guarding;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Targets;
 

@@ -1,7 +1,7 @@
 namespace Simulation.Real.Targets;
 
 /// <summary>Finds an in-memory folder for servers whose measurements must not depend on the disk.</summary>
-public static class MemoryFolder
+internal static class MemoryFolder
 {
     private const string SharedMemoryPath = "/dev/shm";
     private const long FreeBytesMin = 2L << 30;

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Real.Targets;
@@ -11,7 +11,7 @@ namespace Simulation.Real.Targets;
 /// Moves simlab into an isolated network namespace in which it can create interfaces without being root. The
 /// namespace disappears with its last process.
 /// </summary>
-public static class OwnNetwork
+internal static class OwnNetwork
 {
     /// <summary>
     /// The environment variable that marks the move. It holds the PID, so that child processes ignore it.

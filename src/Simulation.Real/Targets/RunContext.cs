@@ -1,8 +1,8 @@
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Topologies;
 using Simulation.Real.Faults;
 using Simulation.Scenarios.Loading;
+using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.Real.Targets;
 

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
+using Simulation.Language.Format;
 using Simulation.Real.Faults;
 using Simulation.Real.Guarding;
-using Simulation.Scenarios.Format;
 
 namespace Simulation.Real.Targets;
 

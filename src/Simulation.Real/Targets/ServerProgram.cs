@@ -1,7 +1,7 @@
 using System.Net;
+using Simulation.Language.Format;
 using Simulation.Real.Faults;
 using Simulation.Real.Guarding;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Real.Targets;

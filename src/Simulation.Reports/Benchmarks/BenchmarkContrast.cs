@@ -9,7 +9,7 @@ namespace Simulation.Reports.Benchmarks;
 /// <param name="Figure">The current result.</param>
 /// <param name="Before">The baseline result, or null if the baseline lacks this benchmark.</param>
 /// <param name="Contrast">The statistical comparison, or null without a baseline result.</param>
-public sealed record BenchmarkContrast(BenchmarkFigure Figure, BenchmarkFigure? Before, Contrast? Contrast)
+internal sealed record BenchmarkContrast(BenchmarkFigure Figure, BenchmarkFigure? Before, Contrast? Contrast)
 {
     private static readonly Measure TimeMeasure = new("time", IsMoreBetter: false, Figures.Number);
 

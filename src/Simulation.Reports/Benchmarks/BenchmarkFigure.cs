@@ -7,7 +7,7 @@ namespace Simulation.Reports.Benchmarks;
 /// <param name="Nanoseconds">The time per operation in the fastest round of each launch. Rounds in one
 /// process are correlated, so they count as one sample.</param>
 /// <param name="AllocatedBytes">The bytes allocated per operation.</param>
-public sealed record BenchmarkFigure(string Name, IReadOnlyList<double> Nanoseconds, long AllocatedBytes)
+internal sealed record BenchmarkFigure(string Name, IReadOnlyList<double> Nanoseconds, long AllocatedBytes)
 {
     /// <summary>The median over all launches, in nanoseconds.</summary>
     public double Median => BenchmarkRecord.Median(Nanoseconds);
@@ -18,7 +18,7 @@ public sealed record BenchmarkFigure(string Name, IReadOnlyList<double> Nanoseco
 /// <param name="Runtime">The .NET runtime and operating system.</param>
 /// <param name="Rounds">The number of rounds per launch.</param>
 /// <param name="Load">A description of the machine's background load.</param>
-public sealed record BenchmarkConditions(string Machine, string Runtime, int Rounds, string Load)
+internal sealed record BenchmarkConditions(string Machine, string Runtime, int Rounds, string Load)
 {
     /// <summary>The version of simlab that took the measurement, or null if it was not recorded.</summary>
     internal string? Version { get; init; }

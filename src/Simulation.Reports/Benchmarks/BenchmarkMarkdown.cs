@@ -4,7 +4,7 @@ using Simulation.Reports.Files;
 namespace Simulation.Reports.Benchmarks;
 
 /// <summary>Formats simlab's benchmark results as Markdown.</summary>
-public static class BenchmarkMarkdown
+internal static class BenchmarkMarkdown
 {
     private const string HandWrittenMarker = "<!-- The rest of this page is written by hand";
 

@@ -1,11 +1,13 @@
 using System.Globalization;
 using Simulation.Kernel.Time;
-using Simulation.Reports.Terminal;
+using Simulation.Reports.Comparisons;
+using Simulation.Reports.Documents;
+using Simulation.Reports.Rendering;
 
 namespace Simulation.Reports.Benchmarks;
 
 /// <summary>Formats benchmark results for the terminal, with one row per benchmark.</summary>
-public static class BenchmarkPage
+internal static class BenchmarkPage
 {
     /// <summary>Returns the lines of the report.</summary>
     /// <param name="now">The current results.</param>
@@ -97,14 +99,14 @@ public static class BenchmarkPage
             "p",
             false,
             contrasts.Select(one =>
-                Cell(one.Contrast is { } contrast ? ComparisonPage.Probability(contrast) : null)
+                Cell(one.Contrast is { } contrast ? ComparisonText.Probability(contrast) : null)
             )
         );
         table.Add("", "result", true, contrasts.Select(ResultCell));
     }
 
     private static string? FormatChange(BenchmarkContrast one) =>
-        one.Contrast is { } contrast ? ComparisonPage.Change(contrast.Change) : null;
+        one.Contrast is { } contrast ? ComparisonText.Change(contrast.Change) : null;
 
     private static Span Cell(string? text) => new(text ?? Figures.Nothing);
 

@@ -7,7 +7,7 @@ namespace Simulation.Reports.Benchmarks;
 /// <summary>A set of benchmark results, as stored in a baseline file.</summary>
 /// <param name="Conditions">The environment in which the microbenchmarks were measured.</param>
 /// <param name="Figures">The microbenchmarks' results, in execution order. Empty if not measured.</param>
-public sealed record BenchmarkRecord(BenchmarkConditions Conditions, IReadOnlyList<BenchmarkFigure> Figures)
+internal sealed record BenchmarkRecord(BenchmarkConditions Conditions, IReadOnlyList<BenchmarkFigure> Figures)
 {
     /// <summary>
     /// The name of the calibration benchmark, which exercises arithmetic and memory without simlab code.

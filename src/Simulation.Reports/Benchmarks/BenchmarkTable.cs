@@ -7,7 +7,7 @@ namespace Simulation.Reports.Benchmarks;
 /// <param name="Note">An introduction, which may be empty.</param>
 /// <param name="Columns">The column headings.</param>
 /// <param name="Rows">The rows, with one cell per column.</param>
-public sealed record BenchmarkTable(
+internal sealed record BenchmarkTable(
     string Heading,
     string Note,
     IReadOnlyList<string> Columns,

@@ -8,7 +8,7 @@ namespace Simulation.Reports.Benchmarks;
 /// <param name="What">A description of what the process did.</param>
 /// <param name="Command">The command that repeats the measurement.</param>
 /// <param name="Measures">The measured values. All rows of a table have the same measures.</param>
-public sealed record ProcessFigure(
+internal sealed record ProcessFigure(
     string Part,
     string What,
     string Command,
@@ -54,7 +54,7 @@ public sealed record ProcessFigure(
 /// <summary>One measured value of a process.</summary>
 /// <param name="Name">The quantity and its unit.</param>
 /// <param name="Value">The median over several rounds.</param>
-public sealed record ProcessMeasure(string Name, double Value)
+internal sealed record ProcessMeasure(string Name, double Value)
 {
     /// <summary>Creates a measure from the median of several rounds.</summary>
     public static ProcessMeasure Of(string name, IReadOnlyList<double> rounds) =>

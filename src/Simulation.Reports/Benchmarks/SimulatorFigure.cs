@@ -9,7 +9,7 @@ namespace Simulation.Reports.Benchmarks;
 /// <param name="Version">Its version, or null if it could not run.</param>
 /// <param name="Needs">The Debian packages that provide it.</param>
 /// <param name="Laps">The results by node count. Empty if it could not run.</param>
-public sealed record SimulatorFigure(
+internal sealed record SimulatorFigure(
     string Name,
     string? Version,
     string Needs,
@@ -36,7 +36,7 @@ public sealed record SimulatorFigure(
 /// <param name="Nodes">The number of nodes.</param>
 /// <param name="Messages">The number of messages delivered.</param>
 /// <param name="Seconds">The duration of each round. Each round is a separate process.</param>
-public sealed record SimulatorLap(int Nodes, long Messages, IReadOnlyList<double> Seconds)
+internal sealed record SimulatorLap(int Nodes, long Messages, IReadOnlyList<double> Seconds)
 {
     private const string Workload = "request-response";
 

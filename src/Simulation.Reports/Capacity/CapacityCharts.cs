@@ -1,6 +1,6 @@
 using Simulation.Reports.Charts;
 using Simulation.Reports.Html.Parts;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Capacity;
 

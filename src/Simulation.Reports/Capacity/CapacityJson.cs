@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Json;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Capacity;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Capacity;
 

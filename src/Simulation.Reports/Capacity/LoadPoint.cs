@@ -1,5 +1,5 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Capacity;
 

@@ -6,16 +6,16 @@ namespace Simulation.Reports.Charts;
 /// <param name="Name">The kebab-case name, which is also used for the file.</param>
 /// <param name="Summary">A description of what the chart shows.</param>
 /// <param name="Draw">Returns the SVG for a report and a workload name.</param>
-public sealed record ChartKind(string Name, string Summary, Func<Report, string, string> Draw);
+internal sealed record ChartKind(string Name, string Summary, Func<Report, string, string> Draw);
 
 /// <summary>A rendered chart.</summary>
 /// <param name="File">The file name.</param>
 /// <param name="Title">A description of what the chart shows.</param>
 /// <param name="Svg">The SVG document.</param>
-public sealed record Chart(string File, string Title, string Svg);
+internal sealed record Chart(string File, string Title, string Svg);
 
 /// <summary>The charts written to a results folder.</summary>
-public static class ChartCatalog
+internal static class ChartCatalog
 {
     /// <summary>The chart kinds, in the order of the summary.</summary>
     public static IReadOnlyList<ChartKind> All { get; } =

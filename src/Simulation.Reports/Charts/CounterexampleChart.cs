@@ -7,7 +7,7 @@ namespace Simulation.Reports.Charts;
 /// Draws a consistency violation. Each operation is a bar from its invocation to its completion. The edges of
 /// the dependency cycle connect the rows, with a dot at the target.
 /// </summary>
-public static class CounterexampleChart
+internal static class CounterexampleChart
 {
     private const int LeftMargin = 24;
     private const int TopMargin = 84;

@@ -7,7 +7,7 @@ namespace Simulation.Reports.Charts;
 /// <param name="High">The value at the end of the axis.</param>
 /// <param name="IsLogarithmic">Whether the axis is logarithmic.</param>
 /// <param name="Ticks">The tick values and their labels.</param>
-public sealed record Scale(
+internal sealed record Scale(
     double Low,
     double High,
     bool IsLogarithmic,

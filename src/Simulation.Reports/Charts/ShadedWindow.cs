@@ -1,4 +1,5 @@
 using Simulation.Reports.Designs;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Charts;
@@ -7,7 +8,7 @@ namespace Simulation.Reports.Charts;
 /// <param name="Label">The fault's description. Empty for its later activations.</param>
 /// <param name="Start">The start in seconds.</param>
 /// <param name="End">The end in seconds.</param>
-public sealed record ShadedWindow(string Label, double Start, double End)
+internal sealed record ShadedWindow(string Label, double Start, double End)
 {
     /// <summary>The note shown if faults differ between runs.</summary>
     public const string Apart = "only faults active in all runs at the same time are shaded";

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Security;
 using System.Text;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Reports.Charts;
 
@@ -9,7 +9,7 @@ namespace Simulation.Reports.Charts;
 /// Builds a self-contained SVG document that follows the reader's light or dark theme and has an accessible
 /// description.
 /// </summary>
-public sealed class SvgCanvas(int width)
+internal sealed class SvgCanvas(int width)
 {
     private readonly StringBuilder _body = new();
 

@@ -7,7 +7,7 @@ namespace Simulation.Reports.Charts;
 /// Colours are literals because several SVG viewers do not support CSS variables. Adjacent palette entries
 /// differ in lightness as well as hue, for colour-blind readers.
 /// </remarks>
-public static class Theme
+internal static class Theme
 {
     private static readonly string[] LightPalette =
     [

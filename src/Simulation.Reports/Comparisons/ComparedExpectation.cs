@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Simulation.Reports.Json;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Comparisons;
 

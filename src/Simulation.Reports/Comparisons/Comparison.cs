@@ -1,15 +1,15 @@
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Tracing;
 using Simulation.Reports.Designs;
-using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Statistics;
+using Simulation.Results.Running;
+using Simulation.Results.Statistics;
 
 namespace Simulation.Reports.Comparisons;
 
 /// <summary>A design and its runs.</summary>
 /// <param name="Label">The design's name in the comparison.</param>
 /// <param name="Runs">One run per seed. There must be at least one.</param>
-public sealed record ComparedDesign(string Label, IReadOnlyList<MeasuredRun> Runs);
+internal sealed record ComparedDesign(string Label, IReadOnlyList<MeasuredRun> Runs);
 
 /// <summary>One design's samples and statistics for a metric.</summary>
 /// <param name="Design">The design's label.</param>
@@ -19,7 +19,7 @@ public sealed record ComparedDesign(string Label, IReadOnlyList<MeasuredRun> Run
 /// samples.</param>
 /// <param name="Contrast">The comparison with the baseline. Null for the baseline itself, or if either has no
 /// samples.</param>
-public sealed record ComparedValue(
+internal sealed record ComparedValue(
     string Design,
     IReadOnlyList<double> Values,
     double? Mean,
@@ -35,7 +35,7 @@ public sealed record ComparedValue(
 /// <param name="Workload">The workload's name, or an empty string for a metric of the whole run.</param>
 /// <param name="Measure">The metric.</param>
 /// <param name="Values">The statistics, in the order of the designs.</param>
-public sealed record ComparedMeasure(string Workload, Measure Measure, IReadOnlyList<ComparedValue> Values)
+internal sealed record ComparedMeasure(string Workload, Measure Measure, IReadOnlyList<ComparedValue> Values)
 {
     /// <summary>The metric's name, followed by its workload if it has one.</summary>
     internal string FullName => Workload.Length == 0 ? Measure.Name : $"{Measure.Name} of {Workload}";
@@ -48,7 +48,7 @@ public sealed record ComparedMeasure(string Workload, Measure Measure, IReadOnly
 }
 
 /// <summary>A statistical comparison of designs with a baseline, paired by seed.</summary>
-public sealed class Comparison
+internal sealed class Comparison
 {
     private const string FewerAnswers = "Availability is worse, and latency covers only successful requests.";
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Simulation.Kernel.Topologies;
 using Simulation.Reports.Designs;
-using Simulation.Reports.Terminal;
+using Simulation.Reports.Documents;
 
 namespace Simulation.Reports.Comparisons;
 

@@ -1,12 +1,12 @@
 using Simulation.Kernel.Randomness;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Statistics;
-using Simulation.Scenarios.Statistics;
+using Simulation.Results.Statistics;
 
 namespace Simulation.Reports.Comparisons;
 
 /// <summary>The result of comparing a design with the baseline.</summary>
-public enum Told
+internal enum Told
 {
     /// <summary>The difference is not significant, or the comparison is unfair.</summary>
     CannotTell,
@@ -28,7 +28,7 @@ public enum Told
 }
 
 /// <summary>The statistics of one metric of a design, relative to the baseline.</summary>
-public sealed record Contrast
+internal sealed record Contrast
 {
     /// <summary>The significance level.</summary>
     public const double Level = 0.05;

@@ -1,5 +1,6 @@
 using Simulation.Kernel.Quantities;
-using Simulation.Scenarios.Recovery;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Comparisons;

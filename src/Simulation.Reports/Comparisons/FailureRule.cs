@@ -6,9 +6,9 @@ namespace Simulation.Reports.Comparisons;
 /// <param name="Measure">The metric's name, or null for any metric.</param>
 /// <param name="By">The threshold as a fraction of the baseline's mean, such as 0.05. Zero accepts any
 /// significant change.</param>
-public sealed record FailureRule(string? Measure, double By)
+internal sealed record FailureRule(string? Measure, double By)
 {
-    /// <summary>Examples of the syntax that <see cref="Parse"/> accepts.</summary>
+    /// <summary>Examples of the syntax that <see cref="ParseAnyMetric"/> accepts.</summary>
     public const string Form = "'p99 worse', 'p99 worse by 5%' or 'any worse'";
 
     /// <summary>
@@ -18,15 +18,6 @@ public sealed record FailureRule(string? Measure, double By)
 
     /// <summary>The limit on a design's mean, or null if the rule compares the design with the baseline.</summary>
     internal Designs.MetricBound? Bound { get; init; }
-
-    /// <summary>
-    /// Parses a rule of the form <see cref="Form"/> for a standard metric. Returns null for any other text.
-    /// </summary>
-    public static FailureRule? Parse(string text) =>
-        ParseAnyMetric(text) is { Direction: null } rule
-        && (rule.Measure is null || Designs.Measure.Find(rule.Measure) is not null)
-            ? rule
-            : null;
 
     /// <summary>
     /// Parses <c>METRIC worse|higher|lower [by N%]</c> or a bound without checking the metric.
@@ -78,22 +69,4 @@ public sealed record FailureRule(string? Measure, double By)
         (Direction is { } direction ? direction == Told.Lower : measure.IsMoreBetter)
             ? after < before
             : after > before;
-
-    /// <summary>Returns a message for each significant regression that reaches the threshold.</summary>
-    public IReadOnlyList<string> Passed(Comparison comparison) =>
-        [
-            .. comparison
-                .Measures.Where(measure => Measure is null || measure.Measure.Name == Measure)
-                .SelectMany(measure =>
-                    measure
-                        .Values.Where(value =>
-                            value.Contrast is { Told: Told.Worse } contrast
-                            && (contrast.Change is not { } change || Math.Abs(change) >= By)
-                        )
-                        .Select(value =>
-                            $"{value.Design} is worse than {comparison.Baseline} in {measure.Measure.Name} of "
-                            + $"{measure.Workload}: {measure.Measure.Show(value.Mean!.Value)}"
-                        )
-                ),
-        ];
 }

@@ -4,14 +4,14 @@ namespace Simulation.Reports.Comparisons;
 /// <param name="Id">The fault's id in the scenario.</param>
 /// <param name="Effect">A short description of the effect.</param>
 /// <param name="HasTouched">Whether the fault had any effect.</param>
-public sealed record MeasuredFault(string Id, string Effect, bool HasTouched);
+internal sealed record MeasuredFault(string Id, string Effect, bool HasTouched);
 
 /// <summary>The effect of a fault on one design, over all seeds.</summary>
 /// <param name="Design">The design's label.</param>
 /// <param name="Effect">The effect in the first run that had one, or an empty string.</param>
 /// <param name="Touched">The number of runs in which the fault had an effect.</param>
 /// <param name="Runs">The number of runs that include the fault.</param>
-public sealed record DesignTouch(string Design, string Effect, int Touched, int Runs)
+internal sealed record DesignTouch(string Design, string Effect, int Touched, int Runs)
 {
     /// <summary>The effect as display text.</summary>
     public string Words =>
@@ -26,7 +26,7 @@ public sealed record DesignTouch(string Design, string Effect, int Touched, int 
 /// </summary>
 /// <param name="Fault">The fault's id.</param>
 /// <param name="Designs">The designs that include the fault.</param>
-public sealed record FaultTouch(string Fault, IReadOnlyList<DesignTouch> Designs)
+internal sealed record FaultTouch(string Fault, IReadOnlyList<DesignTouch> Designs)
 {
     /// <summary>Whether the fault affected some designs more often than others.</summary>
     public bool IsUneven =>

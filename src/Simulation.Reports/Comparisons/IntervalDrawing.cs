@@ -3,7 +3,7 @@ using Simulation.Reports.Designs;
 using Simulation.Reports.Html.Parts;
 using Simulation.Reports.Rendering;
 using Simulation.Reports.Statistics;
-using Simulation.Scenarios.Statistics;
+using Simulation.Results.Statistics;
 
 namespace Simulation.Reports.Comparisons;
 

@@ -3,13 +3,14 @@ using System.Text.Json;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Json;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Comparisons;
 
 /// <summary>The metrics of a new or stored run that a comparison needs.</summary>
-public sealed record MeasuredRun
+internal sealed record MeasuredRun
 {
     /// <summary>The scenario's name.</summary>
     public required string Scenario { get; init; }

@@ -5,7 +5,7 @@ namespace Simulation.Reports.Comparisons;
 /// </summary>
 /// <param name="IsSame">Whether all of that is true.</param>
 /// <param name="Sentences">The value of the <c>conditions</c> field in JSON output.</param>
-public sealed record SameConditions(bool IsSame, IReadOnlyList<string> Sentences)
+internal sealed record SameConditions(bool IsSame, IReadOnlyList<string> Sentences)
 {
     /// <summary>The display text of each entry of <see cref="Sentences"/>.</summary>
     internal IReadOnlyList<string> Messages { get; init; } = Sentences;

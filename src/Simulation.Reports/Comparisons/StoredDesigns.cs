@@ -1,11 +1,11 @@
 using System.Text.Json;
 using Simulation.Reports.Json;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Comparisons;
 
 /// <summary>Reads stored results and groups their runs by design.</summary>
-public static class StoredDesigns
+internal static class StoredDesigns
 {
     /// <summary>Parses the runs of a <c>result.json</c>.</summary>
     /// <exception cref="FormatException">The text is not a result in a supported format.</exception>

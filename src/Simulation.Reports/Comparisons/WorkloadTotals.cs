@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Json;
-using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
 using static Simulation.Reports.Json.EvidenceJson;
 
 namespace Simulation.Reports.Comparisons;

@@ -1,5 +1,6 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;

@@ -1,5 +1,5 @@
 using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;

@@ -1,5 +1,6 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;
@@ -14,7 +15,7 @@ namespace Simulation.Reports.Designs;
 /// by slashes.</param>
 /// <param name="Anomalies">The distinct anomalies that rule out stronger models.</param>
 /// <param name="Aborted">The number of aborted transactions, summed over seeds.</param>
-public sealed record ClientView(
+internal sealed record ClientView(
     Design Design,
     string Workload,
     IReadOnlyList<WindowOutcome> Windows,

@@ -1,11 +1,11 @@
 using Simulation.Kernel.Quantities;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Designs;
 
 /// <summary>The cost of a design under its first seed. Other seeds vary the traffic slightly.</summary>
 /// <param name="Cost">Its monthly cost.</param>
-public sealed record CostView(Design Design, CostOutcome Cost)
+internal sealed record CostView(Design Design, CostOutcome Cost)
 {
     /// <summary>The caption of cost tables.</summary>
     public const string Title = "per month, extrapolated from the run";

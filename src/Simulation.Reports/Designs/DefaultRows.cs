@@ -1,5 +1,5 @@
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Designs;
 

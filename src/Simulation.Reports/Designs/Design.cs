@@ -1,4 +1,5 @@
 using Simulation.Reports.Documents;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;
@@ -7,7 +8,7 @@ namespace Simulation.Reports.Designs;
 /// <param name="Label">The cell's values, or the scenario's name if there is no matrix.</param>
 /// <param name="Cell">The matrix keys with their values.</param>
 /// <param name="Runs">One run per seed, in matrix order.</param>
-public sealed record Design(string Label, IReadOnlyList<CellValue> Cell, IReadOnlyList<RunResult> Runs)
+internal sealed record Design(string Label, IReadOnlyList<CellValue> Cell, IReadOnlyList<RunResult> Runs)
 {
     private const int NamesMax = 2;
 

@@ -4,7 +4,7 @@ using Simulation.Scenarios.Running;
 namespace Simulation.Reports.Designs;
 
 /// <summary>Detects whether two runs had the same faults.</summary>
-public static class FaultPlan
+internal static class FaultPlan
 {
     private static readonly string[] FaultBlockKeys = ["faults:", "swarm:"];
 

@@ -1,3 +1,4 @@
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;
@@ -7,7 +8,7 @@ namespace Simulation.Reports.Designs;
 /// <param name="Run">The first run with this verdict.</param>
 /// <param name="Expectation">The expectation's outcome in that run.</param>
 /// <param name="OtherSeeds">The other seeds with the same verdict.</param>
-public sealed record Finding(
+internal sealed record Finding(
     string Design,
     RunResult Run,
     ExpectationOutcome Expectation,
@@ -82,12 +83,6 @@ public sealed record Finding(
     /// <summary>The explanation, formatted as sentences.</summary>
     public string Because => string.Join('\n', Expectation.Because.Split('\n').Select(Prose.Sentence));
 
-    /// <summary>
-    /// Returns the command that replays the run up to the failure, or null if the run was not simulated.
-    /// </summary>
-    public static string? Replay(RunResult run, ExpectationOutcome expectation) =>
-        Replay(run, expectation, root: null);
-
     /// <summary>Returns the replay command for a report, or null if its runs cannot be replayed by id.</summary>
     internal static string? Replay(Report report, RunResult run, ExpectationOutcome expectation) =>
         report.IsStored ? Replay(run, expectation, report.Root) : null;
@@ -108,7 +103,7 @@ public sealed record Finding(
 /// <param name="File">The scenario file.</param>
 /// <param name="Line">The 1-based line number.</param>
 /// <param name="That">The expectation's text.</param>
-public sealed record ExpectationKey(string File, int Line, string That)
+internal sealed record ExpectationKey(string File, int Line, string That)
 {
     /// <inheritdoc cref="ExpectationOutcome.Occurrence"/>
     internal int Occurrence { get; init; }

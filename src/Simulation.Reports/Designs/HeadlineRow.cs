@@ -3,6 +3,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Documents;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;

@@ -1,10 +1,11 @@
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;
 
 /// <summary>Measures the longest outage that a workload's clients observed.</summary>
-public static class LongestSilence
+internal static class LongestSilence
 {
     /// <summary>
     /// Returns the longest interval without a successful response, between the warm-up and the end of the

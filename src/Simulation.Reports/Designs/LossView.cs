@@ -1,5 +1,6 @@
 using Simulation.Reports.Documents;
-using Simulation.Scenarios.Recovery;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;

@@ -1,12 +1,12 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Recovery;
+using Simulation.Results.Recovery;
 
 namespace Simulation.Reports.Designs;
 
 /// <summary>The RPO and RTO of one fault, workload and design, for the worst seed.</summary>
 /// <param name="Workload">The workload's name.</param>
 /// <param name="Worst">The recovery with the longest outage. Ties go to the greater data loss.</param>
-public sealed record RecoveryView(Design Design, string Workload, RecoveryOutcome Worst)
+internal sealed record RecoveryView(Design Design, string Workload, RecoveryOutcome Worst)
 {
     /// <summary>The RTO as reports show it.</summary>
     internal string TimeText =>

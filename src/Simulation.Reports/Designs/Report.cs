@@ -1,12 +1,13 @@
 using System.Globalization;
 using Simulation.Kernel;
 using Simulation.Kernel.Tracing;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;
 
 /// <summary>All runs of one scenario. This is the input of every exporter.</summary>
-public sealed class Report
+internal sealed class Report
 {
     /// <summary>The matrix key that distinguishes simulated from real runs.</summary>
     private const string WorldKey = "world";

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Documents;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Designs;
 

@@ -1,11 +1,11 @@
 using System.Globalization;
-using Simulation.Scenarios.Slo;
+using Simulation.Results.Slo;
 
 namespace Simulation.Reports.Designs;
 
 /// <summary>The result of one SLO for one design, for the worst seed.</summary>
 /// <param name="Worst">The outcome that used the most error budget.</param>
-public sealed record SloView(Design Design, SloOutcome Worst)
+internal sealed record SloView(Design Design, SloOutcome Worst)
 {
     /// <summary>Returns one view per design and SLO.</summary>
     public static IReadOnlyList<SloView> Of(Report report) =>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Problems;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Designs;
 

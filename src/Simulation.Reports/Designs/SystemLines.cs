@@ -1,5 +1,5 @@
 using Simulation.Reports.Documents;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Designs;
 

@@ -1,11 +1,11 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Designs;
 
 /// <summary>The per-second client metrics of one design, pooled over all seeds.</summary>
 /// <param name="Seconds">One entry per second, from the start of the run.</param>
-public sealed record Timeline(Design Design, IReadOnlyList<TimelineSecond> Seconds)
+internal sealed record Timeline(Design Design, IReadOnlyList<TimelineSecond> Seconds)
 {
     /// <summary>
     /// Returns one timeline for each design that has the workload. The result is cached in the report.
@@ -104,7 +104,7 @@ public sealed record Timeline(Design Design, IReadOnlyList<TimelineSecond> Secon
 /// <param name="LatencyP50">Their median latency, or null if there are none.</param>
 /// <param name="LatencyP99">Their 99th percentile latency, or null if there are none.</param>
 /// <param name="Regions">The availability by client region, sorted by name.</param>
-public sealed record TimelineSecond(
+internal sealed record TimelineSecond(
     int Second,
     double SucceededPerSecond,
     SimDuration? LatencyP50,

@@ -1,6 +1,6 @@
 using Simulation.Checkers;
 using Simulation.Checkers.Sessions;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Designs;
 
@@ -9,7 +9,7 @@ namespace Simulation.Reports.Designs;
 /// </summary>
 /// <param name="Clients">The strongest model that the client-observed history satisfies.</param>
 /// <param name="Outcomes">The ground-truth checks of one workload in all runs.</param>
-public sealed record TrueOrderView(Design Design, string Clients, IReadOnlyList<WhiteBoxOutcome> Outcomes)
+internal sealed record TrueOrderView(Design Design, string Clients, IReadOnlyList<WhiteBoxOutcome> Outcomes)
 {
     /// <summary>The table's caption.</summary>
     public const string Title = "transaction isolation by the actual version order";

@@ -1,5 +1,5 @@
 using Simulation.Kernel.Topologies;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Designs;
 

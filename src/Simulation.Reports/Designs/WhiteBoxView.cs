@@ -1,5 +1,5 @@
 using Simulation.Checkers.Sessions;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Designs;
 
@@ -7,7 +7,7 @@ namespace Simulation.Reports.Designs;
 /// The session guarantee violations of a design according to the actual version order, over all seeds.
 /// </summary>
 /// <param name="Outcomes">The ground-truth checks of one workload in all runs.</param>
-public sealed record WhiteBoxView(Design Design, IReadOnlyList<WhiteBoxOutcome> Outcomes)
+internal sealed record WhiteBoxView(Design Design, IReadOnlyList<WhiteBoxOutcome> Outcomes)
 {
     /// <summary>The table's caption.</summary>
     public const string Title = "reads that violated a session guarantee by the actual version order";

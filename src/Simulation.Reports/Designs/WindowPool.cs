@@ -1,11 +1,10 @@
-using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Designs;
 
 /// <summary>Pools the client metrics of one time window over several seeds.</summary>
-public static class WindowPool
+internal static class WindowPool
 {
     /// <summary>
     /// Sums the counts and recomputes the percentiles from all latencies, because percentiles cannot be
@@ -65,16 +64,6 @@ public static class WindowPool
         sorted.Count == 0
             ? null
             : new SimDuration(sorted[(int)((((long)sorted.Count * percent) + 99) / 100) - 1]);
-
-    /// <summary>
-    /// Returns the sorted latencies of the answered operations invoked in an interval, in nanoseconds.
-    /// </summary>
-    public static IReadOnlyList<long> Latencies(IEnumerable<History> histories, SimTime start, SimTime end) =>
-        RequestSelection.SortLatencies([
-            .. histories.Select(history =>
-                new RequestTable(history.InvokedIn(start, end), []).In(start, end)
-            ),
-        ]);
 
     /// <summary>
     /// Returns the sorted latencies of the answered operations in a named window of all runs, in nanoseconds.

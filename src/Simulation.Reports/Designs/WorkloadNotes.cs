@@ -1,12 +1,13 @@
 using Simulation.Histories;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Topologies;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;
 
 /// <summary>Caveats that a reader needs to interpret a workload's metrics.</summary>
-public static class WorkloadNotes
+internal static class WorkloadNotes
 {
     private const int PairsShown = 3;
     private const double ShownDifferenceMin = 0.001;

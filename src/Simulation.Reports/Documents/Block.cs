@@ -1,5 +1,4 @@
 using Simulation.Reports.Html.Parts;
-using Simulation.Reports.Terminal;
 
 namespace Simulation.Reports.Documents;
 

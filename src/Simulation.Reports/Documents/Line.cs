@@ -1,9 +1,9 @@
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
-namespace Simulation.Reports.Terminal;
+namespace Simulation.Reports.Documents;
 
 /// <summary>The role of a piece of text, which determines its colour.</summary>
-public enum Tone
+internal enum Tone
 {
     /// <summary>Ordinary text.</summary>
     Plain,
@@ -30,7 +30,7 @@ public enum Tone
 /// <summary>A piece of text with one style.</summary>
 /// <param name="Text">The text. Control characters are replaced with visible symbols.</param>
 /// <param name="Tone">The text's role.</param>
-public readonly record struct Span(string Text, Tone Tone = Tone.Plain)
+internal readonly record struct Span(string Text, Tone Tone = Tone.Plain)
 {
     /// <summary>The text, with control characters replaced by visible symbols.</summary>
     public string Text
@@ -43,7 +43,7 @@ public readonly record struct Span(string Text, Tone Tone = Tone.Plain)
 /// <summary>One line of output.</summary>
 /// <param name="Spans">The pieces of text, from left to right.</param>
 /// <param name="Indent">The indentation of wrapped lines, or -1 to disable wrapping.</param>
-public sealed record Line(IReadOnlyList<Span> Spans, int Indent = -1)
+internal sealed record Line(IReadOnlyList<Span> Spans, int Indent = -1)
 {
     /// <summary>Returns the plain text without trailing whitespace.</summary>
     public override string ToString() => string.Concat(Spans.Select(span => span.Text)).TrimEnd();

@@ -1,5 +1,3 @@
-using Simulation.Reports.Terminal;
-
 namespace Simulation.Reports.Documents;
 
 /// <summary>A table whose first column names the rows. It is left out if it has no rows.</summary>

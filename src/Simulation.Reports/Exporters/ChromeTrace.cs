@@ -1,6 +1,7 @@
 using Simulation.Histories;
 using Simulation.Histories.Writing;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Exporters;
@@ -9,7 +10,7 @@ namespace Simulation.Reports.Exporters;
 /// Exports a run in Chrome's trace format, with the faults first and then one row per client process.
 /// </summary>
 /// <remarks>Source: Google, "Trace Event Format", complete events. Times are in microseconds.</remarks>
-public static class ChromeTrace
+internal static class ChromeTrace
 {
     /// <summary>Returns the JSON document.</summary>
     public static string Write(RunResult run)

@@ -3,17 +3,12 @@ using System.Text;
 using Simulation.Reports.Comparisons;
 using Simulation.Reports.Files;
 using Simulation.Reports.Json;
-using Simulation.Reports.Rendering;
 
 namespace Simulation.Reports.Exporters;
 
 /// <summary>Formats comparisons as Markdown, CSV and JSON.</summary>
-public static class ComparisonTexts
+internal static class ComparisonTexts
 {
-    /// <summary>Returns Markdown with a table for each metric of each comparison.</summary>
-    public static string Markdown(IReadOnlyList<Comparison> comparisons) =>
-        comparisons.Count == 0 ? "" : MarkdownRenderer.Render(ComparisonDocument.Of(comparisons));
-
     /// <summary>
     /// Returns CSV with one row per comparison, metric and design. Values are nanoseconds, counts or
     /// fractions.

@@ -10,12 +10,12 @@ namespace Simulation.Reports.Exporters;
 /// <param name="Name">The value of <c>-o</c> that selects it.</param>
 /// <param name="Summary">A one-line description.</param>
 /// <param name="Write">Formats a report.</param>
-public sealed record Exporter(string Name, string Summary, Func<Report, TerminalFacts, string> Write);
+internal sealed record Exporter(string Name, string Summary, Func<Report, TerminalFacts, string> Write);
 
 /// <summary>
 /// The text output formats. Coloured output needs a console and uses <see cref="ColouredTerminal"/> instead.
 /// </summary>
-public static class ExporterCatalog
+internal static class ExporterCatalog
 {
     /// <summary>All formats.</summary>
     public static IReadOnlyList<Exporter> All { get; } =

@@ -1,13 +1,13 @@
 using Simulation.Reports.Designs;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Problems;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Exporters;
 
 /// <summary>
 /// Formats failed and unknown expectations as GitHub Actions annotations on the scenario file.
 /// </summary>
-public static class GitHubAnnotations
+internal static class GitHubAnnotations
 {
     /// <summary>Returns one annotation per finding, up to GitHub's limit.</summary>
     public static string Write(Report report) =>

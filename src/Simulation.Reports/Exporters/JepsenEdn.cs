@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Simulation.Histories;
 using Simulation.Histories.Writing;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Exporters;
@@ -16,7 +17,7 @@ namespace Simulation.Reports.Exporters;
 /// With several keys, each value is <c>[key value]</c>, because models only read <c>:f</c> and <c>:value</c>.
 /// Histories with one key or without reads, such as queues, put the key in a separate field.
 /// </remarks>
-public static class JepsenEdn
+internal static class JepsenEdn
 {
     private static readonly string[] Keywords = ["type", "f"];
 

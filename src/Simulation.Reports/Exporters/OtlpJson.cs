@@ -5,6 +5,7 @@ using Simulation.Histories.Writing;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
 using Simulation.Reports.Traces;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Exporters;
@@ -17,7 +18,7 @@ namespace Simulation.Reports.Exporters;
 /// Sources: OpenTelemetry Protocol 1.x, JSON Protobuf encoding (hexadecimal ids, times as strings);
 /// OpenTelemetry, "OTLP File Exporter" (JSON Lines).
 /// </remarks>
-public static class OtlpJson
+internal static class OtlpJson
 {
     private const int SpanKindServer = 2;
     private const int SpanKindClient = 3;

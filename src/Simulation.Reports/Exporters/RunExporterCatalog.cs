@@ -9,7 +9,7 @@ namespace Simulation.Reports.Exporters;
 /// <param name="File">The default file name.</param>
 /// <param name="Summary">A one-line description that names the tool.</param>
 /// <param name="Write">Formats a run and its trace.</param>
-public sealed record RunExporter(
+internal sealed record RunExporter(
     string Name,
     string File,
     string Summary,
@@ -43,7 +43,7 @@ internal enum ExportedData
 }
 
 /// <summary>The export formats of <c>simlab export</c>.</summary>
-public static class RunExporterCatalog
+internal static class RunExporterCatalog
 {
     /// <summary>All formats.</summary>
     public static IReadOnlyList<RunExporter> All { get; } =

@@ -1,7 +1,7 @@
 using System.Text;
 using Simulation.Kernel.Tracing;
 using Simulation.Reports.Traces;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Reports.Exporters;
 
@@ -12,7 +12,7 @@ namespace Simulation.Reports.Exporters;
 /// between two processes are matched in FIFO order. The ShiViz parser expression is <c>(?&lt;host&gt;\S*)
 /// (?&lt;clock&gt;{.*})\n(?&lt;event&gt;.*)</c>.
 /// </remarks>
-public static class ShiVizLog
+internal static class ShiVizLog
 {
     /// <summary>Returns the log, with two lines per event.</summary>
     public static string Write(IReadOnlyList<TraceLine> trace)

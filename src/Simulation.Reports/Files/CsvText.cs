@@ -1,11 +1,11 @@
 using System.Globalization;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Reports.Files;
 
 /// <summary>Escapes CSV fields.</summary>
 /// <remarks>Sources: RFC 4180, section 2; OWASP, "CSV Injection".</remarks>
-public static class CsvText
+internal static class CsvText
 {
     /// <summary>
     /// Quotes a field that contains a comma, quote or line break. Prefixes an apostrophe if a spreadsheet

@@ -1,7 +1,7 @@
 namespace Simulation.Reports.Files;
 
 /// <summary>Distinguishes a full disk from other write errors.</summary>
-public static class DiskSpace
+internal static class DiskSpace
 {
     /// <summary>
     /// The low 16 bits of the HRESULT: ENOSPC and EDQUOT on Linux and macOS, and disk full on Windows. .NET

@@ -1,7 +1,7 @@
 namespace Simulation.Reports.Files;
 
 /// <summary>Selects which events of a run are written to its results folder.</summary>
-public enum EventsKept
+internal enum EventsKept
 {
     /// <summary>All events.</summary>
     All,

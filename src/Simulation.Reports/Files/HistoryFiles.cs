@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Simulation.Histories;
 using Simulation.Histories.Writing;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Files;

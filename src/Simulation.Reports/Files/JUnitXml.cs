@@ -1,6 +1,7 @@
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Rendering;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Files;
@@ -10,7 +11,7 @@ namespace Simulation.Reports.Files;
 /// is written as test output, because Jenkins rejects unknown attributes.
 /// </summary>
 /// <remarks>Source: GitLab, "Unit test reports" (GitLab keeps only the first test case with a given name).</remarks>
-public static class JUnitXml
+internal static class JUnitXml
 {
     /// <summary>Returns the XML document. Unknown verdicts and unfinished runs are reported as errors.</summary>
     public static string Write(Report report) =>

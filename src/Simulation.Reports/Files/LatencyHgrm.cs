@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Files;
@@ -11,7 +12,7 @@ namespace Simulation.Reports.Files;
 /// <remarks>
 /// Source: Tene, HdrHistogram, the output of <c>outputPercentileDistribution</c>. The values here are exact.
 /// </remarks>
-public static class LatencyHgrm
+internal static class LatencyHgrm
 {
     private const int TicksPerHalving = 5;
 

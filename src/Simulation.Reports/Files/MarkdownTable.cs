@@ -3,7 +3,7 @@ using System.Text;
 namespace Simulation.Reports.Files;
 
 /// <summary>Builds a Markdown table row by row.</summary>
-public sealed class MarkdownTable
+internal sealed class MarkdownTable
 {
     private readonly StringBuilder _text = new();
 

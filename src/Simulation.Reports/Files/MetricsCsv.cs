@@ -3,13 +3,14 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
-using Simulation.Scenarios.Recovery;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Files;
 
 /// <summary>Formats the metrics of runs as CSV, with one row per run, metric and window.</summary>
-public static partial class MetricsCsv
+internal static partial class MetricsCsv
 {
     /// <summary>
     /// Returns the table with its header, following RFC 4180 except that lines end in a line feed.

@@ -2,7 +2,8 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using Simulation.Reports.Designs;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Files;
@@ -13,7 +14,7 @@ namespace Simulation.Reports.Files;
 /// requires timestamps.
 /// </summary>
 /// <remarks>Source: OpenMetrics 1.0, "Text format".</remarks>
-public static partial class OpenMetricsText
+internal static partial class OpenMetricsText
 {
     /// <summary>Returns the metrics of every run, followed by the per-second client metrics.</summary>
     public static string Write(IReadOnlyList<RunResult> runs)

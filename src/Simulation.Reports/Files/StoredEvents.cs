@@ -8,7 +8,7 @@ namespace Simulation.Reports.Files;
 /// Reads the events in a run's folder: the complete log, or else the start of the log followed by the events of the
 /// space-time diagrams. A damaged file causes an <see cref="InvalidDataException"/> that names it.
 /// </summary>
-public sealed class StoredEvents
+internal sealed class StoredEvents
 {
     /// <summary>The file name of an event log that ends at the size limit of a lean result.</summary>
     internal const string StartFile = "events-of-start.jsonl.gz";

@@ -7,14 +7,8 @@ namespace Simulation.Reports.Files;
 /// Writes only a report's Markdown summary and charts, for checking into a repository. The first line of each
 /// file names the command that generates it.
 /// </summary>
-public static class SummaryFolder
+internal static class SummaryFolder
 {
-    /// <summary>Writes <c>&lt;root&gt;/&lt;scenario&gt;/</c>, overwriting existing files.</summary>
-    /// <param name="root">The parent folder. It is created if necessary.</param>
-    /// <param name="command">The command that regenerates the files.</param>
-    /// <exception cref="IOException">The files cannot be written.</exception>
-    public static void Write(Report report, string root, string command) => Write(report, root, command, []);
-
     /// <summary>Writes the summary with additional pictures.</summary>
     internal static void Write(Report report, string root, string command, IEnumerable<Chart> pictures)
     {

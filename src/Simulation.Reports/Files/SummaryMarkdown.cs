@@ -6,7 +6,7 @@ using Simulation.Reports.Runs;
 namespace Simulation.Reports.Files;
 
 /// <summary>Formats a report as Markdown, with the verdict, metrics, findings and charts.</summary>
-public static class SummaryMarkdown
+internal static class SummaryMarkdown
 {
     /// <summary>Returns the content of <c>summary.md</c>.</summary>
     /// <param name="charts">The file names and titles of the charts in the same folder.</param>

@@ -1,7 +1,7 @@
 namespace Simulation.Reports.Files;
 
 /// <summary>Matches trace records against a <c>--focus</c> filter.</summary>
-public static class TraceFocus
+internal static class TraceFocus
 {
     /// <summary>
     /// Returns whether the text contains a whole word, so that <c>key-1</c> does not match <c>key-17</c>.

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Files;
@@ -8,7 +9,7 @@ namespace Simulation.Reports.Files;
 /// Formats the spans of traced requests as JSON Lines, ordered by start time. A span without a parent is the
 /// client's own request, and <c>process</c> and <c>operation</c> identify it in the history.
 /// </summary>
-public static class TracesJsonl
+internal static class TracesJsonl
 {
     /// <summary>Returns the file's content, which is empty if no request was traced.</summary>
     public static string Write(RunResult run) =>

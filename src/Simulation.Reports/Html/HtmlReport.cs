@@ -9,7 +9,7 @@ namespace Simulation.Reports.Html;
 /// Formats a report as a self-contained HTML page that needs no network or other files. The output is
 /// deterministic.
 /// </summary>
-public static class HtmlReport
+internal static class HtmlReport
 {
     /// <summary>The report's style sheet, for other pages that should match it.</summary>
     public static string Style =>

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Json;
 

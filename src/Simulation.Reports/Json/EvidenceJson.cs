@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Json;
 

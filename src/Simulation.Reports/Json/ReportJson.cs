@@ -4,7 +4,7 @@ using Simulation.Reports.Designs;
 namespace Simulation.Reports.Json;
 
 /// <summary>Converts a report to the content of <c>result.json</c>.</summary>
-public static class ReportJson
+internal static class ReportJson
 {
     /// <summary>The format version. Another version may give the same fields different meanings.</summary>
     public const string Format = "simlab-report-1";

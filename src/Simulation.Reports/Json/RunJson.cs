@@ -2,9 +2,10 @@ using Simulation.Histories;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
-using Simulation.Scenarios.Recovery;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
+using Simulation.Results.Slo;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Slo;
 
 namespace Simulation.Reports.Json;
 
@@ -12,7 +13,7 @@ namespace Simulation.Reports.Json;
 /// Converts a run to JSON. Times and durations are nanoseconds of simulated time, and ratios are given as
 /// counts.
 /// </summary>
-public static class RunJson
+internal static class RunJson
 {
     /// <summary>Returns the run's verdict, expectations and metrics, with their sample counts.</summary>
     public static JsonMap Of(RunResult run) =>

@@ -1,5 +1,5 @@
-using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Json;
 

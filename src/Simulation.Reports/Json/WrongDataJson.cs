@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Json;
 

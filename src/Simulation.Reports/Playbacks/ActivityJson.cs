@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using static Simulation.Reports.Playbacks.CompactJson;
 using static Simulation.Reports.Playbacks.PlaybackClock;
 

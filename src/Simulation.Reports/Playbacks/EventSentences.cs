@@ -1,6 +1,6 @@
 using System.Globalization;
 using Simulation.Kernel.Nodes;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Reports.Playbacks;
 

@@ -4,6 +4,7 @@ using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Json;
 using Simulation.Reports.Runs.Blocks;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Playbacks;

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using static Simulation.Reports.Playbacks.CompactJson;
 using static Simulation.Reports.Playbacks.PlaybackClock;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Reports.Rendering;
 

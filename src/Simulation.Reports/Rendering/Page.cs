@@ -1,9 +1,9 @@
 using Simulation.Reports.Documents;
 
-namespace Simulation.Reports.Terminal;
+namespace Simulation.Reports.Rendering;
 
 /// <summary>Collects the lines of a report from top to bottom.</summary>
-public sealed class Page
+internal sealed class Page
 {
     private const int LabelWidth = 9;
 

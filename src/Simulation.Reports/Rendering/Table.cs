@@ -1,9 +1,9 @@
-using Simulation.Reports.Designs;
+using Simulation.Reports.Documents;
 
-namespace Simulation.Reports.Terminal;
+namespace Simulation.Reports.Rendering;
 
 /// <summary>A table aligned with spaces only, so that it works in terminals, pipes and files.</summary>
-public sealed class Table
+internal sealed class Table
 {
     private const int ColumnGap = 2;
 
@@ -11,20 +11,6 @@ public sealed class Table
     private const int WrappedWidthMin = 24;
 
     private readonly List<Column> _columns = [];
-
-    /// <summary>Creates a table with one row per design.</summary>
-    /// <param name="designs">At least one design.</param>
-    public static Table Of(IReadOnlyList<Design> designs)
-    {
-        Table table = new();
-        table.Add(
-            "",
-            designs[0].Cell.Count == 0 ? "" : designs[0].RowHeading,
-            true,
-            designs.Select(design => new Span(design.RowLabel, Tone.Strong))
-        );
-        return table;
-    }
 
     /// <summary>The table's width in characters.</summary>
     public int Width => _columns.Sum(column => column.Width + ColumnGap);

@@ -1,6 +1,5 @@
 using Simulation.Kernel;
 using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
 
 namespace Simulation.Reports.Rendering;
 

@@ -1,7 +1,7 @@
 using System.Xml.Linq;
 using Simulation.Reports.Documents;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Problems;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Rendering;
 

@@ -1,7 +1,6 @@
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Html.Parts;
-using Simulation.Reports.Terminal;
 
 namespace Simulation.Reports.Runs;
 

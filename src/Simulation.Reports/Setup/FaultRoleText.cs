@@ -1,4 +1,5 @@
 using Simulation.Reports.Designs;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Setup;

@@ -7,10 +7,10 @@ namespace Simulation.Reports.SpaceTime;
 /// <param name="Place">The distance from the top edge.</param>
 /// <param name="Text">The label's text.</param>
 /// <param name="Style">The CSS class.</param>
-public readonly record struct AxisLabel(double Place, string Text, string Style);
+internal readonly record struct AxisLabel(double Place, string Text, string Style);
 
 /// <summary>Selects non-overlapping labels for the time axis.</summary>
-public static class AxisLabels
+internal static class AxisLabels
 {
     private const double EventWidth = ColumnLayout.Left - 30;
     private const double LineHeight = 15;

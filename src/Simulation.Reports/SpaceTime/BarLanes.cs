@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Reports.SpaceTime;
 
 /// <summary>Assigns overlapping bars in a column to separate lanes.</summary>
-public static class BarLanes
+internal static class BarLanes
 {
     /// <summary>
     /// Returns each bar's zero-based lane, which is the first one that is free at its start.

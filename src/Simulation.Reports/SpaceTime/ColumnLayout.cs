@@ -1,7 +1,7 @@
 namespace Simulation.Reports.SpaceTime;
 
 /// <summary>The horizontal layout of a diagram's columns and their headings.</summary>
-public sealed class ColumnLayout
+internal sealed class ColumnLayout
 {
     /// <summary>The width of the left margin, which holds times and faults.</summary>
     public const double Left = 126;
@@ -84,4 +84,4 @@ public sealed class ColumnLayout
 /// <param name="Name">The group's heading.</param>
 /// <param name="Start">The left edge.</param>
 /// <param name="End">The right edge.</param>
-public sealed record ColumnGroup(string Name, double Start, double End);
+internal sealed record ColumnGroup(string Name, double Start, double End);

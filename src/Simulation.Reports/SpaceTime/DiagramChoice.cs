@@ -3,7 +3,7 @@ using Simulation.Reports.Designs;
 namespace Simulation.Reports.SpaceTime;
 
 /// <summary>Selects the diagrams for a report of several runs.</summary>
-public static class DiagramChoice
+internal static class DiagramChoice
 {
     private const int PerPageMax = 3;
 

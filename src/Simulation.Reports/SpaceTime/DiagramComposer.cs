@@ -1,11 +1,12 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.SpaceTime;
 
 /// <summary>Selects the events of a scene that fit in a diagram.</summary>
-public sealed class DiagramComposer
+internal sealed class DiagramComposer
 {
     private const int ArrowsMax = 130;
 

@@ -3,7 +3,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Reports.SpaceTime;
 
 /// <summary>The outcome of a message.</summary>
-public enum FlightEnd
+internal enum FlightEnd
 {
     /// <summary>The message was still in flight at the end of the observed interval.</summary>
     UnderWay,
@@ -20,7 +20,7 @@ public enum FlightEnd
 /// <param name="Target">The destination process.</param>
 /// <param name="Words">The message's text in the trace.</param>
 /// <param name="Sent">The send time.</param>
-public sealed record Flight(string Source, string Target, string Words, SimTime Sent)
+internal sealed record Flight(string Source, string Target, string Words, SimTime Sent)
 {
     /// <summary>The time of delivery or loss, or null if the message is in flight.</summary>
     public SimTime? Ended { get; init; }

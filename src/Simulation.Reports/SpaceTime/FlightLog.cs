@@ -9,7 +9,7 @@ namespace Simulation.Reports.SpaceTime;
 /// Trace records have no message ids, so identical messages between two processes are matched in FIFO order.
 /// Messages sent before the log starts are ignored.
 /// </remarks>
-public sealed class FlightLog
+internal sealed class FlightLog
 {
     private readonly Func<Flight, Relevance?> _admit;
     private readonly Shortlist<Entry> _kept;

@@ -6,7 +6,7 @@ using Simulation.Scenarios.Running;
 namespace Simulation.Reports.SpaceTime;
 
 /// <summary>Ranks messages and operations by their relevance to a scene.</summary>
-public sealed class Focus
+internal sealed class Focus
 {
     /// <summary>The rank of unrelated messages and operations.</summary>
     public const int Aside = 2;

@@ -1,6 +1,6 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Reports.SpaceTime;
 
@@ -8,12 +8,12 @@ namespace Simulation.Reports.SpaceTime;
 /// <param name="Node">The node's name.</param>
 /// <param name="Group">The heading with its cloud and region.</param>
 /// <param name="IsClient">Whether the node is a workload client.</param>
-public sealed record Column(string Node, string Group, bool IsClient);
+internal sealed record Column(string Node, string Group, bool IsClient);
 
 /// <summary>A diagram element that the reader can step to.</summary>
 /// <param name="Start">The start time.</param>
 /// <param name="End">The end time, which equals the start for an instantaneous event.</param>
-public abstract record Mark(SimTime Start, SimTime End)
+internal abstract record Mark(SimTime Start, SimTime End)
 {
     /// <summary>The element's full description.</summary>
     public abstract string Words { get; }
@@ -25,7 +25,7 @@ public abstract record Mark(SimTime Start, SimTime End)
 /// <param name="Target">The index of the receiver's column.</param>
 /// <param name="IsFocal">Whether the message is relevant to the scene.</param>
 /// <param name="End">The time of delivery or loss, or the end of the diagram.</param>
-public sealed record Arrow(Flight Flight, int Source, int Target, bool IsFocal, SimTime End)
+internal sealed record Arrow(Flight Flight, int Source, int Target, bool IsFocal, SimTime End)
     : Mark(Flight.Sent, End)
 {
     private const int WordsMax = 240;
@@ -58,7 +58,7 @@ public sealed record Arrow(Flight Flight, int Source, int Target, bool IsFocal, 
 /// <param name="Number">The 1-based number among the scene's operations, or 0 for other operations.</param>
 /// <param name="Start">The invocation time, or the start of the diagram.</param>
 /// <param name="End">The completion time, or the end of the diagram.</param>
-public sealed record Bar(Operation Operation, int Place, int Number, SimTime Start, SimTime End)
+internal sealed record Bar(Operation Operation, int Place, int Number, SimTime Start, SimTime End)
     : Mark(Start, End)
 {
     /// <summary>The node of the operation's client, or null if it is unknown.</summary>
@@ -79,7 +79,7 @@ public sealed record Bar(Operation Operation, int Place, int Number, SimTime Sta
 /// <param name="IsPaused">Whether the node was paused rather than crashed.</param>
 /// <param name="Start">The start time.</param>
 /// <param name="End">The end time, or the end of the diagram.</param>
-public sealed record Outage(int Place, string Node, bool IsPaused, SimTime Start, SimTime End)
+internal sealed record Outage(int Place, string Node, bool IsPaused, SimTime Start, SimTime End)
     : Mark(Start, End)
 {
     /// <inheritdoc/>
@@ -90,7 +90,7 @@ public sealed record Outage(int Place, string Node, bool IsPaused, SimTime Start
 /// <summary>A marker for a component event, such as an election.</summary>
 /// <param name="Place">The index of the column.</param>
 /// <param name="Moment">The event.</param>
-public sealed record Pin(int Place, Moment Moment) : Mark(Moment.Time, Moment.Time)
+internal sealed record Pin(int Place, Moment Moment) : Mark(Moment.Time, Moment.Time)
 {
     /// <inheritdoc/>
     public override string Words => $"{Moment.Subject} at {Moment.Time}: {Moment.Words}.";
@@ -103,8 +103,14 @@ public sealed record Pin(int Place, Moment Moment) : Mark(Moment.Time, Moment.Ti
 /// <param name="End">Its end, or the end of the diagram.</param>
 /// <param name="BeginsHere">Whether the fault starts within the diagram.</param>
 /// <param name="EndsHere">Whether the fault ends within the diagram.</param>
-public sealed record Band(string Id, string What, SimTime Start, SimTime End, bool BeginsHere, bool EndsHere)
-    : Mark(Start, End)
+internal sealed record Band(
+    string Id,
+    string What,
+    SimTime Start,
+    SimTime End,
+    bool BeginsHere,
+    bool EndsHere
+) : Mark(Start, End)
 {
     /// <inheritdoc/>
     public override string Words =>

@@ -1,5 +1,6 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.SpaceTime;
@@ -12,7 +13,7 @@ namespace Simulation.Reports.SpaceTime;
 /// <param name="Centre">The time of interest if there are no operations.</param>
 /// <param name="Start">The start of the interval.</param>
 /// <param name="End">The end of the interval.</param>
-public sealed record Scene(
+internal sealed record Scene(
     string Title,
     string Reason,
     string Workload,

@@ -8,10 +8,10 @@ namespace Simulation.Reports.SpaceTime;
 /// <param name="Subject">The name of the node or process.</param>
 /// <param name="Time">The time of the event.</param>
 /// <param name="Words">The event's text in the trace.</param>
-public sealed record Moment(string Subject, SimTime Time, string Words);
+internal sealed record Moment(string Subject, SimTime Time, string Words);
 
 /// <summary>Collects the trace records of one scene.</summary>
-public sealed class SceneLog
+internal sealed class SceneLog
 {
     /// <summary>
     /// How long before the scene recording starts, so that messages arriving in it are known.

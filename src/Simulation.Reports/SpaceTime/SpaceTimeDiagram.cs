@@ -10,7 +10,7 @@ namespace Simulation.Reports.SpaceTime;
 /// <param name="End">The time at the bottom edge.</param>
 /// <param name="MessagesLeftOut">The number of messages in that interval that are not drawn.</param>
 /// <param name="ProcessesLeftOut">The number of participating processes without a column.</param>
-public sealed record SpaceTimeDiagram(
+internal sealed record SpaceTimeDiagram(
     RunResult Run,
     Scene Scene,
     IReadOnlyList<Column> Columns,

@@ -6,7 +6,7 @@ namespace Simulation.Reports.SpaceTime;
 /// A vertical time axis. It is proportional to time within a minimum and maximum spacing, and skips idle
 /// intervals.
 /// </summary>
-public sealed class TimeAxis
+internal sealed class TimeAxis
 {
     /// <summary>The minimum distance between two instants.</summary>
     public const double StepMin = 4;
@@ -83,4 +83,4 @@ public sealed class TimeAxis
 /// <summary>An idle interval that a diagram skips.</summary>
 /// <param name="Place">The distance from the top edge.</param>
 /// <param name="Length">The skipped duration.</param>
-public readonly record struct TimeCut(double Place, SimDuration Length);
+internal readonly record struct TimeCut(double Place, SimDuration Length);

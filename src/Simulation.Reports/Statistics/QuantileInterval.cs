@@ -12,7 +12,7 @@ namespace Simulation.Reports.Statistics;
 /// operations that round identically on every platform. Source: David and Nagaraja, "Order Statistics", 3rd
 /// edition, section 7.1.
 /// </remarks>
-public readonly record struct QuantileInterval(long Value, long? Low, long? High)
+internal readonly record struct QuantileInterval(long Value, long? Low, long? High)
 {
     private const double TailProbability = 0.025;
 

@@ -8,7 +8,7 @@ namespace Simulation.Reports.Statistics;
 /// Source: Mann and Whitney, "On a Test of Whether one of Two Random Variables is Stochastically Larger than
 /// the Other", 1947. Ties get their mean rank, and the null distribution is conditional on those ranks.
 /// </remarks>
-public static class RankTest
+internal static class RankTest
 {
     /// <summary>The largest combined sample size for which the p-value is exact.</summary>
     public const int ExactMax = 100;

@@ -1,5 +1,4 @@
 using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
 
 namespace Simulation.Reports.Surveys;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Surveys;
 

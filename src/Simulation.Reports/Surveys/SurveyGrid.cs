@@ -1,6 +1,5 @@
 using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Surveys;
 

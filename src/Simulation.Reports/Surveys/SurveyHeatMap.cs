@@ -1,6 +1,6 @@
+using Simulation.Reports.Documents;
 using Simulation.Reports.Html.Parts;
 using Simulation.Reports.Rendering;
-using Simulation.Reports.Terminal;
 
 namespace Simulation.Reports.Surveys;
 

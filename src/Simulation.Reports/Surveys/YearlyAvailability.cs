@@ -1,6 +1,6 @@
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Surveys;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Surveys;
 

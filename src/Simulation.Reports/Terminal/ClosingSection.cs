@@ -1,4 +1,6 @@
 using Simulation.Reports.Designs;
+using Simulation.Reports.Documents;
+using Simulation.Reports.Rendering;
 
 namespace Simulation.Reports.Terminal;
 

@@ -1,10 +1,11 @@
+using Simulation.Reports.Documents;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 
 namespace Simulation.Reports.Terminal;
 
 /// <summary>Prints coloured lines and wraps sentences to the terminal's width.</summary>
-public static class ColouredTerminal
+internal static class ColouredTerminal
 {
     /// <summary>Prints the lines. The console's settings determine whether colour is used.</summary>
     public static void Write(IReadOnlyList<Line> lines, IAnsiConsole console)

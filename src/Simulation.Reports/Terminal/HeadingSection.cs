@@ -1,6 +1,8 @@
 using System.Globalization;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
+using Simulation.Reports.Documents;
+using Simulation.Reports.Rendering;
 using Simulation.Reports.Setup;
 
 namespace Simulation.Reports.Terminal;

@@ -8,7 +8,7 @@ namespace Simulation.Reports.Terminal;
 /// <param name="Width">The terminal's width, or null for no limit. Wider tables are split.</param>
 /// <param name="HasBar">Whether to draw a progress bar.</param>
 /// <param name="Exit">The command's exit code.</param>
-public sealed record TerminalFacts(
+internal sealed record TerminalFacts(
     TimeSpan? Elapsed,
     string? Folder,
     int Planned,

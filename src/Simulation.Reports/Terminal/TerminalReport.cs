@@ -7,7 +7,7 @@ using Simulation.Reports.Runs.Blocks;
 namespace Simulation.Reports.Terminal;
 
 /// <summary>Formats a report as lines. The caller applies colours and wrapping.</summary>
-public static class TerminalReport
+internal static class TerminalReport
 {
     /// <summary>Returns the lines of the full report.</summary>
     public static IReadOnlyList<Line> Compose(Report report, TerminalFacts facts) =>

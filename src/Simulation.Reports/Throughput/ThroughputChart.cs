@@ -6,7 +6,7 @@ namespace Simulation.Reports.Throughput;
 /// <summary>
 /// Plots latency against throughput, with one line per model and one panel per region count.
 /// </summary>
-public static class ThroughputChart
+internal static class ThroughputChart
 {
     private const int Width = 900;
     private const int LeftMargin = 72;

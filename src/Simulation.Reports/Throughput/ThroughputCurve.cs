@@ -9,7 +9,13 @@ namespace Simulation.Reports.Throughput;
 /// <param name="Replicas">The total number of replicas.</param>
 /// <param name="Regions">The number of regions that they are spread over.</param>
 /// <param name="ReadPercent">The percentage of reads among operations or transaction steps.</param>
-public sealed record ThroughputSetup(string Family, string Model, int Replicas, int Regions, int ReadPercent);
+internal sealed record ThroughputSetup(
+    string Family,
+    string Model,
+    int Replicas,
+    int Regions,
+    int ReadPercent
+);
 
 /// <summary>The result of one request rate.</summary>
 /// <param name="Asked">The offered load in operations per second.</param>
@@ -19,7 +25,7 @@ public sealed record ThroughputSetup(string Family, string Model, int Replicas, 
 /// <param name="LatencyP99">The 99th percentile latency, or null if none succeeded.</param>
 /// <param name="MessagesPerOperation">The messages sent per operation.</param>
 /// <param name="BytesPerOperation">The bytes sent per operation, including headers.</param>
-public sealed record ThroughputPoint(
+internal sealed record ThroughputPoint(
     int Asked,
     double Succeeded,
     double Availability,
@@ -36,7 +42,7 @@ public sealed record ThroughputPoint(
 /// <param name="Best">The highest rate within the limit, or null if even the lowest exceeds it.</param>
 /// <param name="Hurt">The result at half of that rate under the standard faults. Null if
 /// <paramref name="Best"/> is null.</param>
-public sealed record ThroughputCurve(
+internal sealed record ThroughputCurve(
     ThroughputSetup Setup,
     SimDuration Limit,
     IReadOnlyList<ThroughputPoint> Points,

@@ -5,7 +5,7 @@ using Simulation.Reports.Files;
 namespace Simulation.Reports.Throughput;
 
 /// <summary>Formats throughput curves as a Markdown summary and as CSV.</summary>
-public static class ThroughputTable
+internal static class ThroughputTable
 {
     /// <summary>Returns a Markdown page with tables for each family of models.</summary>
     /// <remarks>Kept for compiled programs. simlab itself does not call it.</remarks>

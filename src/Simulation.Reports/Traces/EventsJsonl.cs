@@ -6,12 +6,12 @@ using System.Text;
 using System.Text.Encodings.Web;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Reports.Traces;
 
 /// <summary>Streams trace records to a gzip-compressed JSON Lines file.</summary>
-public sealed class EventsJsonl : ITraceSink, IDisposable
+internal sealed class EventsJsonl : ITraceSink, IDisposable
 {
     private const int FlushThresholdBytes = 1 << 16;
 

@@ -11,7 +11,7 @@ namespace Simulation.Reports.Traces;
 /// <summary>
 /// Reads a time range of a file written by <see cref="EventsJsonl"/>, without parsing the other records.
 /// </summary>
-public static class EventsReader
+internal static class EventsReader
 {
     private const int BufferSizeBytes = 1 << 17;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Traces;
@@ -10,7 +11,7 @@ namespace Simulation.Reports.Traces;
 /// <param name="Workload">The name of the workload that sent it.</param>
 /// <param name="Operation">The client's operation and its result.</param>
 /// <param name="Spans">The spans, ordered by start time.</param>
-public sealed record RequestTrace(string Workload, Operation Operation, IReadOnlyList<SpanOutcome> Spans)
+internal sealed record RequestTrace(string Workload, Operation Operation, IReadOnlyList<SpanOutcome> Spans)
 {
     private const int BarWidth = 40;
 

@@ -9,7 +9,7 @@ namespace Simulation.Reports.Traces;
 /// <param name="Source">The acting or sending process, or null.</param>
 /// <param name="Target">The destination process, or null.</param>
 /// <param name="Detail">The event's text.</param>
-public sealed record TraceLine(SimTime Time, TraceKind Kind, string? Source, string? Target, string Detail)
+internal sealed record TraceLine(SimTime Time, TraceKind Kind, string? Source, string? Target, string Detail)
 {
     /// <summary>The history index of the operation that begins or ends, or null for any other record.</summary>
     internal int? Operation { get; init; }

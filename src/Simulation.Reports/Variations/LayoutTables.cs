@@ -1,7 +1,7 @@
 using Simulation.Kernel.Quantities;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Surveys;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Variations;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Simulation.Scenarios.Problems;
+namespace Simulation.Results.Problems;
 
 /// <summary>An error or warning that GitHub Actions shows next to a line of a file.</summary>
 /// <param name="IsWarning">True for a warning, false for an error.</param>
@@ -11,7 +11,7 @@ namespace Simulation.Scenarios.Problems;
 /// <param name="Title">The annotation's title.</param>
 /// <param name="Message">The annotation's text.</param>
 /// <remarks>Source: GitHub, "Workflow commands for GitHub Actions".</remarks>
-public sealed record GitHubAnnotation(
+internal sealed record GitHubAnnotation(
     bool IsWarning,
     string File,
     int Line,

@@ -1,8 +1,8 @@
 using System.Buffers;
 using System.Collections.Immutable;
-using Simulation.Scenarios.Secrecy;
+using Simulation.Results.Secrecy;
 
-namespace Simulation.Scenarios.Problems;
+namespace Simulation.Results.Problems;
 
 /// <summary>
 /// Masks the secrets of this process's inputs in its output. Readers register the secrets, and the encoder of each

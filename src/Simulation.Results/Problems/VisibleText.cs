@@ -1,13 +1,13 @@
 using System.Buffers;
 using System.Text;
 
-namespace Simulation.Scenarios.Problems;
+namespace Simulation.Results.Problems;
 
 /// <summary>
 /// Replaces control characters with visible symbols. Text from a scenario may contain control characters,
 /// which a terminal would interpret and XML does not allow.
 /// </summary>
-public static class VisibleText
+internal static class VisibleText
 {
     /// <summary>
     /// The start of Unicode's Control Pictures block, which has a symbol for each of the first 32 characters.

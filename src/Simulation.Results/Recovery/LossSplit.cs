@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Recovery;
+namespace Simulation.Results.Recovery;
 
 /// <summary>The two ways in which an acknowledged write is lost.</summary>
 internal enum LossKind

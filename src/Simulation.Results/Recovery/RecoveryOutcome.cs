@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Recovery;
+namespace Simulation.Results.Recovery;
 
 /// <summary>The data loss (RPO) and downtime (RTO) that a fault caused for one workload.</summary>
 public sealed record RecoveryOutcome

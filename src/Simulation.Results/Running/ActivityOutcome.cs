@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>What the members of a topology did in each step of a run.</summary>
 /// <param name="Step">The length of a step.</param>

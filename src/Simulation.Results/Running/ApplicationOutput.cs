@@ -1,7 +1,7 @@
 using System.Globalization;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The output of the user's applications in one run. It is not part of the fingerprint.</summary>
 /// <param name="Log">The most recent console lines of all nodes, merged in simulated time.</param>

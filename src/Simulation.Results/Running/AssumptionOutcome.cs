@@ -1,6 +1,6 @@
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>An entry of <c>assumptions:</c> on which the results of a run depend.</summary>
 /// <param name="Id">The id, which several entries may share.</param>

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The course of a gauge of unfinished work, such as consumer lag.</summary>
 /// <param name="Component">The component that does the work.</param>

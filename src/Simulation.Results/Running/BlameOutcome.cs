@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>Which faults are tested by repeating a run without them.</summary>
 internal enum BlameScope

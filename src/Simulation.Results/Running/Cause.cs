@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>What happened to a failed or slow request.</summary>
 internal enum CauseVerb

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The requests of a workload that failed or were slow for one cause, after the warm-up.</summary>
 /// <param name="Workload">The workload's name.</param>

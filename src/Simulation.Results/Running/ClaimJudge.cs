@@ -1,6 +1,7 @@
 using System.Globalization;
+using Simulation.Scenarios.Running;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>Why a value within its bound is not a pass.</summary>
 internal enum Objection

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The estimated cost of a design.</summary>
 /// <param name="Nodes">The monthly cost of the nodes.</param>

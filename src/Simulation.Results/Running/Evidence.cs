@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>What a measurement examined. Each reason consists of full sentences, and ends with a remedy.</summary>
 /// <param name="Start">The start of the examined period.</param>

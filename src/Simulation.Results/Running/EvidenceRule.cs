@@ -1,4 +1,6 @@
-namespace Simulation.Scenarios.Running;
+using Simulation.Scenarios.Running;
+
+namespace Simulation.Results.Running;
 
 /// <summary>
 /// The rule for evidence that all commands share. A failure stays a failure. A run passes only if its faults took

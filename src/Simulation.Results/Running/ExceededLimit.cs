@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>A fault that a component is not designed to survive.</summary>
 internal enum DesignLimit

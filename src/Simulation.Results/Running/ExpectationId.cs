@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>
 /// Identifies an expectation in all runs of one design. The same text with two windows has two ids.

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The requests of a workload that failed in one component with one error, after the warm-up.</summary>
 /// <param name="Component">

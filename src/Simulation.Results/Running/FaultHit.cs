@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>What one activation of a fault hit.</summary>
 /// <param name="Nodes">The names of the selected nodes. Empty for links, groups or a whole component.</param>

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>What a fault hit, in terms of the roles that replicas and clients had when it started.</summary>
 /// <param name="Components">The components that it hit or split.</param>

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>Whether a fault took place, as its target reports it.</summary>
 internal enum FaultStatus

@@ -1,9 +1,9 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Recovery;
+using Simulation.Results.Recovery;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>
 /// A value that reports compare between designs: a client metric, a headline metric of a component, or a metric that

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>What an error indicates about the cause of a failure.</summary>
 internal enum ErrorClass

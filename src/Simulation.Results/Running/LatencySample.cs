@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The requests behind a latency percentile, which covers only the successful ones.</summary>
 /// <param name="Succeeded">The number of successful requests.</param>

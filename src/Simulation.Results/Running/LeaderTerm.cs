@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>A period in which one node acted as the leader or primary of a replica group.</summary>
 /// <param name="Group">The name that the group's processes share, such as <c>db.1</c>.</param>

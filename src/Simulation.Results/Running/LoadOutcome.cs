@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>
 /// The measurements that show whether a run kept up with its load. They cover the time after the warm-up.

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>Something that a component did, once or without a long break, that can explain a result.</summary>
 /// <param name="Component">The component's name.</param>

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>A metric to measure in a run, in addition to those of the scenario's expectations.</summary>
 /// <param name="Expression">The metric, written like the left side of an expectation.</param>

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The strongest consistency models that a history satisfied.</summary>
 /// <param name="Names">The models, of which none implies another, or else one word such as <c>diverged</c>.</param>

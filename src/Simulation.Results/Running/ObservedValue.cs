@@ -2,7 +2,7 @@ using System.Globalization;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The number that a check measured.</summary>
 /// <param name="Value">Nanoseconds, a count, a rate per second, bytes, millionths of a dollar, or a fraction.</param>

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>Where one kind of a component's replicas was at the start of a run.</summary>
 public sealed record PlacementOutcome

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>Describes the reads of written keys on which a verdict rests.</summary>
 internal static class ReadCounts

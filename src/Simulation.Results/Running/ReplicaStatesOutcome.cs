@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The abstract states that a run's replica groups were seen in, such as <c>two-leaders</c>.</summary>
 /// <param name="Seen">The states that were seen, and how often a group entered each.</param>

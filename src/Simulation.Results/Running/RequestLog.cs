@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>
 /// The requests of a workload's users, by which outages are measured. A request is one operation, or one run of a

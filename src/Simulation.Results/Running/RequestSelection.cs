@@ -2,7 +2,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The requests of a <see cref="RequestTable"/> that were sent in some periods and have some kinds.</summary>
 /// <param name="table">All requests.</param>

@@ -2,7 +2,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>
 /// The times and kinds of a workload's requests, from one pass over its history. Expectations, stored measurements and

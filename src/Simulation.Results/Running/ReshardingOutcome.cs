@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The moves of one component in a run.</summary>
 /// <param name="Component">The component's name.</param>

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The calls that led to the failure of a script's check.</summary>
 /// <param name="File">The file that contains the script.</param>

@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>What a run's script did, apart from its metrics.</summary>
 /// <param name="Arrivals">The number of times that a workload started its function.</param>

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>One span in the distributed trace of a request.</summary>
 /// <param name="Number">The zero-based index of the span in the run, in order of start time.</param>

@@ -1,6 +1,7 @@
 using Simulation.Histories;
+using Simulation.Scenarios.Running;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>Recognizes a run whose servers may have seen only start-up traffic, such as a schema migration.</summary>
 internal static class StartUpTraffic

@@ -1,6 +1,7 @@
 using System.Globalization;
+using Simulation.Scenarios.Running;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>What one trial covered.</summary>
 /// <param name="Injected">The kinds of the faults that began.</param>

@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>What the metrics need to know of a request. Unlike an <see cref="Operation"/>, it has no values.</summary>
 /// <param name="Invoked">The time at which it was sent.</param>

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The data of the player and the call graph. Nodes and members are referred to by their indexes.</summary>
 /// <param name="Nodes">All nodes, including those of clients.</param>

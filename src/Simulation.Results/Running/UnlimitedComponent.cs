@@ -1,4 +1,4 @@
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>A component that clients reach and whose requests cost no CPU time.</summary>
 /// <param name="Name">The component's name.</param>

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>
 /// Counts one workload's successes in a window. A system that keeps up is credited with the requests that were sent in

@@ -1,9 +1,9 @@
 using Simulation.Histories;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Recovery;
+using Simulation.Results.Recovery;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The client-side results of one workload.</summary>
 public sealed record WorkloadOutcome

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Recovery;
+using Simulation.Results.Recovery;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>
 /// The fate of the clients' writes in one component. Each count is a number of client operations over the whole

@@ -1,6 +1,6 @@
 using Simulation.Histories;
 
-namespace Simulation.Scenarios.Running;
+namespace Simulation.Results.Running;
 
 /// <summary>The kinds of wrong data, in the order in which reports explain them.</summary>
 internal enum WrongDataKind

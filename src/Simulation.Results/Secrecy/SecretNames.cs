@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Simulation.Scenarios.Secrecy;
+namespace Simulation.Results.Secrecy;
 
 /// <summary>How strongly a name suggests that its value is a secret.</summary>
 internal enum SecretHint

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace Simulation.Scenarios.Secrecy;
+namespace Simulation.Results.Secrecy;
 
 /// <summary>Where text comes from, which decides how readily it is taken for a secret.</summary>
 internal enum TextOrigin

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Slo;
+namespace Simulation.Results.Slo;
 
 /// <summary>The result of a service level objective (SLO).</summary>
 /// <param name="Name">The objective's name.</param>

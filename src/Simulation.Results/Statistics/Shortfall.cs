@@ -1,7 +1,7 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Scenarios.Statistics;
+namespace Simulation.Results.Statistics;
 
 /// <summary>The periods in which a gauge missed its target, such as ready pods below desired pods.</summary>
 /// <param name="Longest">The duration of the longest period, or zero if there was none.</param>

@@ -1,11 +1,11 @@
 using Simulation.Kernel;
 
-namespace Simulation.Scenarios.Statistics;
+namespace Simulation.Results.Statistics;
 
 /// <summary>A 95% confidence interval.</summary>
 /// <param name="Low">The lower bound.</param>
 /// <param name="High">The upper bound, which is at least <paramref name="Low"/>.</param>
-public readonly record struct Interval(double Low, double High);
+internal readonly record struct Interval(double Low, double High);
 
 /// <summary>
 /// Computes confidence intervals for means from a few runs that differ only in their seed, using Student's t
@@ -19,7 +19,7 @@ public readonly record struct Interval(double Low, double High);
 /// Student's Problem when Several Different Population Variances are Involved", Biometrika 34, 1947; for the
 /// quantile Abramowitz and Stegun, "Handbook of Mathematical Functions", 26.7.5.
 /// </remarks>
-public static class StudentInterval
+internal static class StudentInterval
 {
     /// <summary>The 98.25% quantile of the standard normal distribution.</summary>
     private const double NormalQuantile = 2.1083583991691093;

@@ -1,6 +1,6 @@
 using Simulation.Components;
 using Simulation.Histories;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Scenarios.Auditing;

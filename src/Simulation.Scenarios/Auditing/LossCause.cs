@@ -1,6 +1,6 @@
 using Simulation.Checkers.Durability;
 using Simulation.Histories;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 
 namespace Simulation.Scenarios.Auditing;
 

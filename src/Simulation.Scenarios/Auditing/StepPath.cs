@@ -1,5 +1,5 @@
 using Simulation.Kernel.Archives;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 
 namespace Simulation.Scenarios.Auditing;
 

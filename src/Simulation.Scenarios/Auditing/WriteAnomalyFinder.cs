@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Simulation.Components;
 using Simulation.Histories;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 
 namespace Simulation.Scenarios.Auditing;
 

@@ -2,7 +2,7 @@ using Simulation.Components;
 using Simulation.Components.Scripts;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 
 namespace Simulation.Scenarios.Auditing;
 

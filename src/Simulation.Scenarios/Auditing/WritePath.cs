@@ -1,7 +1,7 @@
 using Simulation.Components;
 using Simulation.Histories;
 using Simulation.Kernel.Archives;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 
 namespace Simulation.Scenarios.Auditing;
 

@@ -2,6 +2,7 @@ using Simulation.Components.Scripts;
 using Simulation.Kernel.Events;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

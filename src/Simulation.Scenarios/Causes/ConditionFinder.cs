@@ -3,7 +3,7 @@ using Simulation.Components.Placement;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Causes;
 

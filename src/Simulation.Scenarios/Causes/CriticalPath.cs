@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Causes;
 

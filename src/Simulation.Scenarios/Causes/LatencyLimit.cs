@@ -1,9 +1,9 @@
 using Simulation.Components.Waits;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Causes;
 

@@ -2,10 +2,11 @@ using Simulation.Components;
 using Simulation.Components.Waits;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
+using Simulation.Results.Slo;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Slo;
 
 namespace Simulation.Scenarios.Causes;
 

@@ -1,6 +1,8 @@
+using Simulation.Language.Slo;
+using Simulation.Results.Running;
+using Simulation.Results.Slo;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Slo;
 
 namespace Simulation.Scenarios.Evidence;
 

@@ -1,9 +1,10 @@
 using Simulation.Kernel.Faults;
-using Simulation.Scenarios.Expressions;
+using Simulation.Language.Swarms;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
-using Simulation.Scenarios.Swarms;
 
 namespace Simulation.Scenarios.Evidence;
 

@@ -1,9 +1,9 @@
 using Simulation.Components.Products;
-using Simulation.Scenarios.Facts;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Evidence;
 

@@ -1,7 +1,7 @@
 using Simulation.Checkers;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Evidence;
 

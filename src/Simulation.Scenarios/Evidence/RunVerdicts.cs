@@ -1,8 +1,9 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expectations;
-using Simulation.Scenarios.Expressions;
+using Simulation.Measurement.Expectations;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Evidence;
@@ -44,7 +45,10 @@ internal static class RunVerdicts
     }
 
     /// <summary>Returns false if two checks select different workloads, regions or operations.</summary>
-    private static bool MayShareRequests(Running.Evidence one, Running.Evidence other) =>
+    private static bool MayShareRequests(
+        Simulation.Results.Running.Evidence one,
+        Simulation.Results.Running.Evidence other
+    ) =>
         one.Filters.All(filter =>
             filter.Key == MetricQuery.UnitKey
             || new MetricQuery(other.Filters, default).Matches(filter.Key, filter.Value)
@@ -54,7 +58,7 @@ internal static class RunVerdicts
     {
         // A scenario that expects to be stopped asks only about the time until then.
         bool expectsStop = cell.Expectations.Any(one => one.Expectation is Expectation.RunStopped);
-        Running.Evidence evidence = check.Evidence with
+        Simulation.Results.Running.Evidence evidence = check.Evidence with
         {
             IsOutageExpected = run.Expectations.Any(other => ExpectsOutage(other, check)),
             WhyCutShort = expectsStop ? null : check.Evidence.WhyCutShort,

@@ -1,9 +1,10 @@
 using Simulation.Components.Scripts;
 using Simulation.Components.Workloads;
-using Simulation.Scenarios.Facts;
+using Simulation.Language.Yaml;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Evidence;
 

@@ -2,7 +2,7 @@ using Simulation.Components.Scripts;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Tracing;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Explanations;
 

@@ -1,6 +1,6 @@
 using Simulation.Components.Scripts;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Explanations;
 

@@ -1,6 +1,6 @@
 using Simulation.Components.Scripts;
 using Simulation.Components.Stores;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Explanations;
 

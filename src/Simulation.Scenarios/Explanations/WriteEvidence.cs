@@ -2,8 +2,8 @@ using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Measurement.Facts;
 using Simulation.Scenarios.Auditing;
-using Simulation.Scenarios.Facts;
 
 namespace Simulation.Scenarios.Explanations;
 

@@ -1,10 +1,10 @@
 using Simulation.Checkers.Specials;
 using Simulation.Histories;
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Expressions;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Headlines;
 

@@ -3,11 +3,11 @@ using Simulation.Components;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
+using Simulation.Results.Statistics;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Statistics;
 
 namespace Simulation.Scenarios.Headlines;
 

@@ -1,5 +1,6 @@
 using Simulation.Kernel.Quantities;
-using Simulation.Scenarios.Expressions;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 
@@ -41,7 +42,7 @@ internal sealed class HeadlineDoubts(ScenarioCell cell, RunResult run)
     {
         WindowOutcome whole = workload.Windows[0];
         LatencySample calls = new(whole.Succeeded, whole.Succeeded + whole.Refused + whole.Lost);
-        Running.Evidence evidence =
+        Simulation.Results.Running.Evidence evidence =
             value.Claim.Subjects == Subjects.Service
                 ? workload.ServiceEvidence with
                 {
@@ -55,6 +56,6 @@ internal sealed class HeadlineDoubts(ScenarioCell cell, RunResult run)
         };
     }
 
-    private bool ObjectsTo(Claim claim, Running.Evidence evidence) =>
+    private bool ObjectsTo(Claim claim, Simulation.Results.Running.Evidence evidence) =>
         ClaimJudge.Decide(claim, Judgement.Held, evidence, run.Gaps).Objection != Objection.None;
 }

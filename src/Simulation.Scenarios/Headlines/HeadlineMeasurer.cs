@@ -3,12 +3,13 @@ using Simulation.Components;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
+using Simulation.Results.Statistics;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Statistics;
 
 namespace Simulation.Scenarios.Headlines;
 
@@ -235,7 +236,7 @@ internal sealed class HeadlineMeasurer
     private HeadlineOutcome Measure(MetricExpression expression, Window? window, HeadlineOutcome outcome)
     {
         Claim claim = Claims.Of(expression.Call, expression.Unit, expression.Divisor);
-        (double? value, Measurement? measured) =
+        (double? value, MetricReading? measured) =
             window is { } known && known.Start < known.End
                 ? expression.Evaluate(MeasurementsFor(expression), known)
                 : default;
@@ -251,8 +252,8 @@ internal sealed class HeadlineMeasurer
             Fault = claim is { IsPartial: true, Region: null } ? null : window?.Fault,
             Unit = expression.ResultUnit,
             Value = value,
-            Text = measured is Measurement.Endless ? DeclaredHeadline.Never : null,
-            IsLowerBound = measured is Measurement.AtLeast,
+            Text = measured is MetricReading.Endless ? DeclaredHeadline.Never : null,
+            IsLowerBound = measured is MetricReading.AtLeast,
             IsTotal = expression.IsTotal,
             IsInDoubt = _doubts.BearOn(claim, window),
         };

@@ -1,5 +1,5 @@
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Expressions;
+using Simulation.Measurement.Expressions;
 
 namespace Simulation.Scenarios.Headlines;
 

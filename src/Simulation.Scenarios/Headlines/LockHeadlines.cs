@@ -2,8 +2,8 @@ using Simulation.Checkers;
 using Simulation.Checkers.Specials;
 using Simulation.Histories;
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Headlines;
 

@@ -1,9 +1,9 @@
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Expectations;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expectations;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Headlines;
 
@@ -84,15 +84,15 @@ internal sealed record MetricExpression(MetricCall Call, MetricUnit Unit)
     }
 
     /// <summary>Returns the value in a window, or null if there is no data, and the underlying measurement.</summary>
-    public (double? Value, Measurement? Measured) Evaluate(IMeasurements measurements, Window window)
+    public (double? Value, MetricReading? Measured) Evaluate(IMeasurements measurements, Window window)
     {
-        (Quantity? Quantity, Measurement? Measured) Measure(MetricCall call) =>
+        (Quantity? Quantity, MetricReading? Measured) Measure(MetricCall call) =>
             measurements.Measure(call.Metric, call.Filters, window) is var measured
-            && measured is null or Measurement.Untold or Measurement.Endless
+            && measured is null or MetricReading.Untold or MetricReading.Endless
                 ? (null, measured)
                 : (MeasuredValue.Of(measured!, call.Aggregate, Unit, window), measured);
 
-        (Quantity? value, Measurement? source) = Measure(Call);
+        (Quantity? value, MetricReading? source) = Measure(Call);
         if (value is not null && Divisor is not null)
         {
             value = Measure(Divisor).Quantity is { } whole ? value.DividedBy(whole, ResultUnit) : null;

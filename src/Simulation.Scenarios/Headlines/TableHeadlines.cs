@@ -1,10 +1,11 @@
 using Simulation.Histories;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Measuring;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Headlines;

@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Expressions;
+using Simulation.Measurement.Expressions;
 
 namespace Simulation.Scenarios.Headlines;
 

@@ -1,11 +1,12 @@
 using Simulation.Components;
 using Simulation.Kernel.Determinism;
 using Simulation.Kernel.Options;
-using Simulation.Scenarios.Names;
+using Simulation.Language.Names;
+using Simulation.Language.Yaml;
+using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Yaml;
 
-namespace Simulation.Scenarios.Loading;
+namespace Simulation.Scenarios.Loader;
 
 /// <summary>
 /// Finds the nodes that components add to the topology, such as those of a planned shard or a Kubernetes cluster, so

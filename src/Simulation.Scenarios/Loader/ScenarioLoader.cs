@@ -1,12 +1,13 @@
 using Simulation.Components.Extensions;
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Swarms;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Matrix;
+using Simulation.Language.Names;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Products;
+using Simulation.Language.Swarms;
+using Simulation.Language.Yaml;
+using Simulation.Results.Running;
+using Simulation.Scenarios.Loader;
 
 namespace Simulation.Scenarios.Loading;
 

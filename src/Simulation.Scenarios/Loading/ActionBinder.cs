@@ -1,7 +1,7 @@
 using Simulation.Components.Scripts;
 using Simulation.Kernel.Faults;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -2,11 +2,12 @@ using System.Text.Json;
 using Simulation.Components;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Topologies;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Running;
+using Simulation.Language.Format;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Loading;

@@ -1,8 +1,8 @@
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Matrix;
+using Simulation.Language.Yaml;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Loading;
 

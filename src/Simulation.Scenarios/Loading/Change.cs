@@ -1,5 +1,6 @@
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Matrix;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Loading;

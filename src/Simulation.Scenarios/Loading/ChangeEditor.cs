@@ -1,9 +1,10 @@
 using Simulation.Components;
 using Simulation.Components.Workloads;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Products;
+using Simulation.Language.Format;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Loading;

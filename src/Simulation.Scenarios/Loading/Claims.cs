@@ -1,8 +1,8 @@
 using Simulation.Checkers;
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Loading;
 

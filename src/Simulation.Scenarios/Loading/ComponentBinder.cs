@@ -3,12 +3,12 @@ using Simulation.Components.Calls;
 using Simulation.Components.Products;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Format;
+using Simulation.Language.Names;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

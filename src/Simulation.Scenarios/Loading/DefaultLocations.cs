@@ -1,9 +1,9 @@
 using System.Globalization;
 using Simulation.Components;
 using Simulation.Kernel.Options;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Options;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,11 +1,11 @@
 using Simulation.Components.Products;
 using Simulation.Components.Sharding;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Swarms;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Products;
+using Simulation.Language.Swarms;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,6 +1,6 @@
 using Simulation.Components;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,12 +1,12 @@
 using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Format;
+using Simulation.Language.Names;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,6 +1,6 @@
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Options;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,7 +1,7 @@
 using Simulation.Components;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Nodes;
-using Simulation.Scenarios.Names;
+using Simulation.Language.Names;
 
 namespace Simulation.Scenarios.Loading;
 

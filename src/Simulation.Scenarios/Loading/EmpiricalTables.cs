@@ -1,5 +1,5 @@
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Options;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -2,8 +2,8 @@ using System.Globalization;
 using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -3,9 +3,9 @@ using Simulation.Checkers;
 using Simulation.Components;
 using Simulation.Components.Extensions;
 using Simulation.Kernel;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 
@@ -14,7 +14,7 @@ namespace Simulation.Scenarios.Loading;
 /// </summary>
 /// <param name="options">The load options, which restrict user code and supply the base catalogue.</param>
 /// <param name="problems">The list that receives errors.</param>
-public sealed class ExtensionBinder(LoadOptions options, ProblemList problems)
+internal sealed class ExtensionBinder(LoadOptions options, ProblemList problems)
 {
     /// <summary>The scenario key that lists extensions.</summary>
     public const string Key = "extensions";

@@ -1,10 +1,10 @@
 using Simulation.Components;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Faults;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Swarms;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Problems;
+using Simulation.Language.Swarms;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

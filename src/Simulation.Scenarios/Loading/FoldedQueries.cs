@@ -1,5 +1,5 @@
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Matrix;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,3 +1,4 @@
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Loading;

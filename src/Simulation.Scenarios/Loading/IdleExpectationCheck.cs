@@ -1,10 +1,10 @@
 using Simulation.Checkers;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
+using Simulation.Measurement.Expressions;
 
 namespace Simulation.Scenarios.Loading;
 

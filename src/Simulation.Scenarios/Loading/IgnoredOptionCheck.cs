@@ -1,7 +1,7 @@
 using Simulation.Components;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

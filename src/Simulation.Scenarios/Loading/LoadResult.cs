@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
 using Simulation.Components.Scripts;
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Matrix;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 
@@ -64,7 +64,7 @@ internal sealed record LoadedScript(
     public IEnumerable<ScriptUse> UsesOf(params IEnumerable<string> functions) =>
         Compiled.ReachableFrom(functions).SelectMany(one => one.Uses);
 
-    /// <summary>Returns a scenario with the script in the form of <see cref="Format.StoredScriptOptions"/>.</summary>
+    /// <summary>Returns a scenario with the script in the form of <see cref="Simulation.Language.Format.StoredScriptOptions"/>.</summary>
     public YamlMap AddTo(YamlMap scenario)
     {
         ScriptText source = Compiled.Source;

@@ -1,8 +1,8 @@
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
+using Simulation.Measurement.Expressions;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,11 +1,12 @@
-using Simulation.Scenarios.Expectations;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Names;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
+using Simulation.Measurement.Expectations;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

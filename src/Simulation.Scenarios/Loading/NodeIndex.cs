@@ -1,5 +1,5 @@
 using Simulation.Kernel.Topologies;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
 namespace Simulation.Scenarios.Loading;
 

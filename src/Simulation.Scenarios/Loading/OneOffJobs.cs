@@ -1,6 +1,6 @@
 using Simulation.Components.Scripts;
 using Simulation.Components.Workloads;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,6 +1,6 @@
 using Simulation.Components;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Options;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -2,8 +2,8 @@ using System.Collections;
 using Simulation.Components;
 using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Options;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

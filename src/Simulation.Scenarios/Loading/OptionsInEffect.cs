@@ -1,7 +1,7 @@
 using Simulation.Components.Workloads;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Options;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

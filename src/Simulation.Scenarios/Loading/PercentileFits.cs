@@ -2,13 +2,13 @@ using System.Globalization;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 
 /// <summary>Describes the log-normal distributions that are fitted to a scenario's percentiles.</summary>
-public static class PercentileFits
+internal static class PercentileFits
 {
     /// <summary>
     /// Each pair of percentiles once, in the order of the text, such as

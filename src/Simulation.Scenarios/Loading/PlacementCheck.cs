@@ -2,9 +2,9 @@ using Simulation.Components.Placement;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Format;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

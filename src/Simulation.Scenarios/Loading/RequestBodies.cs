@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

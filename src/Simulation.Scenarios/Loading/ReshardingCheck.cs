@@ -2,10 +2,10 @@ using Simulation.Components.Placement;
 using Simulation.Components.Sharding;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Swarms;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Problems;
+using Simulation.Language.Swarms;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,7 +1,7 @@
 using Simulation.Components.Products;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 
@@ -9,7 +9,7 @@ namespace Simulation.Scenarios.Loading;
 /// <remarks>
 /// The defaults are comments, because setting an option that has no effect in the chosen mode is an error.
 /// </remarks>
-public static class ResolvedDefaults
+internal static class ResolvedDefaults
 {
     /// <summary>Returns <see cref="ScenarioCell.Resolved"/> with the defaults as comments after each map.</summary>
     public static string Write(ScenarioCell cell)

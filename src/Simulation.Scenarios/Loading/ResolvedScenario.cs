@@ -1,5 +1,5 @@
-using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Yaml;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Loading;
 

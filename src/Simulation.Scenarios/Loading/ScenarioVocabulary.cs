@@ -1,7 +1,8 @@
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Secrecy;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Matrix;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
+using Simulation.Results.Problems;
+using Simulation.Results.Secrecy;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,6 +1,6 @@
 using Simulation.Components.Scripts;
-using Simulation.Scenarios.Expectations;
-using Simulation.Scenarios.Measuring;
+using Simulation.Measurement.Expectations;
+using Simulation.Measurement.Measuring;
 
 namespace Simulation.Scenarios.Loading;
 

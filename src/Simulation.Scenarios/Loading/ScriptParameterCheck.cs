@@ -2,7 +2,7 @@ using System.Globalization;
 using Simulation.Components.Scripts;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,10 +1,10 @@
 using Simulation.Components.Extensions;
 using Simulation.Components.Scripts;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Format;
+using Simulation.Language.Matrix;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Scripts;
 
 namespace Simulation.Scenarios.Loading;

@@ -1,9 +1,9 @@
 using Simulation.Components;
 using Simulation.Components.Scripts;
 using Simulation.Components.Workloads;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

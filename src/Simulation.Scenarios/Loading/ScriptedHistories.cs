@@ -1,10 +1,10 @@
 using Simulation.Components;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Loading;
 

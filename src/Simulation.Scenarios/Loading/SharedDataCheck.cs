@@ -1,6 +1,6 @@
 using Simulation.Components.Workloads;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,9 +1,9 @@
 using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Stores.Levels;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Format;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,9 +1,9 @@
 using System.Reflection;
 using Simulation.Components;
 using Simulation.Kernel.Randomness;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -4,8 +4,8 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Names;
+using Simulation.Language.Format;
+using Simulation.Language.Names;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Format;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

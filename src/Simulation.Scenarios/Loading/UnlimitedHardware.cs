@@ -4,11 +4,12 @@ using Simulation.Components.Workloads;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,7 +1,7 @@
 using Simulation.Components;
 using Simulation.Components.Workloads;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

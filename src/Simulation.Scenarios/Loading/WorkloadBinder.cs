@@ -4,10 +4,10 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Names;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 

@@ -1,7 +1,8 @@
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Products;
+using Simulation.Language.Matrix;
+using Simulation.Language.Names;
+using Simulation.Language.Problems;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Loading;

@@ -3,6 +3,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Causes;
 
 namespace Simulation.Scenarios.Running;

@@ -1,8 +1,8 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Measurement.Facts;
 using Simulation.Scenarios.Causes;
-using Simulation.Scenarios.Facts;
 
 namespace Simulation.Scenarios.Running;
 

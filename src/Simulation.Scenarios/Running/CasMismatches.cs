@@ -1,6 +1,7 @@
 using Simulation.Checkers;
 using Simulation.Histories;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 

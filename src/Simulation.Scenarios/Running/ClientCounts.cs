@@ -1,8 +1,9 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Measuring;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 

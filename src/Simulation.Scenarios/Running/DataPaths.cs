@@ -1,7 +1,7 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
+using Simulation.Measurement.Facts;
 using Simulation.Scenarios.Auditing;
-using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Scenarios.Running;

@@ -1,4 +1,5 @@
 using Simulation.Kernel.Nodes;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 

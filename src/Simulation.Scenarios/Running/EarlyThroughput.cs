@@ -1,4 +1,5 @@
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 

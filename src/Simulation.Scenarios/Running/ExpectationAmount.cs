@@ -1,7 +1,8 @@
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Expectations;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Measuring;
+using Simulation.Measurement.Expectations;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 
@@ -26,14 +27,14 @@ internal static class ExpectationAmount
 
     private static NoisyValue? OfMetric(Expectation.Compare compare, RunMeasurements run, Window window)
     {
-        Measurement? measured = run.Measure(compare.Metric.Metric, compare.Metric.Filters, window);
-        return (measured is Measurement.AtLeast least ? least.Known : measured, compare.Divisor) switch
+        MetricReading? measured = run.Measure(compare.Metric.Metric, compare.Metric.Filters, window);
+        return (measured is MetricReading.AtLeast least ? least.Known : measured, compare.Divisor) switch
         {
-            (Measurement.Endless, _) => NoisyValue.Endless,
-            (Measurement.Length length, null) => NoisyValue.OfMagnitude(length.Value.Nanoseconds),
-            (Measurement.Total total, null) when compare.Unit is MetricUnit.Count or MetricUnit.Rate =>
+            (MetricReading.Endless, _) => NoisyValue.Endless,
+            (MetricReading.Length length, null) => NoisyValue.OfMagnitude(length.Value.Nanoseconds),
+            (MetricReading.Total total, null) when compare.Unit is MetricUnit.Count or MetricUnit.Rate =>
                 NoisyValue.OfCount(total.Value),
-            (Measurement.Share { Whole: > 0 } share, null) => new(
+            (MetricReading.Share { Whole: > 0 } share, null) => new(
                 (double)share.Part / share.Whole,
                 NoisyValue.OfCount(Math.Min(share.Part, share.Whole - share.Part)).Margin / share.Whole
             ),

@@ -1,7 +1,8 @@
 using System.Runtime.InteropServices;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 

@@ -1,4 +1,5 @@
 using Simulation.Kernel.Faults;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 

@@ -2,7 +2,7 @@ using Simulation.Checkers;
 using Simulation.Components.Scripts;
 using Simulation.Components.Stores;
 using Simulation.Histories;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 
 namespace Simulation.Scenarios.Running;
 

@@ -7,8 +7,8 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.Measurement.Facts;
 using Simulation.Scenarios.Auditing;
-using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Scenarios.Running;

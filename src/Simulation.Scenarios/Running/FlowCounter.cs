@@ -1,5 +1,6 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 

@@ -1,5 +1,6 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 

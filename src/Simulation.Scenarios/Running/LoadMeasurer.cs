@@ -3,11 +3,12 @@ using Simulation.Histories;
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
+using Simulation.Language.Slo;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Slo;
 
 namespace Simulation.Scenarios.Running;
 

@@ -2,9 +2,10 @@ using Simulation.Kernel;
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Measuring;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 
@@ -53,8 +54,8 @@ internal static class MetricOutcomes
             ? OutcomesOf(series.Samples, measured.Start)
             : ScriptMeasurement.Of(series, measured with { Start = SimTime.Zero }) switch
             {
-                Measurement.Total total => [new(series.Name, total.Value, "count", 1)],
-                Measurement.Share(var held, > 0 and var all) =>
+                MetricReading.Total total => [new(series.Name, total.Value, "count", 1)],
+                MetricReading.Share(var held, > 0 and var all) =>
                 [
                     new(series.Name, held == all ? 1 : Math.Min((double)held / all, AlmostOne), "ratio", all),
                 ],

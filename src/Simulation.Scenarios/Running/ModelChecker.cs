@@ -2,10 +2,11 @@ using Simulation.Checkers;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
+using Simulation.Language.Format;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Evidence;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Format;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Scenarios.Running;

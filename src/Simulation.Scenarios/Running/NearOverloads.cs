@@ -1,8 +1,9 @@
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Measuring;
+using Simulation.Measurement.Recovery;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Recovery;
 
 namespace Simulation.Scenarios.Running;
 

@@ -4,7 +4,7 @@ using Simulation.Components.Scripts;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Scenarios.Running;

@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Measurement.Facts;
 using Simulation.Scenarios.Auditing;
-using Simulation.Scenarios.Facts;
 
 namespace Simulation.Scenarios.Running;
 

@@ -1,7 +1,7 @@
 using Simulation.Checkers.Durability;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 
 namespace Simulation.Scenarios.Running;
 

@@ -2,6 +2,7 @@ using Simulation.Components.Placement;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 

@@ -1,8 +1,8 @@
 using Simulation.Components.Sharding;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
+using Simulation.Language.Swarms;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Swarms;
 
 namespace Simulation.Scenarios.Running;
 

@@ -3,7 +3,7 @@ using Simulation.Components;
 using Simulation.Kernel;
 using Simulation.Kernel.Events;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
+using Simulation.Measurement.Expressions;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Scenarios.Running;

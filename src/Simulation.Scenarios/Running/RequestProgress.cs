@@ -1,7 +1,8 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 

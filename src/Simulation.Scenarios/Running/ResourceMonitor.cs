@@ -1,6 +1,7 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Scenarios.Running;

@@ -4,7 +4,7 @@ using System.Text;
 namespace Simulation.Scenarios.Running;
 
 /// <summary>Derives a run's id from its inputs, so that it is the same on every machine.</summary>
-public static class RunId
+internal static class RunId
 {
     /// <summary>
     /// The engine version. It is increased when the same scenario and seed produce different output.

@@ -3,15 +3,17 @@ using Simulation.Components.Workloads;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Language.Swarms;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Measuring;
+using Simulation.Measurement.Recovery;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
+using Simulation.Results.Slo;
 using Simulation.Scenarios.Evidence;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Headlines;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Slo;
-using Simulation.Scenarios.Swarms;
 
 namespace Simulation.Scenarios.Running;
 
@@ -21,7 +23,7 @@ namespace Simulation.Scenarios.Running;
 /// </summary>
 /// <param name="cell">The cell that was run.</param>
 /// <param name="namesObserved">See <see cref="RunOptions.NamesObserved"/>.</param>
-public sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
+internal sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
 {
     /// <summary>Whether the run was cut short, in which case no expectation or model is checked.</summary>
     public bool IsCut { get; init; }

@@ -3,6 +3,7 @@ using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 

@@ -1,7 +1,7 @@
 using Simulation.Components;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Scenarios.Running;

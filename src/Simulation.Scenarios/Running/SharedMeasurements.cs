@@ -3,7 +3,7 @@ using Simulation.Checkers.Durability;
 using Simulation.Checkers.Staleness;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 
 namespace Simulation.Scenarios.Running;
 

@@ -1,7 +1,8 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
+using Simulation.Language.Slo;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Slo;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Slo;
 
 namespace Simulation.Scenarios.Running;
 

@@ -1,6 +1,7 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expectations;
-using Simulation.Scenarios.Expressions;
+using Simulation.Measurement.Expectations;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Scenarios.Running;
@@ -10,7 +11,7 @@ namespace Simulation.Scenarios.Running;
 /// <param name="End">
 /// The end of the last second in which the condition held. The run is evaluated up to this time.
 /// </param>
-public sealed record EarlyStop(string Because, SimTime End);
+internal sealed record EarlyStop(string Because, SimTime End);
 
 /// <summary>Evaluates the conditions under <c>stop:</c> for each second of a run.</summary>
 internal sealed class StopMonitor(IReadOnlyList<PlannedStop> stops)

@@ -2,6 +2,7 @@ using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Nodes;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Setup;
 

@@ -7,9 +7,11 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Causes;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Setup;
+using FaultActivation = Simulation.Results.Running.FaultActivation;
 
 namespace Simulation.Scenarios.Running;
 

@@ -2,6 +2,7 @@ using Simulation.Components;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 

@@ -2,7 +2,8 @@ using Simulation.Checkers;
 using Simulation.Checkers.Sessions;
 using Simulation.Checkers.Transactions.Truth;
 using Simulation.Histories;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Running;
 

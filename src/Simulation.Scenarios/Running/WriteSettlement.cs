@@ -3,10 +3,10 @@ using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Measuring;
 using Simulation.Scenarios.Auditing;
-using Simulation.Scenarios.Facts;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Measuring;
 
 namespace Simulation.Scenarios.Running;
 

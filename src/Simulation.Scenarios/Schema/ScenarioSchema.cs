@@ -4,17 +4,17 @@ using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
+using Simulation.Language.Matrix;
+using Simulation.Language.Options;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Schema;
 
 /// <summary>Generates the JSON Schema of scenario files from the options records and the catalogues.</summary>
-public static partial class ScenarioSchema
+internal static partial class ScenarioSchema
 {
     private static readonly JsonSerializerOptions IndentedJson = new()
     {

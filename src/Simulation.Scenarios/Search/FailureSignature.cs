@@ -1,5 +1,6 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Search;
@@ -16,7 +17,12 @@ namespace Simulation.Scenarios.Search;
 /// operations. Covers the whole run if the time of the failure is unknown. For lost writes, these are the classes
 /// of the faults that destroyed the most of them.
 /// </param>
-public sealed record FailureSignature(string Claim, string Anomalies, string Components, string FaultClasses)
+internal sealed record FailureSignature(
+    string Claim,
+    string Anomalies,
+    string Components,
+    string FaultClasses
+)
 {
     /// <summary>
     /// Describes the faults of the run that a component is not designed to survive, and under which the real product

@@ -14,7 +14,7 @@ namespace Simulation.Scenarios.Search;
 /// </remarks>
 /// <param name="firstSeed">The first seed to try.</param>
 /// <param name="cells">How many matrix cells the scenario has.</param>
-public sealed class GuidedSearch(ulong firstSeed, int cells)
+internal sealed class GuidedSearch(ulong firstSeed, int cells)
 {
     /// <summary>One in this many trials uses a new seed.</summary>
     private const int FreshDrawInterval = 4;

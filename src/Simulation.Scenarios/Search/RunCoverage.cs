@@ -5,10 +5,11 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Language.Names;
+using Simulation.Language.Swarms;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Names;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Swarms;
 
 namespace Simulation.Scenarios.Search;
 
@@ -22,7 +23,7 @@ namespace Simulation.Scenarios.Search;
 /// Based on the edge hit counts of M. Zalewski's American Fuzzy Lop (technical details, section 1), with faults
 /// and events instead of branches.
 /// </remarks>
-public sealed class RunCoverage
+internal sealed class RunCoverage
 {
     private const string NoFault = "no fault";
 

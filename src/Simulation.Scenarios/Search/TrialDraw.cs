@@ -9,7 +9,7 @@ namespace Simulation.Scenarios.Search;
 /// <param name="Cell">The index of the matrix cell.</param>
 /// <param name="Seed">The seed, which also determines the rest of the run.</param>
 /// <param name="Mutations">The mutation ids. Each mutation applies to the result of the previous ones.</param>
-public sealed record TrialDraw(int Cell, ulong Seed, IReadOnlyList<int> Mutations)
+internal sealed record TrialDraw(int Cell, ulong Seed, IReadOnlyList<int> Mutations)
 {
     /// <summary>The maximum number of mutations in a trial.</summary>
     public const int MutationsMax = 32;

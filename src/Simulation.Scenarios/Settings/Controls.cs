@@ -1,7 +1,8 @@
 using Simulation.Components;
+using Simulation.Language.Matrix;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Products;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Settings;
@@ -128,7 +129,10 @@ internal static class Controls
     private static Control? OfParameter(Parameter parameter, Setting[] settings, int useCount, bool hasScript)
     {
         string value = parameter.Value.Text;
-        if ((useCount == 0 && !hasScript) || Problems.Redaction.IsSensitive($"{parameter.Name}={value}"))
+        if (
+            (useCount == 0 && !hasScript)
+            || Simulation.Results.Problems.Redaction.IsSensitive($"{parameter.Name}={value}")
+        )
         {
             return null;
         }

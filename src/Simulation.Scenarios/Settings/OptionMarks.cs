@@ -2,8 +2,8 @@ using System.Reflection;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
+using Simulation.Language.Options;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Options;
 
 namespace Simulation.Scenarios.Settings;
 

@@ -3,10 +3,12 @@ using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Determinism;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
+using Simulation.Results.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Products;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 

@@ -1,5 +1,6 @@
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Products;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Settings;

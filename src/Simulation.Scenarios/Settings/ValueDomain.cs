@@ -4,7 +4,7 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Options;
+using Simulation.Language.Options;
 
 namespace Simulation.Scenarios.Settings;
 

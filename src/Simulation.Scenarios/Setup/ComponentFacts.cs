@@ -4,9 +4,9 @@ using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.Results.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Setup;
 

@@ -1,11 +1,12 @@
 using System.Globalization;
 using Simulation.Components.Products;
 using Simulation.Kernel.Topologies;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
+using Simulation.Language.Names;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Names;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Setup;

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Activation = Simulation.Kernel.Faults.FaultActivation;
 
 namespace Simulation.Scenarios.Setup;

@@ -1,8 +1,9 @@
 using Simulation.Components.Stores;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
+using Simulation.Language.Yaml;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Scenarios.Setup;

@@ -2,7 +2,7 @@ using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.Setup;
 

@@ -1,8 +1,8 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Setup;
 

@@ -1,8 +1,8 @@
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Setup;
 

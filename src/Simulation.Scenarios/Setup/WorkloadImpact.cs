@@ -2,8 +2,8 @@ using Simulation.Components;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.Setup;
 

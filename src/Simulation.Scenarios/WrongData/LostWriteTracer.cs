@@ -2,9 +2,9 @@ using Simulation.Components.Waits;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Recovery;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.WrongData;
 

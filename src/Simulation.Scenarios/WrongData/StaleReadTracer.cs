@@ -2,8 +2,8 @@ using Simulation.Checkers.Staleness;
 using Simulation.Components.Waits;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
 
 namespace Simulation.Scenarios.WrongData;
 

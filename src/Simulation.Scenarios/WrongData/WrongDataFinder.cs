@@ -1,8 +1,10 @@
 using Simulation.Checkers.Staleness;
 using Simulation.Components.Waits;
 using Simulation.Histories;
-using Simulation.Scenarios.Facts;
-using Simulation.Scenarios.Recovery;
+using Simulation.Measurement.Facts;
+using Simulation.Measurement.Recovery;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Scenarios.WrongData;

@@ -1,7 +1,8 @@
 using System.Globalization;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Yaml;
 

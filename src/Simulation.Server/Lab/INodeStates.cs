@@ -1,7 +1,7 @@
 namespace Simulation.Server.Lab;
 
 /// <summary>Replays a stored run to get the state of its nodes.</summary>
-public interface INodeStates
+internal interface INodeStates
 {
     /// <summary>Returns the state of every node after all events up to and including a given time.</summary>
     /// <param name="folder">The run's results folder.</param>
@@ -18,9 +18,9 @@ public interface INodeStates
 /// <summary>The node states at one instant of a replay.</summary>
 /// <param name="Nodes">The state of each node.</param>
 /// <param name="Warning">How the replay differs from the stored run, or null if it does not.</param>
-public sealed record ReplayedNodes(IReadOnlyList<NodeState> Nodes, string? Warning);
+internal sealed record ReplayedNodes(IReadOnlyList<NodeState> Nodes, string? Warning);
 
 /// <summary>The state of one node.</summary>
 /// <param name="Name">The node's name.</param>
 /// <param name="State">The node's own description of its state.</param>
-public sealed record NodeState(string Name, string State);
+internal sealed record NodeState(string Name, string State);

@@ -1,7 +1,7 @@
 namespace Simulation.Server.Lab;
 
 /// <summary>Interprets the specifications of stored sweeps, whose format the server does not know.</summary>
-public interface ISweptTrials
+internal interface ISweptTrials
 {
     /// <summary>Returns the trials of a sweep, or null if its specification cannot be read.</summary>
     /// <param name="brief">The stored sweep specification.</param>
@@ -12,10 +12,10 @@ public interface ISweptTrials
 /// <param name="IsOfThisVersion">Whether this version of simlab ran them. Another version may give different
 /// results for the same seed.</param>
 /// <param name="Of">Returns the trial with a given number, or null if there is none.</param>
-public sealed record SweptTrials(bool IsOfThisVersion, Func<int, SweptTrial?> Of);
+internal sealed record SweptTrials(bool IsOfThisVersion, Func<int, SweptTrial?> Of);
 
 /// <summary>A description of one trial, for display.</summary>
 /// <param name="Seed">The seed, with the mutations if the sweep was guided.</param>
 /// <param name="Cell">The matrix cell, such as <c>protocol=raft</c>, or empty if there is only one.</param>
 /// <param name="Command">The command that reruns the trial and stores its report.</param>
-public sealed record SweptTrial(string Seed, string Cell, string Command);
+internal sealed record SweptTrial(string Seed, string Cell, string Command);

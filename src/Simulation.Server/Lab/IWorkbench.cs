@@ -5,7 +5,7 @@ namespace Simulation.Server.Lab;
 /// <summary>
 /// The back end of the scenario editor, which lets a local browser open, validate and run scenarios.
 /// </summary>
-public interface IWorkbench
+internal interface IWorkbench
 {
     /// <summary>
     /// Returns the scenarios that the editor offers, with the user's files before the bundled ones.
@@ -75,7 +75,7 @@ public interface IWorkbench
 /// <param name="Playback">The text of the run's <c>playback.json</c>, or null if it could not run.</param>
 /// <param name="Resolved">The scenario that repeats the run. Its secrets are not masked.</param>
 /// <param name="Problems">Why there is no playback, or else warnings about the added faults.</param>
-public sealed record Rerun(string? Playback, string Resolved, IReadOnlyList<string> Problems)
+internal sealed record Rerun(string? Playback, string Resolved, IReadOnlyList<string> Problems)
 {
     /// <summary>The scenario as its author would write it, with its secrets, or null if it is unknown.</summary>
     [JsonInclude]
@@ -98,7 +98,7 @@ public sealed record Rerun(string? Playback, string Resolved, IReadOnlyList<stri
 /// <param name="Name">The scenario's name or path.</param>
 /// <param name="Title">The scenario's title, or empty if it has none.</param>
 /// <param name="IsFile">True for a user's file, false for a bundled scenario.</param>
-public sealed record OfferedScenario(string Name, string Title, bool IsFile);
+internal sealed record OfferedScenario(string Name, string Title, bool IsFile);
 
 /// <summary>An error or warning in a scenario.</summary>
 /// <param name="Line">The one-based line, or 0 if the problem is not in the submitted text.</param>
@@ -106,22 +106,22 @@ public sealed record OfferedScenario(string Name, string Title, bool IsFile);
 /// <param name="Length">The number of characters to highlight.</param>
 /// <param name="IsWarning">Whether the scenario can run despite the problem.</param>
 /// <param name="Message">The description, with a suggested fix if there is one.</param>
-public sealed record ScenarioProblem(int Line, int Column, int Length, bool IsWarning, string Message);
+internal sealed record ScenarioProblem(int Line, int Column, int Length, bool IsWarning, string Message);
 
 /// <summary>The topology diagram of one design of a scenario.</summary>
 /// <param name="Designs">The names of all designs.</param>
 /// <param name="Design">The index of the design that is drawn.</param>
 /// <param name="Html">The diagram, with all names escaped.</param>
-public sealed record ScenarioDiagram(IReadOnlyList<string> Designs, int Design, string Html);
+internal sealed record ScenarioDiagram(IReadOnlyList<string> Designs, int Design, string Html);
 
 /// <summary>The progress of a running scenario.</summary>
 /// <param name="Percent">The completed percentage, from 0 to 100.</param>
 /// <param name="Words">A description of the current run.</param>
-public sealed record RunProgress(int Percent, string Words);
+internal sealed record RunProgress(int Percent, string Words);
 
 /// <summary>The outcome of running a scenario.</summary>
 /// <param name="Exit">The exit code of the process.</param>
 /// <param name="Folder">The report's folder relative to the results folder, with forward slashes, or null if
 /// there is no report.</param>
 /// <param name="Said">The text output of the process.</param>
-public sealed record FinishedRun(int Exit, string? Folder, string Said);
+internal sealed record FinishedRun(int Exit, string? Folder, string Said);

@@ -4,7 +4,7 @@ using Simulation.Reports.Comparisons;
 namespace Simulation.Server.Lab;
 
 /// <summary>The settings of a <see cref="LabServer"/>.</summary>
-public sealed record ServerOptions
+internal sealed record ServerOptions
 {
     /// <summary>The results folder to serve.</summary>
     public required string Root { get; init; }

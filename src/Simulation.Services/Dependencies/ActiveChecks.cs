@@ -1,12 +1,13 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Routing;
 using Simulation.Components.Services.Balancing;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
+using Simulation.Services.Routing;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>
 /// Periodically health-checks each replica, regardless of traffic, and ejects those that time out, refuse or

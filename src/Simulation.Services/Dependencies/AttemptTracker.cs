@@ -1,11 +1,11 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Services.Jobs;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Jobs;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>Tracks a caller's open attempts to one component. An operation may have several.</summary>
 /// <param name="callContext">The caller's timer functions.</param>

@@ -1,12 +1,14 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Routing;
-using Simulation.Components.Services.Jobs;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Jobs;
+using Simulation.Services.Options;
+using Simulation.Services.Routing;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>
 /// Calls a component through the client that the component supplies, such as a database driver or a producer. That

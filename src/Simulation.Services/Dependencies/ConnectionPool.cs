@@ -1,12 +1,14 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Services.Jobs;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Jobs;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>One replica's connections to one store. Requests wait for a connection in arrival order.</summary>
 internal sealed class ConnectionPool

@@ -1,7 +1,9 @@
-using Simulation.Components.Services.Jobs;
+using Simulation.Components;
 using Simulation.Kernel.Nodes;
+using Simulation.Services.Jobs;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>The connection pools of one incarnation of a service replica.</summary>
 internal sealed class ConnectionPools

@@ -1,13 +1,14 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Routing;
 using Simulation.Components.Services.Balancing;
-using Simulation.Components.Services.Jobs;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Jobs;
+using Simulation.Services.Routing;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>
 /// A service replica's client for one component. It balances attempts over the component's replicas and

@@ -1,13 +1,15 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Services.Balancing;
-using Simulation.Components.Services.Mesh.Sidecars;
-using Simulation.Components.Services.Rpc;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
+using Simulation.Services.Mesh.Sidecars;
+using Simulation.Services.Options;
+using Simulation.Services.Rpc;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>Creates a service replica's clients for its dependencies.</summary>
 /// <param name="name">The service's name.</param>

@@ -1,11 +1,11 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Services.Balancing;
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
+using Simulation.Services.Jobs;
+using Simulation.Services.Mesh.Sidecars;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>
 /// Chooses the replica for each attempt of a service at one dependency: the leader or shard that the request needs, or

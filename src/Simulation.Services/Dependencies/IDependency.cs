@@ -1,10 +1,10 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Routing;
-using Simulation.Components.Services.Jobs;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
+using Simulation.Services.Jobs;
+using Simulation.Services.Routing;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>A client for a component that a process calls, which manages individual attempts.</summary>
 internal interface IDependency

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>A replica of a service, as opposed to one of a gateway or a store.</summary>
 internal interface IServiceProcess

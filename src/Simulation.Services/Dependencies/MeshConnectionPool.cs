@@ -1,7 +1,7 @@
 using Simulation.Components.Services.Balancing;
-using Simulation.Components.Services.Jobs;
+using Simulation.Services.Jobs;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>
 /// One caller's connections to the replicas of a mesh member, and the tries that wait for one. An HTTP/1.1 connection

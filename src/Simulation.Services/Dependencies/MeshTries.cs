@@ -1,14 +1,14 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Services.Balancing;
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Jobs;
+using Simulation.Services.Mesh.Sidecars;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>Applies a mesh's limits, timeouts and retry conditions to the tries of one caller at one member.</summary>
 /// <param name="rules">The mesh rules for these calls.</param>

@@ -1,7 +1,8 @@
-using Simulation.Components.Services.Jobs;
+using Simulation.Components;
 using Simulation.Components.Waits;
+using Simulation.Services.Jobs;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>Counts a replica's calls in flight to each dependency, to explain what its workers wait for.</summary>
 /// <param name="components">The dependencies in configured order.</param>

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>The metrics of one replica's connection pool. All replicas share the counter and the waits.</summary>
 internal sealed class PoolMeters

@@ -1,10 +1,10 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Routing;
 using Simulation.Components.Services.Balancing;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Routing;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>Probes draining and unconnected replicas to detect when they are back.</summary>
 /// <param name="callContext">The caller's send and timer functions.</param>

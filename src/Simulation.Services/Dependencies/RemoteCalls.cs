@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Components.Services.Balancing;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>Reports the calls that the default balancer sends to another region without need.</summary>
 /// <param name="caller">The calling replica.</param>

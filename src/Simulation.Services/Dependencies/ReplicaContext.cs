@@ -1,13 +1,13 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Services.Policies;
-using Simulation.Components.Services.Rpc;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
+using Simulation.Services.Policies;
+using Simulation.Services.Rpc;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>The replica context that a service's parts need.</summary>
 /// <param name="Self">The replica.</param>

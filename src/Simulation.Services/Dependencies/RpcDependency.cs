@@ -1,14 +1,14 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Routing;
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Rpc;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Jobs;
+using Simulation.Services.Routing;
+using Simulation.Services.Rpc;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>
 /// A client for a component that is called over gRPC. Each attempt is a call on the channel.

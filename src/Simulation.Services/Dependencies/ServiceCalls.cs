@@ -1,9 +1,6 @@
 using Polly;
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Routing;
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Mesh.Sidecars;
-using Simulation.Components.Services.Policies;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
@@ -11,8 +8,13 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Jobs;
+using Simulation.Services.Mesh.Sidecars;
+using Simulation.Services.Options;
+using Simulation.Services.Policies;
+using Simulation.Services.Routing;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>Makes a service replica's outgoing calls, through its policy if it has one.</summary>
 internal sealed class ServiceCalls

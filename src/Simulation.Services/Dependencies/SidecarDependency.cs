@@ -1,12 +1,12 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Routing;
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Jobs;
+using Simulation.Services.Mesh.Sidecars;
+using Simulation.Services.Routing;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>
 /// A client for a mesh member that is called through the replica's sidecar, which balances and retries.

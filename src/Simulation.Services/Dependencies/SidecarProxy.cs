@@ -1,14 +1,16 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Routing;
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Components.Spans;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Services.Jobs;
+using Simulation.Services.Mesh.Sidecars;
+using Simulation.Services.Options;
+using Simulation.Services.Routing;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Dependencies;
 
 /// <summary>
 /// A replica's sidecar proxy. It applies the mesh rules to outgoing calls and forwards incoming calls to the

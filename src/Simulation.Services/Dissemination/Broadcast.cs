@@ -1,14 +1,15 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Dissemination;
+namespace Simulation.Services.Dissemination;
 
 /// <summary>
 /// Grow-only sets that are replicated on every node. An element added at one node spreads to the others by
 /// flooding or gossip. Use it with the <c>set</c> workload.
 /// </summary>
-public static class Broadcast
+internal static class Broadcast
 {
     /// <summary>The catalogue entry.</summary>
     public static ComponentKind Kind { get; } = new BroadcastDefinition().ToKind();

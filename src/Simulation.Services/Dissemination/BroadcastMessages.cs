@@ -1,8 +1,8 @@
+using Simulation.Components;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
-using Simulation.Kernel.Tracing;
 
-namespace Simulation.Components.Dissemination;
+namespace Simulation.Services.Dissemination;
 
 /// <summary>A set element that is broadcast to all nodes.</summary>
 /// <param name="Key">The key of the set.</param>
@@ -18,7 +18,6 @@ internal sealed record Element(string Key, Value Item, int Operation)
 }
 
 /// <summary>Carries elements to another node.</summary>
-[TraceName("Simulation.Components.Dissemination.Told")]
 internal sealed record Gossip(Element[] Elements) : ISized
 {
     /// <inheritdoc/>
@@ -26,7 +25,6 @@ internal sealed record Gossip(Element[] Elements) : ISized
 }
 
 /// <summary>Acknowledges elements and reports which of them the receiver already had.</summary>
-[TraceName("Simulation.Components.Dissemination.Heard")]
 internal sealed record GossipAck(Element[] Elements, bool[] WereKnown) : ISized
 {
     /// <inheritdoc/>

@@ -1,11 +1,12 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Dissemination;
+namespace Simulation.Services.Dissemination;
 
 /// <summary>How an element spreads to the other nodes.</summary>
-public enum SpreadRule
+internal enum SpreadRule
 {
     /// <summary>Each node forwards new elements to all its neighbours except the sender.</summary>
     Flood,
@@ -15,7 +16,7 @@ public enum SpreadRule
 }
 
 /// <summary>The topology of the overlay network.</summary>
-public enum OverlayShape
+internal enum OverlayShape
 {
     /// <summary>Every node is connected to every other node.</summary>
     Full,
@@ -34,7 +35,7 @@ public enum OverlayShape
 }
 
 /// <summary>Options for a component of kind <c>broadcast</c>.</summary>
-public sealed record BroadcastOptions : IValidatedOptions, IConditionalOptions
+internal sealed record BroadcastOptions : IValidatedOptions, IConditionalOptions
 {
     private readonly int? _treeDegree;
 

@@ -4,7 +4,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Dissemination;
+namespace Simulation.Services.Dissemination;
 
 /// <summary>
 /// Records when each node learns each element, for the metrics and ground truth. It survives node crashes.

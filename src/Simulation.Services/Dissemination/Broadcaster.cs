@@ -4,7 +4,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 
-namespace Simulation.Components.Dissemination;
+namespace Simulation.Services.Dissemination;
 
 /// <summary>
 /// A node that stores sets, accepts new elements from clients and spreads them. It acknowledges an addition

@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Dissemination;
+namespace Simulation.Services.Dissemination;
 
 /// <summary>
 /// Forwards new elements to all neighbours except the sender. With acknowledgements, it resends until each

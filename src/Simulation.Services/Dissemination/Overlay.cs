@@ -1,9 +1,9 @@
 using Simulation.Kernel;
 
-namespace Simulation.Components.Dissemination;
+namespace Simulation.Services.Dissemination;
 
 /// <summary>Computes the neighbours of a node in an overlay network.</summary>
-public static class Overlay
+internal static class Overlay
 {
     /// <summary>
     /// Returns the indexes of a node's neighbours in ascending order. The relation is symmetric.

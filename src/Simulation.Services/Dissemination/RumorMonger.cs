@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Dissemination;
+namespace Simulation.Services.Dissemination;
 
 /// <summary>
 /// Periodically pushes new elements to a random node, and stops once enough receivers already have them. This

@@ -1,11 +1,11 @@
-using Simulation.Components.Services.Mesh;
-using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Kernel.Faults;
+using Simulation.Services.Mesh;
+using Simulation.Services.Mesh.Sidecars;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Services.Faults;
 
 /// <summary>Prevents the members of a mesh from renewing their certificates.</summary>
-public sealed class CertificateAuthorityOutage(MeshFaultOptions options) : Fault
+internal sealed class CertificateAuthorityOutage(MeshFaultOptions options) : Fault
 {
     /// <summary>The catalogue entry.</summary>
     public static FaultKind Kind { get; } =

@@ -1,10 +1,10 @@
-using Simulation.Components.Routing;
 using Simulation.Kernel.Faults;
+using Simulation.Services.Routing;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Services.Faults;
 
 /// <summary>Stops the name servers of a traffic router from answering.</summary>
-public sealed class DnsError(NameServiceFaultOptions options) : NameServiceFault(options)
+internal sealed class DnsError(NameServiceFaultOptions options) : NameServiceFault(options)
 {
     /// <summary>The catalogue entry.</summary>
     public static FaultKind Kind { get; } =

@@ -1,19 +1,19 @@
-using Simulation.Components.Routing;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
+using Simulation.Services.Routing;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Services.Faults;
 
 /// <summary>Options for <c>inject: dns-stale</c>.</summary>
-public sealed record DnsStaleOptions : NameServiceFaultOptions
+internal sealed record DnsStaleOptions : NameServiceFaultOptions
 {
     [Option("The TTL of the stale answers.", Default = "the router's 'dns-ttl'")]
     public SimDuration? Ttl { get; init; }
 }
 
 /// <summary>Makes the name servers of a traffic router repeat their last answer to each client.</summary>
-public sealed class DnsStale(DnsStaleOptions options) : NameServiceFault(options)
+internal sealed class DnsStale(DnsStaleOptions options) : NameServiceFault(options)
 {
     private readonly SimDuration? _ttl = options.Ttl;
 

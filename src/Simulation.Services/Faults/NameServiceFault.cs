@@ -1,18 +1,18 @@
-using Simulation.Components.Routing;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
+using Simulation.Services.Routing;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Services.Faults;
 
 /// <summary>Options for faults that affect name servers.</summary>
-public record NameServiceFaultOptions : IComponentTarget
+internal record NameServiceFaultOptions : IComponentTarget
 {
     [Option("The traffic-router whose name servers are affected.", Names = NameKind.Component)]
     public required string Component { get; init; }
 }
 
 /// <summary>A fault that affects all name servers of a traffic router.</summary>
-public abstract class NameServiceFault(NameServiceFaultOptions options) : Fault
+internal abstract class NameServiceFault(NameServiceFaultOptions options) : Fault
 {
     /// <inheritdoc/>
     public override string Target => options.Component;

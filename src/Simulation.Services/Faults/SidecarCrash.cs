@@ -1,12 +1,12 @@
-using Simulation.Components.Services.Mesh;
-using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
+using Simulation.Services.Mesh;
+using Simulation.Services.Mesh.Sidecars;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Services.Faults;
 
 /// <summary>Options for <c>inject: sidecar-crash</c>.</summary>
-public sealed record SidecarCrashOptions : IComponentTarget
+internal sealed record SidecarCrashOptions : IComponentTarget
 {
     [Option("The mesh, which must have 'sidecars: processes'.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -28,7 +28,7 @@ public sealed record SidecarCrashOptions : IComponentTarget
 /// <summary>
 /// Kills sidecar proxies while their replicas keep running. The proxies restart when the fault ends.
 /// </summary>
-public sealed class SidecarCrash(SidecarCrashOptions options) : Fault
+internal sealed class SidecarCrash(SidecarCrashOptions options) : Fault
 {
     private List<SidecarSlot> _crashedSidecars = [];
 

@@ -1,19 +1,19 @@
-using Simulation.Components.Services.Mesh;
-using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
+using Simulation.Services.Mesh;
+using Simulation.Services.Mesh.Sidecars;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Services.Faults;
 
 /// <summary>Options for faults that affect a service mesh.</summary>
-public record MeshFaultOptions : IComponentTarget
+internal record MeshFaultOptions : IComponentTarget
 {
     [Option("The mesh whose control plane is affected.", Names = NameKind.Component)]
     public required string Component { get; init; }
 }
 
 /// <summary>Stops a mesh's control plane from pushing configuration changes.</summary>
-public sealed class StaleRules(MeshFaultOptions options) : Fault
+internal sealed class StaleRules(MeshFaultOptions options) : Fault
 {
     /// <summary>The catalogue entry.</summary>
     public static FaultKind Kind { get; } =

@@ -1,14 +1,14 @@
-using Simulation.Components.Services.Mesh;
-using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
+using Simulation.Services.Mesh;
+using Simulation.Services.Mesh.Sidecars;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Services.Faults;
 
 /// <summary>Options for <c>inject: wrong-rule</c>.</summary>
-public sealed record WrongRuleOptions : MeshFaultOptions
+internal sealed record WrongRuleOptions : MeshFaultOptions
 {
     [Option("The mesh member whose incoming calls the rule rejects.", Names = NameKind.Component)]
     public required string To { get; init; }
@@ -20,7 +20,7 @@ public sealed record WrongRuleOptions : MeshFaultOptions
 /// <summary>
 /// Adds a mesh rule that rejects calls. Each caller applies it until the control plane pushes its removal.
 /// </summary>
-public sealed class WrongRule(WrongRuleOptions options) : Fault
+internal sealed class WrongRule(WrongRuleOptions options) : Fault
 {
     /// <summary>The catalogue entry.</summary>
     public static FaultKind Kind { get; } =

@@ -1,8 +1,9 @@
-using Simulation.Components.Services.Jobs;
 using Simulation.Components.Stores;
 using Simulation.Histories;
+using Simulation.Services.Jobs;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>
 /// One run of a step that looks up a cache and has <c>on-miss</c>. A read that misses runs those steps and fills the

@@ -1,8 +1,9 @@
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Policies;
 using Simulation.Kernel.Time;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Jobs;
+using Simulation.Services.Policies;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>The policy of a step's or a script's calls, in one incarnation of a replica.</summary>
 /// <param name="Timeout">The timeout of one attempt, or null for the default.</param>

@@ -1,10 +1,13 @@
-using Simulation.Components.Services.Jobs;
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Jobs;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>Calls a service's dependencies for each request, in the configured order.</summary>
 internal sealed class CallSequence : RequestHandler

@@ -1,7 +1,10 @@
-using Simulation.Components.Services.Jobs;
+using Simulation.Components;
 using Simulation.Kernel.Nodes;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Jobs;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>The components that a service calls.</summary>
 /// <param name="deployment">The service's deployment.</param>

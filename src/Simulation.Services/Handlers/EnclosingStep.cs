@@ -1,7 +1,8 @@
 using Simulation.Components.Stores;
 using Simulation.Histories;
+using Simulation.Services.Dependencies;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>A running step that holds a connection or looks up a cache, as the steps inside it see it.</summary>
 /// <param name="parent">The next such step around it, or null.</param>

@@ -1,12 +1,14 @@
-using Simulation.Components.Services.Jobs;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Jobs;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>Handles the requests of a service with <c>endpoints</c>.</summary>
 internal sealed class EndpointHandler : RequestHandler

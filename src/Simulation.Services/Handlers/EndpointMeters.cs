@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>The metrics of one endpoint, which all replicas of its service share.</summary>
 internal sealed class EndpointMeters(MetricRegistry metrics, string service, string endpoint)

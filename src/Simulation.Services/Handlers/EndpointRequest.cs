@@ -1,7 +1,8 @@
-using Simulation.Components.Services.Jobs;
 using Simulation.Components.Stores;
+using Simulation.Services.Jobs;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>An endpoint of a running replica.</summary>
 /// <param name="Options">The endpoint's options.</param>

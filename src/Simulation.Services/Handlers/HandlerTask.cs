@@ -1,12 +1,13 @@
+using Simulation.Components;
 using Simulation.Components.Scripts;
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Policies;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Services.Jobs;
+using Simulation.Services.Policies;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>A script's handling of one request. Its calls use the service's policy, pools and clients.</summary>
 internal sealed class HandlerTask(ScriptHandlers handlers, EndpointRequest request, string name)

@@ -1,5 +1,4 @@
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Policies;
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Metrics;
@@ -7,8 +6,12 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Jobs;
+using Simulation.Services.Options;
+using Simulation.Services.Policies;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>Decides how long a replica processes each request and which calls it then makes.</summary>
 /// <param name="replica">The replica's context.</param>

@@ -1,9 +1,10 @@
 using Simulation.Components.Scripts;
-using Simulation.Components.Services.Jobs;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Randomness;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Jobs;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>Runs the endpoints with <c>run</c> of one incarnation of a replica, on its own heap.</summary>
 /// <param name="onJobEnded">Called when a handler has returned or thrown.</param>

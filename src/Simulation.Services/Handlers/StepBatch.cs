@@ -1,4 +1,4 @@
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>
 /// Runs numbered tasks with bounded concurrency. After a failure it starts no more tasks, but waits for those in

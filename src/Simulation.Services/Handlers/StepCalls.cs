@@ -1,6 +1,5 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Policies;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Waits;
@@ -8,8 +7,12 @@ using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Jobs;
+using Simulation.Services.Options;
+using Simulation.Services.Policies;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>Makes the calls of a replica's steps, each under its own policy.</summary>
 internal sealed class StepCalls

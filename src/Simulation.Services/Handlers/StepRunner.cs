@@ -3,8 +3,10 @@ using Simulation.Components.Waits;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>Runs the steps of requests. Callbacks receive the reason for a failure, or null for success.</summary>
 /// <remarks>

@@ -1,6 +1,9 @@
+using Simulation.Components;
 using Simulation.Kernel.Nodes;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Handlers;
 
 /// <summary>Records the write steps of one incarnation of a replica for the write audit.</summary>
 internal sealed class StepWrites

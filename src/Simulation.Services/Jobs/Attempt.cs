@@ -1,14 +1,14 @@
 using Polly;
 using Simulation.Components.Calls;
-using Simulation.Components.Services.Rpc;
 using Simulation.Components.Spans;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Rpc;
 
-namespace Simulation.Components.Services.Jobs;
+namespace Simulation.Services.Jobs;
 
 /// <summary>One request from a service replica to a replica of a dependency. Instances are pooled.</summary>
 /// <param name="timer">The timer for timeouts and back-off.</param>

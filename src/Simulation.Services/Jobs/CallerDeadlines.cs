@@ -4,7 +4,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Services.Jobs;
+namespace Simulation.Services.Jobs;
 
 /// <summary>Tracks a replica's in-flight requests that have a deadline or can be cancelled.</summary>
 /// <param name="callContext">The replica's timer functions.</param>

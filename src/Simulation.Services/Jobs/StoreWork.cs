@@ -3,7 +3,7 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Jobs;
+namespace Simulation.Services.Jobs;
 
 /// <summary>The time and the errors that a step adds to the operations that a store has served.</summary>
 /// <param name="after">Runs an action after a delay.</param>

@@ -1,13 +1,13 @@
 using Simulation.Kernel;
 
-namespace Simulation.Components.Membership;
+namespace Simulation.Services.Membership;
 
 /// <summary>One member's view of the group, with SWIM's rules for which updates override it.</summary>
 /// <remarks>
 /// Source: Das, Gupta, Motivala, "SWIM: Scalable Weakly-Consistent Infection-Style Process Group Membership
 /// Protocol", DSN 2002, section 4.2.
 /// </remarks>
-public sealed class MemberTable
+internal sealed class MemberTable
 {
     private readonly MemberUpdate[] _states;
     private readonly List<int> _presentMembers;
@@ -28,9 +28,6 @@ public sealed class MemberTable
 
     /// <summary>The latest known state of a member.</summary>
     public MemberUpdate this[int member] => _states[member];
-
-    /// <summary>The number of members, including dead ones.</summary>
-    public int Count => _states.Length;
 
     /// <summary>The members that are alive or suspected, in ascending order.</summary>
     public IReadOnlyList<int> Present => _presentMembers;

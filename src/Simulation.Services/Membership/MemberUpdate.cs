@@ -1,7 +1,9 @@
-namespace Simulation.Components.Membership;
+using Simulation.Components;
+
+namespace Simulation.Services.Membership;
 
 /// <summary>The state of a member in another member's view.</summary>
-public enum MemberState
+internal enum MemberState
 {
     /// <summary>The member is responsive.</summary>
     Alive,
@@ -17,7 +19,7 @@ public enum MemberState
 /// <param name="Member">The member's zero-based index.</param>
 /// <param name="State">The reported state.</param>
 /// <param name="Number">The incarnation number to which the update applies.</param>
-public readonly record struct MemberUpdate(int Member, MemberState State, LifeNumber Number)
+internal readonly record struct MemberUpdate(int Member, MemberState State, LifeNumber Number)
 {
     /// <summary>The serialized size in bytes.</summary>
     public const int SizeBytes = Payload.Mark;
@@ -26,7 +28,7 @@ public readonly record struct MemberUpdate(int Member, MemberState State, LifeNu
 /// <summary>A SWIM incarnation number, which increases when a member starts or refutes a suspicion.</summary>
 /// <param name="Start">The number of starts, beginning at 1.</param>
 /// <param name="Refutation">The number of refutations since the last start.</param>
-public readonly record struct LifeNumber(int Start, int Refutation) : IComparable<LifeNumber>
+internal readonly record struct LifeNumber(int Start, int Refutation) : IComparable<LifeNumber>
 {
     /// <summary>Compares by start, then by refutation.</summary>
     public int CompareTo(LifeNumber other)

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Membership;
+namespace Simulation.Services.Membership;
 
 /// <summary>
 /// The membership updates that a member piggybacks on its messages. The least-sent updates go first, and each
@@ -9,7 +9,7 @@ namespace Simulation.Components.Membership;
 /// group size.
 /// </remarks>
 /// <param name="timesMax">The number of times that each update is sent.</param>
-public sealed class NewsQueue(int timesMax)
+internal sealed class NewsQueue(int timesMax)
 {
     private readonly List<(MemberUpdate Update, int Times)> _updates = [];
 

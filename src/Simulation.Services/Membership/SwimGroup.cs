@@ -1,15 +1,16 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Membership;
+namespace Simulation.Services.Membership;
 
 /// <summary>A group of nodes that use the SWIM protocol for membership and failure detection.</summary>
 /// <remarks>
 /// Source: Das, Gupta, Motivala, "SWIM: Scalable Weakly-Consistent Infection-Style Process Group Membership
 /// Protocol", DSN 2002.
 /// </remarks>
-public static class SwimGroup
+internal static class SwimGroup
 {
     /// <summary>The event emitted when a member suspects another that failed a probe.</summary>
     public const string Suspected = "member-suspected";

@@ -5,7 +5,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Membership;
+namespace Simulation.Services.Membership;
 
 /// <summary>
 /// A SWIM member. Each period it probes one member, indirectly through others if there is no reply. It

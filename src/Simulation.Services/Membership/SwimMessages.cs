@@ -1,9 +1,8 @@
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Kernel.Tracing;
 
-namespace Simulation.Components.Membership;
+namespace Simulation.Services.Membership;
 
 /// <summary>A SWIM ping.</summary>
 internal sealed record Probe(int Source, long Number, MemberUpdate[] Updates) : ISized, IControlMessage
@@ -20,7 +19,6 @@ internal sealed record ProbeFor(long Number, int Target, MemberUpdate[] Updates)
 }
 
 /// <summary>A SWIM ack, which shows that the probed member is alive.</summary>
-[TraceName("Simulation.Components.Membership.Answered")]
 internal sealed record ProbeAck(long Number, MemberUpdate[] Updates) : ISized, IControlMessage
 {
     /// <inheritdoc/>

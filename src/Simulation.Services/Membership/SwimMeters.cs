@@ -3,7 +3,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Membership;
+namespace Simulation.Services.Membership;
 
 /// <summary>Measures failure detection and dissemination against the true state of the members.</summary>
 internal sealed class SwimMeters(World world, string component)

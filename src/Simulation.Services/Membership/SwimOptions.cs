@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Membership;
+namespace Simulation.Services.Membership;
 
 /// <summary>The order in which a member probes the others.</summary>
-public enum ProbeOrder
+internal enum ProbeOrder
 {
     /// <summary>
     /// Each member in turn, reshuffled every round, so that a failure is detected within two rounds.
@@ -16,7 +16,7 @@ public enum ProbeOrder
 }
 
 /// <summary>Options for a component of kind <c>membership</c>.</summary>
-public sealed record SwimOptions : IValidatedOptions
+internal sealed record SwimOptions : IValidatedOptions
 {
     [Option(
         "The nodes, zones, regions or clouds that form the group.",

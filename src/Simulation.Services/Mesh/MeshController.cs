@@ -1,10 +1,10 @@
-using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Mesh.Sidecars;
 
-namespace Simulation.Components.Services.Mesh;
+namespace Simulation.Services.Mesh;
 
 /// <summary>
 /// A replica of a mesh's control plane. It pushes debounced configuration changes and issues certificates.

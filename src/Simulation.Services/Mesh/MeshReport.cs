@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Services.Mesh;
+namespace Simulation.Services.Mesh;
 
 /// <summary>Builds the report table of a mesh's calls, retries and ejections.</summary>
 internal static class MeshReport

@@ -1,18 +1,20 @@
-using Simulation.Components.Routing.Gateways;
-using Simulation.Components.Services.Mesh.Sidecars;
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
+using Simulation.Services.Mesh.Sidecars;
+using Simulation.Services.Options;
+using Simulation.Services.Routing.Gateways;
 
-namespace Simulation.Components.Services.Mesh;
+namespace Simulation.Services.Mesh;
 
 /// <summary>
 /// A service mesh, whose control plane distributes retry, budget and outlier detection rules and issues
 /// certificates.
 /// </summary>
-public static class ServiceMesh
+internal static class ServiceMesh
 {
     /// <summary>The catalogue entry.</summary>
     public static ComponentKind Kind { get; } = new ServiceMeshDefinition().ToKind();

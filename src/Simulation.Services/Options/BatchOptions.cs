@@ -1,11 +1,11 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Options;
 
 /// <summary>Options for <c>batch:</c>, which configures dynamic batching in a model server.</summary>
 /// <remarks>The rules are those of the dynamic batcher of NVIDIA's Triton Inference Server.</remarks>
-public sealed record BatchOptions : IValidatedOptions
+internal sealed record BatchOptions : IValidatedOptions
 {
     [Option("The maximum number of requests in a batch.", Min = "1")]
     [Decision]
@@ -54,7 +54,7 @@ public sealed record BatchOptions : IValidatedOptions
 }
 
 /// <summary>Options for the <c>time:</c> of a batch.</summary>
-public sealed record BatchTime
+internal sealed record BatchTime
 {
     [Option("The fixed processing time per batch.", Min = "0s")]
     public SimDuration Base { get; init; } = 5.Milliseconds;

@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
+using Simulation.Components;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Options;
 
 /// <summary>A step that calls a component, with what follows from the groups around it.</summary>
 /// <param name="Path">The keys and list indexes that lead from the endpoint to the step.</param>

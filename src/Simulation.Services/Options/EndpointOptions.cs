@@ -1,11 +1,12 @@
+using Simulation.Components;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Options;
 
 /// <summary>Options for an entry of a service's <c>endpoints:</c>.</summary>
-public sealed record EndpointOptions : IValidatedOptions, IScriptedOptions
+internal sealed record EndpointOptions : IValidatedOptions, IScriptedOptions
 {
     private const int NestingMax = 24;
 

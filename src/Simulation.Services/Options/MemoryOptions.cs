@@ -2,10 +2,10 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Options;
 
 /// <summary>Options for <c>memory:</c>.</summary>
-public sealed record MemoryOptions : IValidatedOptions
+internal sealed record MemoryOptions : IValidatedOptions
 {
     [Option("The memory limit of a replica.", Min = "1B")]
     public required ByteSize Limit { get; init; }
@@ -48,7 +48,7 @@ public sealed record MemoryOptions : IValidatedOptions
 }
 
 /// <summary>The behaviour of a replica that has no memory for a request.</summary>
-public enum WhenMemoryFull
+internal enum WhenMemoryFull
 {
     /// <summary>The replica is killed.</summary>
     Crash,

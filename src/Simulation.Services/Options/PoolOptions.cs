@@ -1,11 +1,11 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Options;
 
 /// <summary>Options for an entry of a service's <c>pools:</c>.</summary>
 /// <remarks>The defaults are those of HikariCP.</remarks>
-public sealed record PoolOptions
+internal sealed record PoolOptions
 {
     [Option("The number of connections of each replica, like HikariCP's maximumPoolSize.", Min = "1")]
     [Decision]

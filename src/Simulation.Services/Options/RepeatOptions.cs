@@ -3,11 +3,11 @@ using System.Globalization;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Options;
 
 /// <summary>Options for the <c>repeat:</c> of a step.</summary>
 [DefaultProperty(nameof(Times))]
-public sealed record RepeatOptions : IValidatedOptions
+internal sealed record RepeatOptions : IValidatedOptions
 {
     private const int CountMax = 1000;
 

@@ -1,4 +1,6 @@
-namespace Simulation.Components.Services;
+using Simulation.Components;
+
+namespace Simulation.Services.Options;
 
 /// <summary>Checks a service's options against the components that it calls.</summary>
 internal static class ServiceConnections

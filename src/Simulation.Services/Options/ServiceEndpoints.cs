@@ -1,4 +1,6 @@
-namespace Simulation.Components.Services;
+using Simulation.Components;
+
+namespace Simulation.Services.Options;
 
 /// <summary>Checks a service's endpoints against its other options.</summary>
 internal static class ServiceEndpoints

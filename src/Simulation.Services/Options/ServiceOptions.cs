@@ -1,8 +1,7 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
+using Simulation.Components.Services;
 using Simulation.Components.Services.Balancing;
-using Simulation.Components.Services.Policies;
-using Simulation.Components.Services.Rpc;
-using Simulation.Components.Services.Scaling;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
@@ -10,11 +9,14 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Services.Policies;
+using Simulation.Services.Rpc;
+using Simulation.Services.Scaling;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Options;
 
 /// <summary>Options for a component of kind <c>service</c>.</summary>
-public sealed record ServiceOptions : IValidatedOptions, IConditionalOptions, IReplicaLimits
+internal sealed record ServiceOptions : IValidatedOptions, IConditionalOptions, IReplicaLimits
 {
     private static readonly Distribution DefaultServiceTime = Distribution.Constant(1_000_000);
 
@@ -349,7 +351,7 @@ public sealed record ServiceOptions : IValidatedOptions, IConditionalOptions, IR
 }
 
 /// <summary>What a worker does while its request waits for other components.</summary>
-public enum WaitingWorkers
+internal enum WaitingWorkers
 {
     /// <summary>The worker processes other requests.</summary>
     Free,
@@ -359,7 +361,7 @@ public enum WaitingWorkers
 }
 
 /// <summary>How a service handles its callers' deadlines.</summary>
-public enum DeadlineRule
+internal enum DeadlineRule
 {
     /// <summary>The service keeps processing abandoned requests.</summary>
     Ignore,
@@ -369,7 +371,7 @@ public enum DeadlineRule
 }
 
 /// <summary>The order in which a service calls its dependencies.</summary>
-public enum CallOrder
+internal enum CallOrder
 {
     /// <summary>One after the other.</summary>
     Sequential,

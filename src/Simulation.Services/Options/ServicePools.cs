@@ -1,4 +1,4 @@
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Options;
 
 /// <summary>Checks a service's connection pools against its calls and steps.</summary>
 internal static class ServicePools

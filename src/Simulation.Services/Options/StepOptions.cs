@@ -1,13 +1,13 @@
-using Simulation.Components.Services.Policies;
 using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
+using Simulation.Services.Policies;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Options;
 
 /// <summary>Options for a step of an endpoint, which is a call or a group of steps.</summary>
-public sealed record StepOptions : IValidatedOptions
+internal sealed record StepOptions : IValidatedOptions
 {
     [Option(
         "The component to call. A step has exactly one of 'call', 'steps', 'parallel' and 'one-of'.",

@@ -2,12 +2,13 @@ using Polly;
 using Polly.CircuitBreaker;
 using Polly.RateLimiting;
 using Polly.Timeout;
-using Simulation.Components.Services.Jobs;
+using Simulation.Components.Services.Policies;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Randomness;
+using Simulation.Services.Jobs;
 
-namespace Simulation.Components.Services.Policies;
+namespace Simulation.Services.Policies;
 
 /// <summary>
 /// Runs a service replica's calls through its Polly pipeline and converts each outcome to a store reply. Each

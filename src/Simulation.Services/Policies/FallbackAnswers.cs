@@ -1,8 +1,8 @@
-using Simulation.Components.Services.Jobs;
 using Simulation.Components.Stores;
 using Simulation.Histories;
+using Simulation.Services.Jobs;
 
-namespace Simulation.Components.Services.Policies;
+namespace Simulation.Services.Policies;
 
 /// <summary>
 /// Provides fallback results for failed reads. They may be stale, which the checkers are meant to detect.

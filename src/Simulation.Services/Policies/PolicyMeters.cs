@@ -2,7 +2,7 @@ using Simulation.Components.Waits;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Services.Policies;
+namespace Simulation.Services.Policies;
 
 /// <summary>The metrics of a service's call policies.</summary>
 internal sealed class PolicyMeters

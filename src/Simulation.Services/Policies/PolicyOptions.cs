@@ -1,17 +1,18 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Extensions;
-using Simulation.Components.Services.Mesh.Sidecars;
+using Simulation.Components.Services.Policies;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Services.Mesh.Sidecars;
 
-namespace Simulation.Components.Services.Policies;
+namespace Simulation.Services.Policies;
 
 /// <summary>
 /// Options for <c>policy:</c>. The configured strategies wrap a call in this order, outermost first:
 /// fallback, rate-limit, bulkhead, retry, circuit-breaker, hedge, timeout.
 /// </summary>
-public sealed record PolicyOptions : IValidatedOptions
+internal sealed record PolicyOptions : IValidatedOptions
 {
     [Option("The full name of a C# class that builds the whole pipeline. Requires 'assembly'.")]
     public string? Type { get; init; }
@@ -92,7 +93,7 @@ public sealed record PolicyOptions : IValidatedOptions
 }
 
 /// <summary>Options for the <c>retry:</c> of a policy.</summary>
-public sealed record PolicyRetryOptions : IValidatedOptions
+internal sealed record PolicyRetryOptions : IValidatedOptions
 {
     /// <summary>The longest delay that Polly supports.</summary>
     private static readonly SimDuration PauseMax = 86_400.Seconds;
@@ -146,7 +147,7 @@ public sealed record PolicyRetryOptions : IValidatedOptions
 }
 
 /// <summary>Options for <c>circuit-breaker:</c>.</summary>
-public sealed record CircuitBreakerOptions
+internal sealed record CircuitBreakerOptions
 {
     [Option("The percentage of failed calls that opens the circuit.", Min = "1%", Max = "100%")]
     [Decision]
@@ -165,7 +166,7 @@ public sealed record CircuitBreakerOptions
 }
 
 /// <summary>Options for <c>hedge:</c>.</summary>
-public sealed record HedgeOptions
+internal sealed record HedgeOptions
 {
     [Option("How long to wait for an attempt before starting another in parallel.", Max = "49d")]
     [Decision("50ms")]
@@ -176,7 +177,7 @@ public sealed record HedgeOptions
 }
 
 /// <summary>Options for <c>rate-limit:</c>.</summary>
-public sealed record RateLimitOptions
+internal sealed record RateLimitOptions
 {
     [Option("The maximum sustained call rate of a replica.")]
     [Decision]
@@ -187,7 +188,7 @@ public sealed record RateLimitOptions
 }
 
 /// <summary>Options for <c>bulkhead:</c>.</summary>
-public sealed record BulkheadOptions
+internal sealed record BulkheadOptions
 {
     [Option("The maximum number of concurrent calls. A call keeps its slot during retries.", Min = "1")]
     [Decision("2", "10")]
@@ -198,7 +199,7 @@ public sealed record BulkheadOptions
 }
 
 /// <summary>Options for <c>fallback:</c>.</summary>
-public sealed record FallbackOptions
+internal sealed record FallbackOptions
 {
     [Option(
         "What a failed read returns: the last successful result of the same read, if there is one "
@@ -209,7 +210,7 @@ public sealed record FallbackOptions
 }
 
 /// <summary>The result that a failed read returns.</summary>
-public enum FallbackAnswer
+internal enum FallbackAnswer
 {
     /// <summary>The last successful result of the same read.</summary>
     LastKnown,

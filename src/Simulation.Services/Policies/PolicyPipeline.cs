@@ -8,12 +8,13 @@ using Polly.Retry;
 using Polly.Timeout;
 using Simulation.Components.Calls;
 using Simulation.Components.Extensions;
-using Simulation.Components.Services.Jobs;
+using Simulation.Components.Services.Policies;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Randomness;
+using Simulation.Services.Jobs;
 
-namespace Simulation.Components.Services.Policies;
+namespace Simulation.Services.Policies;
 
 /// <summary>
 /// Builds a scenario's Polly pipeline on simulated time and seeded randomness. A null reply, a refusal and a

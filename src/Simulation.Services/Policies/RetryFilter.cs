@@ -1,7 +1,7 @@
-using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Components.Stores;
+using Simulation.Services.Mesh.Sidecars;
 
-namespace Simulation.Components.Services.Policies;
+namespace Simulation.Services.Policies;
 
 /// <summary>Applies the <c>retry-on</c> of a policy to the failure of an attempt.</summary>
 /// <param name="options">The retry settings.</param>

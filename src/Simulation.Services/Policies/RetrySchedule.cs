@@ -1,10 +1,11 @@
 using Simulation.Components.Calls;
+using Simulation.Components.Services.Policies;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Policies;
+namespace Simulation.Services.Policies;
 
 /// <summary>
 /// Computes the delays of Polly's retry strategy without a pipeline, which would need tasks and the thread pool.

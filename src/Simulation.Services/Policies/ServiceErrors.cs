@@ -1,4 +1,4 @@
-namespace Simulation.Components.Services.Policies;
+namespace Simulation.Services.Policies;
 
 /// <summary>The errors of a service that mechanisms explain. They are hashed, so they cannot change.</summary>
 internal static class ServiceErrors

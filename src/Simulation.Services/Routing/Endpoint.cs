@@ -1,7 +1,7 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Components.Routing;
+namespace Simulation.Services.Routing;
 
 /// <summary>A location to which a router can send clients, as seen by one name server.</summary>
 /// <param name="name">The node, zone, region or cloud.</param>

@@ -4,7 +4,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Routing;
+namespace Simulation.Services.Routing;
 
 /// <summary>Selects the endpoint to which a name server sends a client.</summary>
 /// <param name="options">The router's options.</param>

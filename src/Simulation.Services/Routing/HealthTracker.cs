@@ -1,4 +1,4 @@
-namespace Simulation.Components.Routing;
+namespace Simulation.Services.Routing;
 
 /// <summary>
 /// Tracks the health of one replica. The state changes only after several consecutive checks, so that one

@@ -3,7 +3,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Routing;
+namespace Simulation.Services.Routing;
 
 /// <summary>
 /// The state shared by one router's name servers and clients, including server addresses, active faults and

@@ -1,9 +1,10 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Routing;
+namespace Simulation.Services.Routing;
 
 /// <summary>A client's query to a name server.</summary>
 /// <param name="Number">The query ID, which the answer echoes.</param>

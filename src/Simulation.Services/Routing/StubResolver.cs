@@ -2,7 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Routing;
+namespace Simulation.Services.Routing;
 
 /// <summary>
 /// A client's DNS resolver. It queries the name servers in turn until one replies, and caches the answer for

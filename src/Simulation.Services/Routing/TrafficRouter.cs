@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
@@ -5,7 +6,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Components.Routing;
+namespace Simulation.Services.Routing;
 
 /// <summary>
 /// Routes clients to a component's endpoints by DNS or anycast. Name servers run health checks, and clients
@@ -15,7 +16,7 @@ namespace Simulation.Components.Routing;
 /// Source: RFC 1034 (time to live), RFC 8767 (stale answers); Amazon Route 53 Developer Guide, "How Amazon
 /// Route 53 chooses records when health checking is configured" (all unhealthy is answered as all healthy).
 /// </remarks>
-public static class TrafficRouter
+internal static class TrafficRouter
 {
     /// <summary>The event emitted when a name server finds all replicas of an endpoint unhealthy.</summary>
     public const string EndpointUnhealthy = "endpoint-unhealthy";

@@ -1,9 +1,10 @@
 using System.Globalization;
+using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Routing;
+namespace Simulation.Services.Routing;
 
 /// <summary>Checks a traffic router's options against its target.</summary>
 internal static class TrafficRouterCheck

@@ -1,12 +1,13 @@
+using Simulation.Components;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Routing;
+namespace Simulation.Services.Routing;
 
 /// <summary>How a router selects the endpoint for a client.</summary>
-public enum RoutingStrategy
+internal enum RoutingStrategy
 {
     /// <summary>The first healthy endpoint in order.</summary>
     Failover,
@@ -22,7 +23,7 @@ public enum RoutingStrategy
 }
 
 /// <summary>What a health check tests.</summary>
-public enum HealthCheckDepth
+internal enum HealthCheckDepth
 {
     /// <summary>Whether the process responds, without testing its dependencies.</summary>
     Shallow,
@@ -38,7 +39,7 @@ public enum HealthCheckDepth
 }
 
 /// <summary>The mechanism that moves traffic between endpoints.</summary>
-public enum TrafficMover
+internal enum TrafficMover
 {
     /// <summary>The name servers, based on their health checks.</summary>
     HealthChecks,
@@ -48,7 +49,7 @@ public enum TrafficMover
 }
 
 /// <summary>How clients learn their endpoint.</summary>
-public enum RoutingMode
+internal enum RoutingMode
 {
     /// <summary>Clients query name servers and cache the answer for its TTL.</summary>
     Dns,
@@ -58,7 +59,7 @@ public enum RoutingMode
 }
 
 /// <summary>Options for a component of kind <c>traffic-router</c>.</summary>
-public sealed record TrafficRouterOptions : ITrafficRouterOptions, IValidatedOptions, IConditionalOptions
+internal sealed record TrafficRouterOptions : ITrafficRouterOptions, IValidatedOptions, IConditionalOptions
 {
     [Option(
         "The component that receives the traffic. It may be omitted if exactly one service is not called "
@@ -190,7 +191,7 @@ public sealed record TrafficRouterOptions : ITrafficRouterOptions, IValidatedOpt
 }
 
 /// <summary>Options for a router's health checks.</summary>
-public sealed record HealthCheckOptions : IValidatedOptions
+internal sealed record HealthCheckOptions : IValidatedOptions
 {
     [Option("How often each replica is checked.", Min = "1ms")]
     [AlsoWritten("inter", "interval")]

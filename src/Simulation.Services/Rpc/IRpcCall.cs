@@ -1,4 +1,4 @@
-namespace Simulation.Components.Services.Rpc;
+namespace Simulation.Services.Rpc;
 
 /// <summary>The channel's view of a call.</summary>
 internal interface IRpcCall

@@ -5,7 +5,7 @@ using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Rpc;
+namespace Simulation.Services.Rpc;
 
 /// <summary>A gRPC channel from one caller to a component. It assigns calls to streams and reconnects.</summary>
 /// <remarks>

@@ -5,7 +5,7 @@ using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 
-namespace Simulation.Components.Services.Rpc;
+namespace Simulation.Services.Rpc;
 
 /// <summary>The process context that gRPC channels need.</summary>
 /// <param name="Line">The process's send and timer functions.</param>

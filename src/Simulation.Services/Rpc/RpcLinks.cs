@@ -4,7 +4,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Rpc;
+namespace Simulation.Services.Rpc;
 
 /// <summary>A channel's connections and the keepalive pings that detect dead ones.</summary>
 /// <param name="tools">The caller's context.</param>

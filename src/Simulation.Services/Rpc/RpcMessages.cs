@@ -1,4 +1,4 @@
-namespace Simulation.Components.Services.Rpc;
+namespace Simulation.Services.Rpc;
 
 /// <summary>The server's first message on a connection, which makes it ready.</summary>
 /// <param name="Streams">The maximum number of concurrent streams.</param>

@@ -3,7 +3,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Rpc;
+namespace Simulation.Services.Rpc;
 
 /// <summary>A channel's name resolver.</summary>
 /// <param name="replicas">All possible replicas.</param>

@@ -2,7 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Rpc;
+namespace Simulation.Services.Rpc;
 
 /// <summary>Options for <c>rpc:</c>.</summary>
 /// <remarks>
@@ -10,7 +10,7 @@ namespace Simulation.Components.Services.Rpc;
 /// channel_arg_names.h. Core does not limit <see cref="Streams"/>. Its default of 100 is the minimum that RFC
 /// 9113 recommends, and the value that Kestrel and gRPC's "Performance Best Practices" assume.
 /// </remarks>
-public sealed record RpcOptions : IValidatedOptions
+internal sealed record RpcOptions : IValidatedOptions
 {
     private static readonly SimDuration DefaultKeepAliveTimeout = 20.Seconds;
 
@@ -101,7 +101,7 @@ public sealed record RpcOptions : IValidatedOptions
 }
 
 /// <summary>Options for <c>stream:</c>.</summary>
-public sealed record StreamOptions
+internal sealed record StreamOptions
 {
     [Option("The number of messages in a response.", Min = "2")]
     public int Messages { get; init; } = 10;
@@ -114,7 +114,7 @@ public sealed record StreamOptions
 }
 
 /// <summary>A gRPC load balancing policy.</summary>
-public enum RpcPick
+internal enum RpcPick
 {
     /// <summary>All calls use one connection (pick_first).</summary>
     First,
@@ -124,7 +124,7 @@ public enum RpcPick
 }
 
 /// <summary>How a caller discovers replicas.</summary>
-public enum RpcResolver
+internal enum RpcResolver
 {
     /// <summary>The caller resolves the name again when a connection closes.</summary>
     Dns,
@@ -134,7 +134,7 @@ public enum RpcResolver
 }
 
 /// <summary>The deadline rule for a service's outgoing calls.</summary>
-public enum RpcDeadline
+internal enum RpcDeadline
 {
     /// <summary>Each call uses the service's own timeout.</summary>
     Own,

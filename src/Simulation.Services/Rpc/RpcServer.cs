@@ -5,7 +5,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Rpc;
+namespace Simulation.Services.Rpc;
 
 /// <summary>
 /// Manages a replica's incoming gRPC connections, and enforces their stream, age and ping limits.

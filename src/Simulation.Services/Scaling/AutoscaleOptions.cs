@@ -3,10 +3,10 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Scaling;
+namespace Simulation.Services.Scaling;
 
 /// <summary>Options for <c>autoscale:</c>.</summary>
-public sealed record AutoscaleOptions : IValidatedOptions
+internal sealed record AutoscaleOptions : IValidatedOptions
 {
     [Option("The scaling algorithm. hpa models the Kubernetes Horizontal Pod Autoscaler.")]
     public AutoscalerKind Kind { get; init; } = AutoscalerKind.Hpa;
@@ -72,7 +72,7 @@ public sealed record AutoscaleOptions : IValidatedOptions
 }
 
 /// <summary>The target of an autoscaler.</summary>
-public sealed record AutoscaleTarget : IValidatedOptions
+internal sealed record AutoscaleTarget : IValidatedOptions
 {
     [Option(
         "The target percentage of time in which a replica's workers process requests. 0% means no such target.",
@@ -102,7 +102,7 @@ public sealed record AutoscaleTarget : IValidatedOptions
 }
 
 /// <summary>An autoscaling algorithm.</summary>
-public enum AutoscalerKind
+internal enum AutoscalerKind
 {
     /// <summary>The Kubernetes Horizontal Pod Autoscaler.</summary>
     Hpa,

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Scaling;
+namespace Simulation.Services.Scaling;
 
 /// <summary>
 /// Computes the desired replica count as the Kubernetes Horizontal Pod Autoscaler does, from load,

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Scaling;
+namespace Simulation.Services.Scaling;
 
 /// <summary>
 /// Computes node count changes as the Kubernetes Cluster Autoscaler does. On each scan, call

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Components.Services.Scaling;
+namespace Simulation.Services.Scaling;
 
 /// <summary>
 /// Computes the desired replica count from current load, before stabilization windows and scaling policies.

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Scaling;
+namespace Simulation.Services.Scaling;
 
 /// <summary>An autoscaler's measurement of one replica.</summary>
 /// <param name="State">Whether the usage is valid.</param>

@@ -2,7 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Services.Scaling;
+namespace Simulation.Services.Scaling;
 
 /// <summary>
 /// The control plane's record of which replicas of a service should run. It survives node failures, and each

@@ -2,10 +2,10 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Scaling;
+namespace Simulation.Services.Scaling;
 
 /// <summary>An autoscaler's scaling behaviour in one direction.</summary>
-public abstract record ScalingPace
+internal abstract record ScalingPace
 {
     [Option(
         "The stabilization window. The autoscaler applies the smallest change that was recommended "
@@ -26,7 +26,7 @@ public abstract record ScalingPace
 }
 
 /// <summary>The scale-up behaviour.</summary>
-public sealed record GrowthPace : ScalingPace
+internal sealed record GrowthPace : ScalingPace
 {
     /// <summary>
     /// Creates the default, which has no window and adds up to 100% or four replicas every 15 seconds.
@@ -39,7 +39,7 @@ public sealed record GrowthPace : ScalingPace
 }
 
 /// <summary>The scale-down behaviour.</summary>
-public sealed record ShrinkingPace : ScalingPace
+internal sealed record ShrinkingPace : ScalingPace
 {
     /// <summary>
     /// Creates the default, which removes all replicas that have been unneeded for five minutes.
@@ -52,7 +52,7 @@ public sealed record ShrinkingPace : ScalingPace
 }
 
 /// <summary>A limit on the number of replicas added or removed per period.</summary>
-public sealed record ScalingPolicy : IValidatedOptions
+internal sealed record ScalingPolicy : IValidatedOptions
 {
     [Option(
         "The maximum number of replicas added or removed per period. Set either this or 'share'.",
@@ -95,7 +95,7 @@ public sealed record ScalingPolicy : IValidatedOptions
 }
 
 /// <summary>The rule that selects among several scaling policies.</summary>
-public enum PolicyChoice
+internal enum PolicyChoice
 {
     /// <summary>The one that allows the largest change.</summary>
     Most,

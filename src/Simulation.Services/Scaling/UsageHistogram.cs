@@ -2,7 +2,7 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Scaling;
+namespace Simulation.Services.Scaling;
 
 /// <summary>
 /// An exponentially decaying histogram of resource usage. Each bucket is 5% wider than the previous one.

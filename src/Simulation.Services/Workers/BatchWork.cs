@@ -1,10 +1,12 @@
-using Simulation.Components.Services.Jobs;
+using Simulation.Components.Services;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Jobs;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Workers;
 
 /// <summary>
 /// Model instances that process requests in batches. An idle instance takes a preferred batch size if it can,

@@ -1,8 +1,9 @@
-using Simulation.Components.Services.Jobs;
+using Simulation.Components.Services;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Jobs;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Workers;
 
 /// <summary>A replica's workers and their request queue.</summary>
 internal interface IRequestWorkers

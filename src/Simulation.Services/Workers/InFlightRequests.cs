@@ -1,6 +1,7 @@
 using Simulation.Kernel.Metrics;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Workers;
 
 /// <summary>The result of allocating memory for a request.</summary>
 internal enum AllocationResult

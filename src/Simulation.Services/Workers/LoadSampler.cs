@@ -1,7 +1,7 @@
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Workers;
 
 /// <summary>Measures how busy a replica's workers were between two probes of the autoscaler.</summary>
 internal sealed class LoadSampler

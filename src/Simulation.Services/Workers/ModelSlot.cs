@@ -3,7 +3,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Workers;
 
 /// <summary>The role of the model version that processes a batch.</summary>
 internal enum BatchRole

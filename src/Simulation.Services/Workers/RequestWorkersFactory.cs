@@ -1,11 +1,13 @@
-using Simulation.Components.Services.Jobs;
+using Simulation.Components.Services;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Services.Jobs;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Workers;
 
 /// <summary>Creates a replica's worker pool, with or without batching.</summary>
 internal static class RequestWorkersFactory

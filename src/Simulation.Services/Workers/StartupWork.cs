@@ -1,7 +1,8 @@
+using Simulation.Components.Services;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services;
+namespace Simulation.Services.Workers;
 
 /// <summary>
 /// The background thread of a new container, such as a JIT compiler. It shares the CPU limit and the node's cores with

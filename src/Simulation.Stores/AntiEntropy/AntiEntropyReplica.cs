@@ -1,10 +1,11 @@
 using Simulation.Components.Products;
+using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.AntiEntropy;
+namespace Simulation.Stores.AntiEntropy;
 
 /// <summary>
 /// Base class for replicas that serve requests locally and broadcast each update immediately. To recover lost

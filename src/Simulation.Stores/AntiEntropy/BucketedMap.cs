@@ -1,6 +1,6 @@
 using Simulation.Kernel.Tracing;
 
-namespace Simulation.Components.Stores.AntiEntropy;
+namespace Simulation.Stores.AntiEntropy;
 
 /// <summary>
 /// A map whose keys are divided into buckets, each with a hash. Two replicas compare the hashes to find

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Storage;
 
-namespace Simulation.Components.Stores.AntiEntropy;
+namespace Simulation.Stores.AntiEntropy;
 
 /// <summary>
 /// A replica's on-disk change log. When most entries are obsolete, the log is compacted to the current state.

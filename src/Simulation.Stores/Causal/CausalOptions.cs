@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Causal;
+namespace Simulation.Stores.Causal;
 
 /// <summary>Options for causal stores and stores with session guarantees.</summary>
-public sealed record CausalOptions
+internal sealed record CausalOptions
 {
     [Option("The session guarantees that the store provides with 'consistency: session'.")]
     public IReadOnlyList<SessionGuarantee> Guarantees { get; init; } =
@@ -31,7 +31,7 @@ public sealed record CausalOptions
 }
 
 /// <summary>A deliberate bug in the causal store, used to show that a checker detects it.</summary>
-public enum PlantedCausalBug
+internal enum PlantedCausalBug
 {
     /// <summary>No bug.</summary>
     None,

@@ -1,7 +1,8 @@
-using Simulation.Components.Stores.Protocols;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.Protocols;
 
-namespace Simulation.Components.Stores.Causal;
+namespace Simulation.Stores.Causal;
 
 /// <summary>Defines <c>protocol: lazy-replication</c>.</summary>
 internal sealed class LazyReplicationProtocol : ProtocolDefinition<CausalOptions>

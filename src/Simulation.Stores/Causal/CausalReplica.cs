@@ -1,10 +1,11 @@
-using Simulation.Components.Stores.AntiEntropy;
-using Simulation.Components.Stores.MultiLeader;
+using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.AntiEntropy;
+using Simulation.Stores.MultiLeader;
 
-namespace Simulation.Components.Stores.Causal;
+namespace Simulation.Stores.Causal;
 
 /// <summary>
 /// A replica that serves reads and writes locally once it has caught up with the client's session. It

@@ -1,6 +1,7 @@
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Causal;
+namespace Simulation.Stores.Causal;
 
 /// <summary>
 /// A causally consistent store in which every replica serves reads and writes. A write becomes visible only
@@ -14,7 +15,7 @@ namespace Simulation.Components.Stores.Causal;
 /// Replicated Data", PDIS 1994. A request that is retried at another replica is logged again with the same
 /// value.
 /// </remarks>
-public static class CausalStore
+internal static class CausalStore
 {
     /// <summary>The event emitted when anti-entropy finds writes that a peer is missing.</summary>
     public const string Repaired = "writes-fetched";

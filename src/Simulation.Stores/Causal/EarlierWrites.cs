@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 
-namespace Simulation.Components.Stores.Causal;
+namespace Simulation.Stores.Causal;
 
 /// <summary>
 /// Finds out how many writes a wiped replica had accepted. Its peers would ignore a new write with an old number, so it

@@ -1,15 +1,17 @@
-using Simulation.Components.Stores.MultiLeader;
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.MultiLeader;
 
-namespace Simulation.Components.Stores.Causal;
+namespace Simulation.Stores.Causal;
 
 /// <summary>A write as it is logged and replicated.</summary>
 /// <param name="Origin">The index of the replica that accepted the write.</param>
 /// <param name="Count">The write's sequence number at that replica, starting at 1.</param>
 /// <param name="Dependencies">The writes that must be visible before this one.</param>
 /// <param name="Write">The key, value and timestamp.</param>
-public sealed record LoggedWrite(int Origin, long Count, VersionVector Dependencies, StampedWrite Write)
+internal sealed record LoggedWrite(int Origin, long Count, VersionVector Dependencies, StampedWrite Write)
     : ISized
 {
     /// <inheritdoc/>

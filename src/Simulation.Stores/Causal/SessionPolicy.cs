@@ -1,9 +1,9 @@
-using Simulation.Components.Stores.MultiLeader;
+using Simulation.Stores.MultiLeader;
 
-namespace Simulation.Components.Stores.Causal;
+namespace Simulation.Stores.Causal;
 
 /// <summary>A guarantee about a session's operations that holds whichever replicas it uses.</summary>
-public enum SessionGuarantee
+internal enum SessionGuarantee
 {
     /// <summary>A session's reads reflect its earlier writes.</summary>
     ReadYourWrites,
@@ -30,7 +30,7 @@ public enum SessionGuarantee
 /// </remarks>
 /// <param name="size">The number of replicas.</param>
 /// <param name="guarantees">The guarantees to provide.</param>
-public sealed class SessionPolicy(int size, IReadOnlyList<SessionGuarantee> guarantees)
+internal sealed class SessionPolicy(int size, IReadOnlyList<SessionGuarantee> guarantees)
 {
     private readonly VersionVector _emptyVector = VersionVector.Empty(size);
 

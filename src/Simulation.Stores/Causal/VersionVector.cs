@@ -1,7 +1,9 @@
-using Simulation.Components.Stores.MultiLeader;
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Kernel;
+using Simulation.Stores.MultiLeader;
 
-namespace Simulation.Components.Stores.Causal;
+namespace Simulation.Stores.Causal;
 
 /// <summary>
 /// An immutable set of writes, stored as a count per replica. A count of n represents that replica's first n
@@ -10,7 +12,7 @@ namespace Simulation.Components.Stores.Causal;
 /// <remarks>
 /// Source: Parker et al., "Detection of Mutual Inconsistency in Distributed Systems", IEEE TSE 1983.
 /// </remarks>
-public sealed class VersionVector
+internal sealed class VersionVector
 {
     private readonly long[] _counts;
 
@@ -79,7 +81,7 @@ public sealed class VersionVector
 /// <summary>A session token that records a session's reads and writes.</summary>
 /// <param name="Read">The writes that the session may have observed.</param>
 /// <param name="Written">The session's own writes.</param>
-public sealed record VectorToken(VersionVector Read, VersionVector Written) : SessionToken
+internal sealed record VectorToken(VersionVector Read, VersionVector Written) : SessionToken
 {
     /// <summary>An upper bound on the timestamps of all writes that the session has seen or made.</summary>
     public HybridStamp Latest { get; init; }

@@ -1,7 +1,7 @@
-using Simulation.Components.Stores.MultiLeader;
 using Simulation.Kernel.Storage;
+using Simulation.Stores.MultiLeader;
 
-namespace Simulation.Components.Stores.Causal;
+namespace Simulation.Stores.Causal;
 
 /// <summary>
 /// A causal replica's on-disk log. Local and remote writes are stored in order, so every write that survives

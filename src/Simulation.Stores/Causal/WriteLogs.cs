@@ -1,4 +1,4 @@
-namespace Simulation.Components.Stores.Causal;
+namespace Simulation.Stores.Causal;
 
 /// <summary>
 /// Tracks a replica's visible writes, in one log per origin, and buffers writes that arrive before their
@@ -11,7 +11,7 @@ namespace Simulation.Components.Stores.Causal;
 /// <param name="size">The number of replicas.</param>
 /// <param name="checksDependencies">Whether a write waits for its dependencies. It always waits for earlier
 /// writes from the same origin.</param>
-public sealed class WriteLogs(int size, bool checksDependencies)
+internal sealed class WriteLogs(int size, bool checksDependencies)
 {
     private readonly List<LoggedWrite>[] _logsByOrigin =
     [

@@ -2,20 +2,20 @@ using System.Collections.Immutable;
 using Simulation.Histories;
 using Simulation.Kernel;
 
-namespace Simulation.Components.Stores.Chain;
+namespace Simulation.Stores.Chain;
 
 /// <summary>A replica in the chain.</summary>
 /// <param name="Place">The replica's zero-based index.</param>
 /// <param name="Joined">The epoch in which the replica joined. Any state from before that epoch is
 /// discarded.</param>
-public readonly record struct ChainMember(int Place, long Joined);
+internal readonly record struct ChainMember(int Place, long Joined);
 
 /// <summary>An immutable list of the replicas in the chain, from head to tail.</summary>
 /// <remarks>
 /// Source: van Renesse and Schneider, "Chain Replication for Supporting High Throughput and Availability",
 /// OSDI 2004, section 3 (the master's part).
 /// </remarks>
-public sealed class ChainConfiguration
+internal sealed class ChainConfiguration
 {
     private readonly ImmutableArray<ChainMember> _members;
 

@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Chain;
+namespace Simulation.Stores.Chain;
 
 /// <summary>A lease during which a replica knows that the chain has not moved on without it.</summary>
 /// <remarks>Source: Gray and Cheriton, "Leases", SOSP 1989.</remarks>

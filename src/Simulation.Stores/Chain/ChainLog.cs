@@ -1,8 +1,9 @@
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel;
 using Simulation.Kernel.Storage;
 
-namespace Simulation.Components.Stores.Chain;
+namespace Simulation.Stores.Chain;
 
 /// <summary>
 /// A replica's on-disk log of updates and the state produced by the committed ones. The log is always a

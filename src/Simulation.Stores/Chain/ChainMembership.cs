@@ -1,8 +1,10 @@
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Configuration;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Chain;
+namespace Simulation.Stores.Chain;
 
 /// <summary>
 /// Maintains a replica's view of the chain. Reads the configuration from the master, joins the chain and

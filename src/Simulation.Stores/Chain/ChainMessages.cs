@@ -1,8 +1,10 @@
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Chain;
+namespace Simulation.Stores.Chain;
 
 /// <summary>An update that is passed down the chain.</summary>
 /// <param name="Sequence">The update's sequence number, starting at 1.</param>

@@ -1,7 +1,8 @@
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Histories;
 
-namespace Simulation.Components.Stores.Chain;
+namespace Simulation.Stores.Chain;
 
 /// <summary>A step of resharding as an update in a chain's log.</summary>
 internal sealed class ChainMove(MoveStep step) : StateFunction

@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Chain;
+namespace Simulation.Stores.Chain;
 
 /// <summary>Options for chain replication and CRAQ.</summary>
-public sealed record ChainOptions : IValidatedOptions
+internal sealed record ChainOptions : IValidatedOptions
 {
     [Option("The number of nodes that run the configuration master, chosen by 'placement'.", Min = "1")]
     public int Masters { get; init; } = 3;

@@ -1,11 +1,13 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
-using Simulation.Components.Stores.Protocols;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.Protocols;
 
-namespace Simulation.Components.Stores.Chain;
+namespace Simulation.Stores.Chain;
 
 /// <summary>Defines <c>protocol: chain</c>, or <c>protocol: craq</c> if reads are apportioned.</summary>
 internal sealed class ChainProtocol(bool isApportioned)

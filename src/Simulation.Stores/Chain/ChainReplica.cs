@@ -1,11 +1,12 @@
 using System.Globalization;
 using Simulation.Components.Products;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Configuration;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Chain;
+namespace Simulation.Stores.Chain;
 
 /// <summary>
 /// A chain replica, which receives updates from its predecessor, syncs them and forwards them.

@@ -1,9 +1,10 @@
 using Simulation.Components.Placement;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Configuration;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Chain;
+namespace Simulation.Stores.Chain;
 
 /// <summary>
 /// A linearizable store that uses chain replication. Updates enter at the head and are committed at the tail.
@@ -15,7 +16,7 @@ namespace Simulation.Components.Stores.Chain;
 /// removed replica has stopped. Here it may only be partitioned, so replicas serve under a lease (Gray and
 /// Cheriton, SOSP 1989), and the others wait for it to expire.
 /// </remarks>
-public static class ChainStore
+internal static class ChainStore
 {
     /// <summary>The event emitted when the chain changes. Its detail is the new configuration.</summary>
     public const string Reconfigured = "chain-reconfigured";

@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Chain;
+namespace Simulation.Stores.Chain;
 
 /// <summary>Forwards a replica's durable updates to its successor.</summary>
 /// <param name="context">The replica.</param>

@@ -1,6 +1,7 @@
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Chain;
+namespace Simulation.Stores.Chain;
 
 /// <summary>
 /// Tracks CRAQ reads of keys with uncommitted updates. For each read, the replica queries the tail for the

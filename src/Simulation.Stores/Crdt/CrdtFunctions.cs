@@ -1,8 +1,9 @@
-using Simulation.Components.Stores.MultiLeader;
+using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel;
+using Simulation.Stores.MultiLeader;
 
-namespace Simulation.Components.Stores.Crdt;
+namespace Simulation.Stores.Crdt;
 
 /// <summary>Implements the operations of each CRDT type.</summary>
 internal static class CrdtFunctions

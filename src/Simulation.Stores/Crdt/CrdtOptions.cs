@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Crdt;
+namespace Simulation.Stores.Crdt;
 
 /// <summary>Options for a store of conflict-free replicated data types (CRDTs).</summary>
-public sealed record CrdtOptions
+internal sealed record CrdtOptions
 {
     [Option("The data type of every key: lww-map, mv-register, counter or or-set.")]
     public CrdtType Type { get; init; } = CrdtType.LwwMap;
@@ -21,7 +21,7 @@ public sealed record CrdtOptions
 }
 
 /// <summary>The supported CRDT types.</summary>
-public enum CrdtType
+internal enum CrdtType
 {
     /// <summary>Last-writer-wins registers, ordered by hybrid timestamp.</summary>
     LwwMap,
@@ -37,7 +37,7 @@ public enum CrdtType
 }
 
 /// <summary>A deliberate bug in the CRDT store, used to show that a checker detects it.</summary>
-public enum PlantedCrdtBug
+internal enum PlantedCrdtBug
 {
     /// <summary>No bug.</summary>
     None,

@@ -1,8 +1,9 @@
-using Simulation.Components.Stores.Protocols;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
+using Simulation.Stores.Protocols;
 
-namespace Simulation.Components.Stores.Crdt;
+namespace Simulation.Stores.Crdt;
 
 /// <summary>Defines <c>protocol: crdt</c>.</summary>
 internal sealed class CrdtProtocol : ProtocolDefinition<CrdtOptions>

@@ -1,10 +1,11 @@
-using Simulation.Components.Stores.AntiEntropy;
-using Simulation.Components.Stores.MultiLeader;
+using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.AntiEntropy;
+using Simulation.Stores.MultiLeader;
 
-namespace Simulation.Components.Stores.Crdt;
+namespace Simulation.Stores.Crdt;
 
 /// <summary>
 /// A replica that serves requests locally, broadcasts each changed state and periodically compares its state

@@ -1,6 +1,7 @@
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Crdt;
+namespace Simulation.Stores.Crdt;
 
 /// <summary>
 /// A store of state-based CRDTs. Every replica serves requests and broadcasts changed states. Replicas
@@ -12,7 +13,7 @@ namespace Simulation.Components.Stores.Crdt;
 /// Shoker, Baquero, "Delta State Replicated Data Types", JPDC 2018, section 6.1 (anti-entropy). A request
 /// that a client repeats at another replica is another update.
 /// </remarks>
-public static class CrdtStore
+internal static class CrdtStore
 {
     /// <summary>The event emitted when anti-entropy repairs differences between two replicas.</summary>
     public const string Repaired = "anti-entropy-repair";

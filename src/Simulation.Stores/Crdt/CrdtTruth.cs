@@ -1,8 +1,9 @@
-using Simulation.Components.Stores.Quorum;
+using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.Components.Stores.Crdt;
+namespace Simulation.Stores.Crdt;
 
 /// <summary>
 /// Reports one replica's visible state to the ground truth. A last-writer-wins register reports only the

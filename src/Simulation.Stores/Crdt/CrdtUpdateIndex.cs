@@ -1,9 +1,10 @@
-using Simulation.Components.Stores.Quorum;
+using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.Components.Stores.Crdt;
+namespace Simulation.Stores.Crdt;
 
 /// <summary>
 /// Maps CRDT updates, identified by actor and count, to history operations for the ground truth. All replicas

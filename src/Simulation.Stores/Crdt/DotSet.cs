@@ -1,13 +1,14 @@
-using Simulation.Components.Stores.Quorum;
+using Simulation.Components;
 using Simulation.Histories;
 using Simulation.Kernel.Tracing;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.Components.Stores.Crdt;
+namespace Simulation.Stores.Crdt;
 
 /// <summary>A value tagged with the update (dot) that added it.</summary>
 /// <param name="Actor">The actor that made the update.</param>
 /// <param name="Count">The actor's sequence number for this key, starting at 1.</param>
-public readonly record struct DottedValue(long Actor, long Count, Value Value);
+internal readonly record struct DottedValue(long Actor, long Count, Value Value);
 
 /// <summary>
 /// A set of dotted values and a vector clock of all observed updates. A value that was observed but is absent
@@ -19,7 +20,7 @@ public readonly record struct DottedValue(long Actor, long Count, Value Value);
 /// al., "An Optimized Conflict-Free Replicated Set", INRIA RR-8083, 2012; Almeida, Shoker, Baquero, "Delta
 /// State Replicated Data Types", JPDC 2018, section 7.
 /// </remarks>
-public sealed class DotSet : Lattice
+internal sealed class DotSet : Lattice
 {
     private readonly DottedValue[] _values;
 

@@ -1,9 +1,11 @@
-using Simulation.Components.Stores.AntiEntropy;
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Tracing;
+using Simulation.Stores.AntiEntropy;
 
-namespace Simulation.Components.Stores.Crdt;
+namespace Simulation.Stores.Crdt;
 
 /// <summary>A key and its state.</summary>
 internal sealed record KeyState(string Key, Lattice State)

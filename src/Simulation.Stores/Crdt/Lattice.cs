@@ -1,7 +1,7 @@
-using Simulation.Components.Stores.Quorum;
 using Simulation.Kernel.Tracing;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.Components.Stores.Crdt;
+namespace Simulation.Stores.Crdt;
 
 /// <summary>
 /// The immutable CRDT state of one key. States form a join semilattice and updates only move upwards, so
@@ -11,7 +11,7 @@ namespace Simulation.Components.Stores.Crdt;
 /// Source: Shapiro, Preguica, Baquero, Zawirski, "Conflict-Free Replicated Data Types", SSS 2011, section 2.2
 /// (state-based objects).
 /// </remarks>
-public abstract class Lattice
+internal abstract class Lattice
 {
     /// <summary>The number of updates from each actor that the state includes.</summary>
     public abstract VectorClock Seen { get; }

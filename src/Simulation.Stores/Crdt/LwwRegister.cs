@@ -1,11 +1,12 @@
-using Simulation.Components.Stores.MultiLeader;
-using Simulation.Components.Stores.Quorum;
+using Simulation.Components;
+using Simulation.Stores.MultiLeader;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.Components.Stores.Crdt;
+namespace Simulation.Stores.Crdt;
 
 /// <summary>A last-writer-wins register, which keeps the write with the latest timestamp.</summary>
 /// <remarks>Source: Shapiro et al., INRIA RR-7506, 2011, specification 8.</remarks>
-public sealed class LwwRegister : Lattice
+internal sealed class LwwRegister : Lattice
 {
     private LwwRegister(StampedWrite? winner, VectorClock seen)
     {

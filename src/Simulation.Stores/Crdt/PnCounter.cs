@@ -1,14 +1,14 @@
-using Simulation.Components.Stores.Quorum;
 using Simulation.Kernel;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.Components.Stores.Crdt;
+namespace Simulation.Stores.Crdt;
 
 /// <summary>One actor's contribution to a counter.</summary>
 /// <param name="Actor">An incarnation of a replica.</param>
 /// <param name="Count">The number of updates by the actor.</param>
 /// <param name="Up">The sum of its increments.</param>
 /// <param name="Down">The sum of its decrements, as a non-negative number.</param>
-public readonly record struct CounterShare(long Actor, long Count, long Up, long Down);
+internal readonly record struct CounterShare(long Actor, long Count, long Up, long Down);
 
 /// <summary>
 /// A counter that supports increments and decrements. Each actor's sums only grow, so a merge keeps the
@@ -18,7 +18,7 @@ public readonly record struct CounterShare(long Actor, long Count, long Up, long
 /// Source: Shapiro et al., "A Comprehensive Study of Convergent and Commutative Replicated Data Types", INRIA
 /// RR-7506, 2011, specification 7.
 /// </remarks>
-public sealed class PnCounter : Lattice
+internal sealed class PnCounter : Lattice
 {
     private readonly CounterShare[] _contributions;
 

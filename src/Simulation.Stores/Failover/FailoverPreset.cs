@@ -1,11 +1,11 @@
 using Simulation.Components.Products;
-using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Components.Stores.Products;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
+using Simulation.Stores.Products;
 
-namespace Simulation.Components.Stores.Failover;
+namespace Simulation.Stores.Failover;
 
 /// <summary>
 /// The failover settings and published failover time of a real system. A preset supplies only the timing. The
@@ -17,7 +17,7 @@ namespace Simulation.Components.Stores.Failover;
 /// <param name="Protocol">The protocol that models the system.</param>
 /// <param name="TakesMin">The shortest published outage seen by clients.</param>
 /// <param name="TakesMax">The longest published outage seen by clients.</param>
-public sealed record FailoverPreset(
+internal sealed record FailoverPreset(
     string Name,
     string Summary,
     string Source,

@@ -1,10 +1,10 @@
-using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Components.Stores.Products;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
+using Simulation.Stores.Products;
 
-namespace Simulation.Components.Stores.Failover;
+namespace Simulation.Stores.Failover;
 
 /// <summary>Failover presets for managed cloud databases and for Kubernetes pod eviction.</summary>
 internal static class ManagedDatabases

@@ -1,14 +1,15 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Stores.Failover;
+namespace Simulation.Stores.Failover;
 
 /// <summary>The replication options of a store.</summary>
-public record ReplicationOptions
+internal record ReplicationOptions
 {
     [Option(
         "The number of replicas including the primary, per shard if the store is sharded.",
@@ -105,7 +106,7 @@ public record ReplicationOptions
 }
 
 /// <summary>The replication mode, which determines the standbys that a write waits for.</summary>
-public enum ReplicationWay
+internal enum ReplicationWay
 {
     /// <summary>The consistency level or protocol decides.</summary>
     Auto,

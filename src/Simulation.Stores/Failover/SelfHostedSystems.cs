@@ -1,7 +1,7 @@
-using Simulation.Components.Stores.Products;
 using Simulation.Kernel.Time;
+using Simulation.Stores.Products;
 
-namespace Simulation.Components.Stores.Failover;
+namespace Simulation.Stores.Failover;
 
 /// <summary>Failover presets for self-hosted systems, based on their published defaults.</summary>
 internal static class SelfHostedSystems

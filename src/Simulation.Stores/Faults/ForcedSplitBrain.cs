@@ -1,18 +1,18 @@
 using Akka.Actor;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Stores.Faults;
 
 /// <summary>
 /// Options for <c>inject: forced-split-brain</c>, which select the nodes whose leader is isolated.
 /// </summary>
-public sealed record ForcedSplitBrainOptions : NodeTarget;
+internal sealed record ForcedSplitBrainOptions : NodeTarget;
 
 /// <summary>
 /// Creates a split brain. Cuts a leader off from the other replicas of its group and its arbiter, but not from
@@ -24,7 +24,7 @@ public sealed record ForcedSplitBrainOptions : NodeTarget;
 /// Source: the failovers of Redis Sentinel and of Orchestrator that promoted a second primary while clients
 /// still reached the first, as in GitHub's report of October 2018.
 /// </remarks>
-public sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
+internal sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
 {
     private IsolateLeaderRule? _rule;
     private LeaderMoves? _promotion;

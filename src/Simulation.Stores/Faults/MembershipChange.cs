@@ -1,5 +1,4 @@
 using System.Globalization;
-using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
@@ -7,10 +6,10 @@ using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Stores.Faults;
 
 /// <summary>Options for <c>inject: membership-change</c>.</summary>
-public sealed record MembershipChangeOptions : IComponentTarget
+internal sealed record MembershipChangeOptions : IComponentTarget
 {
     [Option("The Raft-based store whose membership changes.", Names = NameKind.Component)]
     public required string Component { get; init; }
@@ -31,7 +30,7 @@ public sealed record MembershipChangeOptions : IComponentTarget
 /// the old member leaves. Healing the fault cancels only the steps that have not completed.
 /// </summary>
 /// <remarks>Source: Ongaro, "Consensus: Bridging Theory and Practice", Stanford 2014, chapter 4.</remarks>
-public sealed class MembershipChange(MembershipChangeOptions options) : Fault
+internal sealed class MembershipChange(MembershipChangeOptions options) : Fault
 {
     private MembershipPlan? _plan;
     private string _targetLabel = options.Component;

@@ -1,12 +1,12 @@
 using Akka.Actor;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Stores.Faults;
 
 /// <summary>The options of <c>inject: promote</c>, which select the candidates.</summary>
 internal sealed record PromoteFaultOptions : NodeTarget, IReplicaTarget
@@ -24,7 +24,7 @@ internal sealed record PromoteFaultOptions : NodeTarget, IReplicaTarget
 }
 
 /// <summary>Promotes the most advanced of the selected standbys in each replica group, as an operator does.</summary>
-public sealed class Promote : Fault
+internal sealed class Promote : Fault
 {
     private readonly PromoteFaultOptions _options;
     private readonly List<(ProcessRef Standby, PromotionOrder Order, LeaderMoves Moves)> _promotions = [];

@@ -1,22 +1,21 @@
 using Akka.Actor;
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.Quorum;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.Components.Faults;
+namespace Simulation.Stores.Faults;
 
 /// <summary>Options for <c>inject: repair</c>.</summary>
-public sealed record RepairOptions : IComponentTarget
+internal sealed record RepairOptions : IComponentTarget
 {
     [Option("The quorum store to repair.", Names = NameKind.Component)]
     public required string Component { get; init; }
 }
 
 /// <summary>Makes every pair of running replicas compare Merkle trees and exchange the differences.</summary>
-public sealed class Repair(RepairOptions options) : Fault
+internal sealed class Repair(RepairOptions options) : Fault
 {
     /// <summary>The catalogue entry.</summary>
     public static FaultKind Kind { get; } =

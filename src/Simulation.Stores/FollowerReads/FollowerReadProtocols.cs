@@ -1,8 +1,11 @@
+using Simulation.Components.Stores;
+using Simulation.Components.Stores.FollowerReads;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.Raft;
 
-namespace Simulation.Components.Stores.FollowerReads;
+namespace Simulation.Stores.FollowerReads;
 
 /// <summary>Defines <c>protocol: fast-read</c>.</summary>
 internal sealed class FastReadProtocol : RaftLogProtocol<RaftOptions>

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.MultiLeader;
+namespace Simulation.Stores.MultiLeader;
 
 /// <summary>
 /// A hybrid logical clock. It stays close to physical time and never falls behind an observed timestamp, so
@@ -10,7 +10,7 @@ namespace Simulation.Components.Stores.MultiLeader;
 /// Source: Kulkarni, Demirbas, Madappa, Avva, Leone, "Logical Physical Clocks", OPODIS 2014, figure 5.
 /// </remarks>
 /// <param name="node">The index of the node that owns the clock.</param>
-public sealed class HybridClock(int node)
+internal sealed class HybridClock(int node)
 {
     private long _physicalTime;
     private int _logicalCount;

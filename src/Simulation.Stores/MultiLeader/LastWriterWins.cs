@@ -1,7 +1,8 @@
-using Simulation.Components.Stores.AntiEntropy;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Tracing;
+using Simulation.Stores.AntiEntropy;
 
-namespace Simulation.Components.Stores.MultiLeader;
+namespace Simulation.Stores.MultiLeader;
 
 /// <summary>
 /// A map of last-writer-wins registers. The result does not depend on the order or duplication of writes.
@@ -11,7 +12,7 @@ namespace Simulation.Components.Stores.MultiLeader;
 /// Source: Shapiro, Preguica, Baquero, Zawirski, "A Comprehensive Study of Convergent and Commutative
 /// Replicated Data Types", INRIA RR-7506, 2011, section 3.2.2.
 /// </remarks>
-public sealed class LastWriterWins
+internal sealed class LastWriterWins
 {
     private readonly BucketedMap<StampedWrite> _winningWrites = new();
 

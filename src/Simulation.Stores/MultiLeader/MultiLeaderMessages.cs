@@ -1,7 +1,9 @@
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.MultiLeader;
+namespace Simulation.Stores.MultiLeader;
 
 /// <summary>Carries writes for another replica to merge.</summary>
 internal sealed record Replicate(StampedWrite[] Writes) : ISized, ICarriesOperations, IReplicatedWrites

@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.MultiLeader;
+namespace Simulation.Stores.MultiLeader;
 
 /// <summary>Options for a multi-leader store.</summary>
-public sealed record MultiLeaderOptions
+internal sealed record MultiLeaderOptions
 {
     [Option(
         "The clock that timestamps writes: hybrid or wall-clock. With wall-clock, clock skew can lose "
@@ -40,7 +40,7 @@ public sealed record MultiLeaderOptions
 }
 
 /// <summary>Options for a multi-leader store that has one Raft group in each region.</summary>
-public sealed record RegionalOptions
+internal sealed record RegionalOptions
 {
     [Option("The number of replicas in each region.", Min = "1", Max = "100")]
     public int Replicas { get; init; } = 3;
@@ -68,7 +68,7 @@ public sealed record RegionalOptions
 }
 
 /// <summary>The clock that timestamps writes.</summary>
-public enum StampClock
+internal enum StampClock
 {
     /// <summary>
     /// A hybrid logical clock, which is never behind a timestamp that the replica has seen.
@@ -82,7 +82,7 @@ public enum StampClock
 }
 
 /// <summary>When a write is acknowledged.</summary>
-public enum WriteSync
+internal enum WriteSync
 {
     /// <summary>After the write is synced to disk.</summary>
     EachWrite,

@@ -1,9 +1,10 @@
-using Simulation.Components.Stores.AntiEntropy;
+using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.AntiEntropy;
 
-namespace Simulation.Components.Stores.MultiLeader;
+namespace Simulation.Stores.MultiLeader;
 
 /// <summary>
 /// A replica that serves reads and writes locally and resolves conflicts by last-writer-wins. It logs every

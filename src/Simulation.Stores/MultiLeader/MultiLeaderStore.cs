@@ -1,6 +1,7 @@
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.MultiLeader;
+namespace Simulation.Stores.MultiLeader;
 
 /// <summary>
 /// An always-available, eventually consistent store in which every replica accepts writes and broadcasts
@@ -12,7 +13,7 @@ namespace Simulation.Components.Stores.MultiLeader;
 /// Replication", SOSP 1997; Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", PODC
 /// 1987, section 1.3 (anti-entropy).
 /// </remarks>
-public static class MultiLeaderStore
+internal static class MultiLeaderStore
 {
     /// <summary>The event emitted when anti-entropy repairs differences between two replicas.</summary>
     public const string Repaired = "anti-entropy-repair";

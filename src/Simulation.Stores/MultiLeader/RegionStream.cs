@@ -1,9 +1,11 @@
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.MultiLeader;
+namespace Simulation.Stores.MultiLeader;
 
 /// <summary>Writes for another region, which logs the batch as one command.</summary>
 /// <param name="Receipt">The reply for the sender.</param>

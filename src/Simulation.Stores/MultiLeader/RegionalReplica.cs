@@ -1,9 +1,11 @@
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.MultiLeader;
+namespace Simulation.Stores.MultiLeader;
 
 /// <summary>
 /// A replica of one region's Raft group in a multi-leader store. The log orders the region's own writes and the batches

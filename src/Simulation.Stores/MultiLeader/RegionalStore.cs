@@ -1,12 +1,13 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Placement;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.Protocols;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Stores.Protocols;
 
-namespace Simulation.Components.Stores.MultiLeader;
+namespace Simulation.Stores.MultiLeader;
 
 /// <summary>A multi-leader store with one Raft group in each region.</summary>
 /// <remarks>Source: Elhemali et al., "Amazon DynamoDB", USENIX ATC 2022, for the group within a region.</remarks>

@@ -1,12 +1,13 @@
+using Simulation.Components;
 using Simulation.Histories;
 
-namespace Simulation.Components.Stores.MultiLeader;
+namespace Simulation.Stores.MultiLeader;
 
 /// <summary>A write with the timestamp that orders it among other writes to its key.</summary>
 /// <param name="Value">The value written.</param>
 /// <param name="Operation">The index of the write's operation in the history.</param>
 /// <param name="Stamp">The write's timestamp.</param>
-public sealed record StampedWrite(string Key, Value Value, int Operation, HybridStamp Stamp)
+internal sealed record StampedWrite(string Key, Value Value, int Operation, HybridStamp Stamp)
 {
     /// <summary>The serialized size in bytes.</summary>
     public long SizeBytes => Payload.Mark + Payload.Of(Key, Value);

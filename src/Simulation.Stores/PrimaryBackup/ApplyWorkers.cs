@@ -1,9 +1,11 @@
+using Simulation.Components;
 using Simulation.Components.Products;
+using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Limits the rate at which a replica applies the records that it has received from a primary.</summary>
 /// <remarks>

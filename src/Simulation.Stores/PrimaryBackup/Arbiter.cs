@@ -1,10 +1,12 @@
 using System.Globalization;
+using Simulation.Components;
 using Simulation.Components.Placement;
+using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// The processes that decide the failovers of a store, or of all its shards. A decision needs a majority of the seats.

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// Replaces the primary through an arbiter. A candidate polls the arbiter and its peers, and claims an epoch if the

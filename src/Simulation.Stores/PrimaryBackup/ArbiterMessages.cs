@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>A guarantee that every acknowledged write is on the primary and on some of a set of backups.</summary>
 /// <param name="Backups">The indexes of the backups, in ascending order.</param>

@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Options for <c>arbiter:</c>, which select who decides a failover.</summary>
-public sealed record ArbiterOptions
+internal sealed record ArbiterOptions
 {
     [Option(
         "Who decides a failover: a majority of the replicas and witnesses (members), a replicated store in "
@@ -59,7 +59,7 @@ public sealed record ArbiterOptions
 }
 
 /// <summary>Who decides a failover.</summary>
-public enum ArbiterKind
+internal enum ArbiterKind
 {
     /// <summary>A majority of the replicas and witnesses.</summary>
     Members,
@@ -72,7 +72,7 @@ public enum ArbiterKind
 }
 
 /// <summary>Where an arbiter runs.</summary>
-public enum ArbiterLocation
+internal enum ArbiterLocation
 {
     /// <summary>On nodes of the topology.</summary>
     Nodes,

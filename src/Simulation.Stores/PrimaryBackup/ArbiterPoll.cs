@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>The opinions that a candidate has collected from the arbiter's members in one round.</summary>
 internal sealed class ArbiterPoll(Arbiter arbiter)

@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Saves and restores the data of a replica whose writes do not wait for the disk.</summary>
 /// <remarks>

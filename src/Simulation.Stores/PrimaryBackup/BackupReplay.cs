@@ -1,7 +1,9 @@
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Keeps a backup from applying its latest records during a <see cref="ReplayDelay"/>.</summary>
 internal sealed class BackupReplay

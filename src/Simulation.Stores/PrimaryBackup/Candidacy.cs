@@ -1,4 +1,4 @@
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// An attempt to become primary. It starts with a pre-vote, so that a replica that cannot win does not

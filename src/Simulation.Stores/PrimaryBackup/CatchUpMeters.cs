@@ -1,7 +1,8 @@
+using Simulation.Components.Stores;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Records the cost of catching up backups after they reconnect.</summary>
 internal sealed class CatchUpMeters(StoreDeployment deployment)

@@ -1,4 +1,6 @@
-namespace Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Components.Stores;
+
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// Serves a primary's change log. After a failover, a consumer resumes where the log that it read diverges from the new

@@ -1,6 +1,7 @@
+using Simulation.Components;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Decides whether a node serves requests, in a store whose primaries watch each other.</summary>
 /// <param name="context">The node's member of the arbiter.</param>

@@ -1,6 +1,6 @@
 using Simulation.Components.Stores.Levels;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Computes the log position up to which a primary may acknowledge writes.</summary>
 internal static class CommitRule

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>The position at which an epoch starts in a log.</summary>
 /// <param name="Start">The position of its first record.</param>

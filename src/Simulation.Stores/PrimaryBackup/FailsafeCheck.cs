@@ -1,7 +1,7 @@
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Lets a primary without a lease continue while every standby answers it promptly.</summary>
 /// <remarks>

@@ -1,6 +1,6 @@
 using Simulation.Components.Stores.Levels;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// The configuration that an operator imposes with a forced promotion. It applies from its epoch on, so the members

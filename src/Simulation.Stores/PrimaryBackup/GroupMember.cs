@@ -1,9 +1,11 @@
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>The state that a replica has in every role, including its log, vote and peers.</summary>
 internal sealed class GroupMember

@@ -2,10 +2,10 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Options for <c>handover:</c>.</summary>
-public sealed record HandoverOptions
+internal sealed record HandoverOptions
 {
     [Option(
         "What a primary does before a graceful stop: nothing, ship its remaining writes (flush), or also "
@@ -26,7 +26,7 @@ public sealed record HandoverOptions
 }
 
 /// <summary>What a primary does before a graceful stop.</summary>
-public enum StopAction
+internal enum StopAction
 {
     /// <summary>It serves until it stops.</summary>
     Nothing,

@@ -1,7 +1,7 @@
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>The options of a component that can run as a primary with standbys.</summary>
-public interface IPrimaryBackupSettings
+internal interface IPrimaryBackupSettings
 {
     /// <summary>Returns the settings with the failover preset and replication options applied.</summary>
     PrimaryBackupOptions EffectivePrimaryBackup();

@@ -4,7 +4,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// Chooses the backups that writes wait for, and keeps that choice in step with the arbiter's record.

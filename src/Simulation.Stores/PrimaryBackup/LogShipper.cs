@@ -2,7 +2,7 @@ using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Decides when the primary sends its records and its commit position to each backup.</summary>
 internal sealed class LogShipper

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>The registers at another log position than the applied one. It catches up only when it is read.</summary>
 /// <param name="state">An empty state that reports to no ground truth.</param>

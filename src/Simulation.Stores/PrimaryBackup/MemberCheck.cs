@@ -2,7 +2,7 @@ using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// Keeps a newly elected primary from serving until every other replica has answered a probe, has refused it, or has

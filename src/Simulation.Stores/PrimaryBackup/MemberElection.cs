@@ -1,7 +1,7 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// Elects the primary by a majority of the members. An election has a pre-vote round and then a vote that each

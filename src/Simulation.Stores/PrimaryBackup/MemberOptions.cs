@@ -1,9 +1,9 @@
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>An entry of <c>members:</c>, which sets what the replicas at one location may do.</summary>
-public sealed record MemberOptions : IValidatedOptions
+internal sealed record MemberOptions : IValidatedOptions
 {
     [Option("The node, zone, region or cloud of the replicas.", Names = NameKind.Place, Default = "any")]
     public string? At { get; init; }

@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Options for <c>min-replicas:</c>.</summary>
-public sealed record MinReplicasOptions
+internal sealed record MinReplicasOptions
 {
     [Option("The number of backups that must be in contact.", Min = "1")]
     [Decision("1")]

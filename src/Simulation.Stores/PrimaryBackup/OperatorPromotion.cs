@@ -3,7 +3,7 @@ using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// Carries out an operator's promotion of one standby. The operator works on the standby's machine, and sees the state

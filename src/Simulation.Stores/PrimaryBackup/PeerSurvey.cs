@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Collects the status of a candidate's peers, and copies the log of one that is ahead.</summary>
 /// <param name="self">The candidate.</param>

@@ -1,6 +1,7 @@
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>The end of the log that a session has read or written.</summary>
 internal sealed record PositionToken(LogPosition Position) : SessionToken

@@ -1,8 +1,8 @@
 using Simulation.Components.Placement;
-using Simulation.Components.Stores.Protocols;
-using static Simulation.Components.Stores.Protocols.GroupTopology;
+using Simulation.Stores.Protocols;
+using static Simulation.Stores.Protocols.GroupTopology;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Checks a primary-backup group against its nodes, and warns if it cannot survive one failure.</summary>
 internal static class PrimaryBackupChecks

@@ -1,8 +1,9 @@
 using Simulation.Components.Products;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>The members of a primary-backup group. The lists are complete before any member starts.</summary>
 internal sealed class PrimaryBackupGroup

@@ -1,7 +1,7 @@
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.Protocols;
+using Simulation.Stores.Protocols;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>The consistency that the callers of a primary-backup store may request.</summary>
 internal static class PrimaryBackupOffer

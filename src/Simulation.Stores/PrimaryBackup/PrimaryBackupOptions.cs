@@ -7,10 +7,10 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Options for a primary-backup store.</summary>
-public sealed record PrimaryBackupOptions : IValidatedOptions
+internal sealed record PrimaryBackupOptions : IValidatedOptions
 {
     [Option(
         "Which disks a write waits for: the primary's (async), also those of some backups (semi-sync), "
@@ -353,7 +353,7 @@ public sealed record PrimaryBackupOptions : IValidatedOptions
 }
 
 /// <summary>Options for <c>fail-back:</c>.</summary>
-public sealed record FailBackOptions
+internal sealed record FailBackOptions
 {
     [Option(
         "How long a replica at the preferred location must stay caught up before it becomes the primary "
@@ -365,7 +365,7 @@ public sealed record FailBackOptions
 }
 
 /// <summary>The disks that a write waits for before it is visible and acknowledged.</summary>
-public enum ReplicationMode
+internal enum ReplicationMode
 {
     /// <summary>The primary's own disk.</summary>
     Async,
@@ -383,7 +383,7 @@ public enum ReplicationMode
 }
 
 /// <summary>The data that survives a replica's restart.</summary>
-public enum Persistence
+internal enum Persistence
 {
     /// <summary>All synced writes.</summary>
     Log,
@@ -396,7 +396,7 @@ public enum Persistence
 }
 
 /// <summary>The replicas that serve reads.</summary>
-public enum ReadSource
+internal enum ReadSource
 {
     /// <summary>The primary.</summary>
     [AlsoWritten("leader")]
@@ -407,7 +407,7 @@ public enum ReadSource
 }
 
 /// <summary>A deliberate bug in the primary-backup store, used to show that a checker detects it.</summary>
-public enum PlantedBug
+internal enum PlantedBug
 {
     /// <summary>
     /// The view may shrink below a majority, and the primary never steps down. An isolated primary then

@@ -1,7 +1,7 @@
 using Simulation.Components.Coverage;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Describes a primary or backup for the coverage of replica states.</summary>
 internal sealed class PrimaryBackupProbe(GroupMember member, PrimaryRole role) : ReplicaProbe

@@ -1,11 +1,13 @@
+using Simulation.Components;
 using Simulation.Components.Products;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// A replica that is either the primary, which orders writes and ships its log, or a backup, which follows

@@ -1,7 +1,9 @@
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// A store in which one primary orders all writes and ships its log to backups. A majority or an arbiter chooses
@@ -12,7 +14,7 @@ namespace Simulation.Components.Stores.PrimaryBackup;
 /// Source: Budhiraja, Marzullo, Schneider, Toueg, "The Primary-Backup Approach", 1993; Oki and Liskov,
 /// "Viewstamped Replication", PODC 1988 (views, elections by a majority).
 /// </remarks>
-public static class PrimaryBackupStore
+internal static class PrimaryBackupStore
 {
     /// <summary>The event emitted when a backup's election timeout expires.</summary>
     public const string Suspected = "primary-suspected";

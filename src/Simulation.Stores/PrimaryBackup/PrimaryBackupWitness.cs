@@ -1,9 +1,10 @@
+using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// A member that votes but holds no data and never becomes primary. It gives exactly one of two partitioned

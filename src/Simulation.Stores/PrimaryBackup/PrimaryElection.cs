@@ -1,10 +1,11 @@
+using Simulation.Components;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// Tracks the current primary and changes the replica's role. A subclass decides who replaces the primary.

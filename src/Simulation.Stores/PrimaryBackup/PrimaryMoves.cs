@@ -1,6 +1,7 @@
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Logs the steps of resharding on a primary.</summary>
 internal static class PrimaryMoves

@@ -1,9 +1,10 @@
+using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>The primary's in-memory state for one epoch.</summary>
 /// <param name="start">The position of the epoch's marker record.</param>

@@ -1,9 +1,10 @@
+using Simulation.Components;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>One arbiter member's state for one group.</summary>
 /// <remarks>

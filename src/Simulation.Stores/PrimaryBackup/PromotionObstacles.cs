@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Records for the report why a group has no new primary. No process reads it.</summary>
 /// <param name="world">The run's world.</param>

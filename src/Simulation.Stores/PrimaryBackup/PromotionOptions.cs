@@ -3,10 +3,10 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Options for <c>promotion:</c>.</summary>
-public sealed record PromotionOptions
+internal sealed record PromotionOptions
 {
     /// <summary>A shared instance, so that two records with default values are equal.</summary>
     internal static Distribution ZeroDuration { get; } = Distribution.Constant(0);
@@ -83,7 +83,7 @@ public sealed record PromotionOptions
 }
 
 /// <summary>The backups that an arbiter may promote in semi-sync mode.</summary>
-public enum PromotionSource
+internal enum PromotionSource
 {
     /// <summary>Any backup, even if it lacks acknowledged writes.</summary>
     Any,
@@ -96,7 +96,7 @@ public enum PromotionSource
 }
 
 /// <summary>What counts first in an arbiter's choice between backups.</summary>
-public enum PromotionRank
+internal enum PromotionRank
 {
     /// <summary>The more advanced log.</summary>
     Log,

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>The state of one promotion, which the operator and the chosen standby share.</summary>
 internal sealed class PromotionOrder

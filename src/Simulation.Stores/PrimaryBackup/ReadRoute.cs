@@ -1,9 +1,10 @@
 using Simulation.Components.Calls;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Whether a replica serves a read or a read-only transaction, and where the client goes if not.</summary>
 /// <param name="IsLocal">Whether this replica serves it.</param>

@@ -1,7 +1,7 @@
 using Simulation.Components.Placement;
-using Simulation.Components.Stores.Protocols;
+using Simulation.Stores.Protocols;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Checks a group with two tiers against its other options and its nodes.</summary>
 internal static class RegionChecks

@@ -1,11 +1,13 @@
+using Simulation.Components;
 using Simulation.Components.Products;
+using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// The provider's control plane, or the operator, of a group with two tiers. It chooses the write region and issues the

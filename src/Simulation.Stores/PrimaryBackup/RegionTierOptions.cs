@@ -2,10 +2,10 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Options for <c>regions:</c>, which replicate in two tiers.</summary>
-public sealed record RegionTierOptions
+internal sealed record RegionTierOptions
 {
     [Option(
         "The default and strongest read level. With strong, writes also wait for every region that is online. With "
@@ -40,7 +40,7 @@ public sealed record RegionTierOptions
 }
 
 /// <summary>What the reads of a store with two tiers return by default, weakest first.</summary>
-public enum RegionConsistency
+internal enum RegionConsistency
 {
     /// <summary>The committed writes that one replica has applied.</summary>
     Eventual,

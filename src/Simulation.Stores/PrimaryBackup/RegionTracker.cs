@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>A primary's view of the regions during one term, and the limits that they put on its commits.</summary>
 /// <param name="self">The primary.</param>

@@ -2,7 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Decides how a failover treats the writes that replicas have received but not applied.</summary>
 /// <remarks>

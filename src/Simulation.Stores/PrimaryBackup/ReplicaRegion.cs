@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>The replicas in one region, and how far they are behind according to the primary's reports.</summary>
 /// <param name="name">The region's name.</param>

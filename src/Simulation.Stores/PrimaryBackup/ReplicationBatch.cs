@@ -1,7 +1,7 @@
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Builds the next message from the primary to another member.</summary>
 internal static class ReplicationBatch

@@ -1,7 +1,6 @@
 using Simulation.Kernel.Networking;
-using Simulation.Kernel.Tracing;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// A former primary's request to resume in a new epoch with whatever data it kept. It succeeds unless another
@@ -10,7 +9,6 @@ namespace Simulation.Components.Stores.PrimaryBackup;
 /// <param name="Epoch">The proposed epoch.</param>
 /// <param name="Candidate">The former primary's index.</param>
 /// <param name="LedEpoch">The epoch in which it was the primary.</param>
-[TraceName("Simulation.Components.Stores.PrimaryBackup.Reclaim")]
 internal sealed record ResumeRequest(long Epoch, int Candidate, long LedEpoch) : IControlMessage
 {
     /// <summary>Returns a replica's request to resume, or null if it was not the primary.</summary>

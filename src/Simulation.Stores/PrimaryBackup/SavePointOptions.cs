@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>An entry of <c>save-points:</c>. A replica saves a snapshot when both conditions are met.</summary>
-public sealed record SavePointOptions
+internal sealed record SavePointOptions
 {
     [Option("The time that must have passed since the last snapshot or restart.", Min = "0s")]
     public SimDuration After { get; init; }

@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// The rules of a monitor that is a Redis Sentinel. A failover is an attempt that a quorum starts. If it wins no

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>A product's rules for failover and replication that have no generic key.</summary>
 internal sealed record ServerRules

@@ -2,7 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Records the reads at a standby that some product would have served elsewhere, or not at all.</summary>
 /// <remarks>It only observes, so it changes no run.</remarks>

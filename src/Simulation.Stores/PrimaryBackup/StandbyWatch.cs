@@ -2,7 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>Records the states of a primary's standbys in which some product differs from its model.</summary>
 /// <remarks>It only observes, so it changes no run.</remarks>

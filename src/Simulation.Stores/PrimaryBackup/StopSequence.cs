@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>What a replica does between the start of a graceful stop and the stop itself.</summary>
 /// <param name="self">The replica.</param>

@@ -1,7 +1,8 @@
+using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// A copy of the log on shared storage. It acknowledges writes, but has no clients and is never promoted.

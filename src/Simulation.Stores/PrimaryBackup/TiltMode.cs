@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// TILT mode, which a Sentinel enters after a stall or a clock jump. The Sentinel then finds no master down and

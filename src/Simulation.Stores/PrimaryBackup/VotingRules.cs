@@ -1,4 +1,4 @@
-namespace Simulation.Components.Stores.PrimaryBackup;
+namespace Simulation.Stores.PrimaryBackup;
 
 /// <summary>
 /// A replica's durable election state, which is its highest known epoch and its vote in that epoch.

@@ -1,11 +1,11 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 using static Simulation.Components.Products.ModelGap;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>Amazon RDS and Aurora.</summary>
 /// <remarks>Amazon publishes only the total failover time. Its phases are chosen to add up to that range.</remarks>

@@ -1,7 +1,7 @@
 using Simulation.Components.Products;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The conditions under which a run meets a known gap of RDS, Aurora or DynamoDB.</summary>
 internal static class AmazonGaps

@@ -1,10 +1,10 @@
 using Simulation.Components.Products;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 using static Simulation.Components.Products.ModelGap;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>Amazon Aurora Global Database: an Aurora cluster in each region, of which one has the writer.</summary>
 internal static class AuroraGlobal

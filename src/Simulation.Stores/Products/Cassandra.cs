@@ -1,11 +1,12 @@
 using Simulation.Components.Products;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.Quorum;
 using Simulation.Kernel.Time;
+using Simulation.Stores.Quorum;
 using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>Apache Cassandra with NetworkTopologyStrategy.</summary>
 internal static class Cassandra

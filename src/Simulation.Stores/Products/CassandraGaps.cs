@@ -1,8 +1,8 @@
 using Simulation.Components.Products;
-using Simulation.Components.Stores.Quorum;
+using Simulation.Stores.Quorum;
 using static Simulation.Components.Products.GapCondition;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The warnings about Cassandra's timestamps, failure detection and connections.</summary>
 internal static class CassandraGaps

@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>Citus, with Patroni for the coordinator and for each worker.</summary>
 internal static class Citus

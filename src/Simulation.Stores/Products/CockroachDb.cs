@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>CockroachDB.</summary>
 internal static class CockroachDb

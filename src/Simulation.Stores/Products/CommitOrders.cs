@@ -1,6 +1,6 @@
 using Simulation.Components.Products;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The commit order of each engine, as measured in results/validation/commit-order.md.</summary>
 internal static class CommitOrders

@@ -1,6 +1,6 @@
 using Simulation.Components.Products;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The known gaps of the products that run on Raft, if the disk of a replica stalls.</summary>
 internal static class DiskGaps

@@ -1,12 +1,13 @@
 using Simulation.Components.Products;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.MultiLeader;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Time;
+using Simulation.Stores.MultiLeader;
 using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>Amazon DynamoDB global tables.</summary>
 internal static class DynamoDb

@@ -1,9 +1,9 @@
-using Simulation.Components.Stores.MultiLeader;
-using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Components.Stores.Quorum;
 using Simulation.Components.Stores.Raft;
+using Simulation.Stores.MultiLeader;
+using Simulation.Stores.PrimaryBackup;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The options of a store or database, as the conditions of a product's gaps read them.</summary>
 internal interface IReplicatedOptions

@@ -1,10 +1,10 @@
 using Simulation.Components.Products;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 using static Simulation.Components.Products.GapCondition;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The conditions under which a run exceeds a limit of a real product, or only that of its model.</summary>
 internal static class LimitGaps

@@ -1,14 +1,14 @@
 using Simulation.Components.Placement;
 using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>A MongoDB replica set.</summary>
 internal static class MongoDb

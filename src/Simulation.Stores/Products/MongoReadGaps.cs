@@ -1,9 +1,10 @@
 using Simulation.Components.Products;
-using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>
 /// The conditions under which MongoDB's default read concern, local, would have returned other data. Transactional
@@ -78,7 +79,7 @@ internal static class MongoReadGaps
     private static bool HasCurrentSecondaries(ComponentRun run) =>
         IsOnRaft(run)
         && !HasTransactions(run)
-        && StoreGaps.SettingsOf(run).Raft.Reads != Raft.RaftReads.Local
+        && StoreGaps.SettingsOf(run).Raft.Reads != Simulation.Components.Stores.Raft.RaftReads.Local
         && run.Workloads.Any(ReadsSecondaries)
         && run.Workloads.Any(one => one.HasWrites);
 

@@ -1,10 +1,10 @@
 using Simulation.Components.Products;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>PostgreSQL under Patroni.</summary>
 internal static class Patroni

@@ -1,11 +1,11 @@
 using Simulation.Components.Products;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>Redis with Sentinel.</summary>
 internal static class RedisSentinel

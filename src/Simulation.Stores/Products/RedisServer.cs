@@ -1,10 +1,10 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 using static Simulation.Components.Products.ModelSetting;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The replication settings of redis.conf, which apply with Sentinel and in a cluster.</summary>
 internal static class RedisServer

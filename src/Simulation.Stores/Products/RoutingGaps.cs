@@ -1,12 +1,12 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 using static Simulation.Components.Products.GapCondition;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The conditions under which a real product would have sent a request to another server.</summary>
 internal static class RoutingGaps

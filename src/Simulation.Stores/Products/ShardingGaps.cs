@@ -1,7 +1,7 @@
 using Simulation.Components.Products;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>
 /// The conditions under which a run meets a known gap in how a product partitions and moves its data.

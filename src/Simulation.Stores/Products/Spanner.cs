@@ -5,7 +5,7 @@ using Simulation.Kernel.Time;
 using static Simulation.Components.Products.ModelGap;
 using static Simulation.Components.Products.ModelSetting;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>Google Cloud Spanner.</summary>
 internal static class Spanner

@@ -1,7 +1,7 @@
 using Simulation.Components.Products;
 using Simulation.Kernel.Faults;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The optional features of each product.</summary>
 internal static class StoreFeatures

@@ -1,11 +1,11 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Components.Stores.Quorum;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
+using Simulation.Stores.Quorum;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The conditions under which a run meets a known gap of a database product.</summary>
 internal static class StoreGaps

@@ -2,7 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>How each product runs operations on single keys.</summary>
 internal static class StoreKeyRules

@@ -1,7 +1,7 @@
 using Simulation.Components.Products;
-using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The generic keys that several products read or write.</summary>
 internal static class StoreKeys

@@ -1,6 +1,6 @@
 using Simulation.Components.Products;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The values of <c>product:</c> for stores and databases.</summary>
 internal static class StoreModels

@@ -2,7 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>How each sharded product moves keys.</summary>
 internal static class StoreMoves

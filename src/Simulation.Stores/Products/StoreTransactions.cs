@@ -1,7 +1,7 @@
 using Simulation.Components.Products;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The isolation levels and transaction timeouts of the database products.</summary>
 /// <remarks>The tests compare the levels of PostgreSQL, MySQL and MongoDB with real servers.</remarks>

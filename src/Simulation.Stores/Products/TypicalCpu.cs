@@ -2,7 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The CPU times behind <c>cpu: typical</c>, measured with small values on one fully loaded server.</summary>
 /// <remarks>results/validation/throughput.md has the measurements.</remarks>

@@ -1,10 +1,11 @@
 using Simulation.Components.Products;
-using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Stores.PrimaryBackup;
 using static Simulation.Components.Products.GapCondition;
 
-namespace Simulation.Components.Stores.Products;
+namespace Simulation.Stores.Products;
 
 /// <summary>The conditions under which the reads of a real product could have returned other data.</summary>
 internal static class VisibilityGaps
@@ -62,7 +63,7 @@ internal static class VisibilityGaps
             "Start the repair after the outage",
             run =>
                 run.Faults.Any(fault =>
-                    fault.Kind == Faults.Repair.Kind
+                    fault.Kind == Simulation.Stores.Faults.Repair.Kind
                     && run.Outages.Any(one => one.Start <= fault.Start && !(one.End <= fault.Start))
                 )
         );

@@ -1,6 +1,6 @@
 using Simulation.Components.Placement;
 
-namespace Simulation.Components.Stores.Protocols;
+namespace Simulation.Stores.Protocols;
 
 /// <summary>The nodes that are available to the replica group of a store, or of each of its shards.</summary>
 /// <param name="Nodes">The nodes that the store may use.</param>

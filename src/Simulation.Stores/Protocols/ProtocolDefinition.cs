@@ -1,11 +1,13 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Components.Stores.Protocols;
+namespace Simulation.Stores.Protocols;
 
 /// <summary>Defines a replication protocol. The defaults describe one in which every replica accepts writes.</summary>
 /// <typeparam name="TSettings">The part of a store's options that the protocol reads.</typeparam>

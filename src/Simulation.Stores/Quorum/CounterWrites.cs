@@ -1,8 +1,10 @@
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// Runs increments. The coordinator chooses one replica as the leader, which adds the amount to its own shard of the

@@ -1,9 +1,11 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
+using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Shows a store's ring to token-aware drivers, and records which nodes accept clients.</summary>
 internal sealed class DriverRing(World world, RingView ring, IReadOnlyList<Node> nodes, DriverRules rules)

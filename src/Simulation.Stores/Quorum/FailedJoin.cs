@@ -3,7 +3,7 @@ using Simulation.Kernel.Events;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// Keeps a node whose bootstrap has failed as a pending owner, until it has been silent for 30 s or another move

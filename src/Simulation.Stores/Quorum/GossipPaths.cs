@@ -2,7 +2,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Finds the nodes of a store between which other running nodes can relay gossip.</summary>
 /// <param name="isMember">Whether a node is on the ring, as opposed to a spare that has not joined.</param>

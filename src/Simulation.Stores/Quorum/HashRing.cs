@@ -1,6 +1,6 @@
 using Simulation.Kernel.Tracing;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// A consistent hash ring. Each node has several tokens, and a key belongs to the nodes whose tokens follow
@@ -10,12 +10,11 @@ namespace Simulation.Components.Stores.Quorum;
 /// Source: DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007, sections 4.2 and
 /// 4.3.
 /// </remarks>
-public sealed class HashRing
+internal sealed class HashRing
 {
     internal const int TokensPerNode = 32;
 
     private readonly List<(ulong Token, int Node)> _tokens = [];
-    private readonly Dictionary<string, int[]> _preferenceLists = new(StringComparer.Ordinal);
     private readonly int _nodeCount;
 
     /// <summary>Places nodes on the ring.</summary>
@@ -36,20 +35,6 @@ public sealed class HashRing
         }
 
         _tokens.Sort();
-    }
-
-    /// <summary>
-    /// Returns all nodes in order of preference for a key, with its owners first and then the fallbacks.
-    /// </summary>
-    public IReadOnlyList<int> PreferenceList(string key)
-    {
-        if (!_preferenceLists.TryGetValue(key, out int[]? list))
-        {
-            list = NodesInRingOrder(TokenIndexOf(key));
-            _preferenceLists.Add(key, list);
-        }
-
-        return list;
     }
 
     /// <summary>Returns the index of the first token at or after a key's position on the ring.</summary>

@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Keeps new hints in memory until a periodic flush writes them to disk. A crash loses them.</summary>
 /// <remarks>Source: Cassandra's HintsBuffer, and the flush task in HintsService.</remarks>

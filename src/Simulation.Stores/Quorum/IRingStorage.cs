@@ -2,7 +2,7 @@ using Simulation.Components.Placement;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>The storage engine of a ring that has <c>storage</c>, as a move uses it.</summary>
 internal interface IRingStorage

@@ -1,15 +1,16 @@
+using Simulation.Components;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>A version of a key, with the clocks that order it.</summary>
 /// <param name="Operation">The operation that wrote it.</param>
 /// <param name="Clock">The vector clock. Empty with last-writer-wins.</param>
 /// <param name="StampNanoseconds">The coordinator's local time at the write, or that of a driver.</param>
 /// <param name="Node">The index of the coordinator's node, which breaks timestamp ties.</param>
-public sealed record KeyVersion(
+internal sealed record KeyVersion(
     Value Value,
     int Operation,
     VectorClock Clock,

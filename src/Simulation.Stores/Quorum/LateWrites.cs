@@ -1,7 +1,9 @@
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Holds some of a replica's writes for a <see cref="ReplayDelay"/>, each by itself.</summary>
 /// <remarks>A held write is not acknowledged either, so overlapping quorums keep their guarantee.</remarks>

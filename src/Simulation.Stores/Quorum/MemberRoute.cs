@@ -2,7 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Components.Sharding;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Leads clients to the current members of a ring, as a driver that follows topology events does.</summary>
 /// <param name="servers">The process that clients call on each node of the pool.</param>

@@ -1,7 +1,9 @@
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// Runs anti-entropy by comparing Merkle trees with one peer at a time and exchanging the leaves that differ.

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Tracing;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// A binary hash tree over keys, which lets two replicas find their differences by exchanging few hashes.
@@ -10,7 +10,7 @@ namespace Simulation.Components.Stores.Quorum;
 /// Source: Merkle, "A Digital Signature Based on a Conventional Encryption Function", CRYPTO 1987; used as in
 /// DeCandia et al., "Dynamo", SOSP 2007, section 4.7.
 /// </remarks>
-public sealed class MerkleTree
+internal sealed class MerkleTree
 {
     /// <summary>The level of the leaves.</summary>
     public const int LeafLevel = 8;

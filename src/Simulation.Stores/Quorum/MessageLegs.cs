@@ -4,7 +4,7 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// The extra latency of each of the four message types between a coordinator and a key's replicas.
@@ -13,7 +13,7 @@ namespace Simulation.Components.Stores.Quorum;
 /// Source: Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums", PVLDB 5(8),
 /// 2012, section 4.1: WARS.
 /// </remarks>
-public sealed record MessageLegs
+internal sealed record MessageLegs
 {
     [Option("The latency of a write request to a replica (W in the WARS model).")]
     public Distribution Write { get; init; } = Distribution.Constant(0);

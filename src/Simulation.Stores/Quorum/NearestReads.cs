@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Sends each read to the nearest quorum, and to further replicas if a reply is later than usual.</summary>
 /// <remarks>

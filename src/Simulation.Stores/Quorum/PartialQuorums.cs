@@ -1,7 +1,8 @@
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Finds the reads and writes of a store whose quorums need not overlap.</summary>
 /// <remarks>

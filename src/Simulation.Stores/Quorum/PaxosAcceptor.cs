@@ -1,7 +1,8 @@
-using Simulation.Components.Stores.AntiEntropy;
+using Simulation.Components;
 using Simulation.Kernel.Storage;
+using Simulation.Stores.AntiEntropy;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>A replica's Paxos state, which is synced together with its data.</summary>
 /// <remarks>Source: Cassandra's PaxosState and its table system.paxos.</remarks>

@@ -1,6 +1,8 @@
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>A Paxos ballot, which is also the timestamp of the version that is first proposed with it.</summary>
 /// <param name="Nanoseconds">The coordinator's time, raised above every ballot that rejected it.</param>

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>The votes on one prepare or propose message.</summary>
 /// <param name="acceptors">The replicas to which the message was sent.</param>

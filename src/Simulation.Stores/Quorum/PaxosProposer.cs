@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Chooses a coordinator's ballots, and collects the votes for its lightweight transactions.</summary>
 /// <param name="context">The coordinator's process.</param>

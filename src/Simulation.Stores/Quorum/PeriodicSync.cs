@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Syncs a replica's disk periodically, and records the writes that Cassandra would have blocked.</summary>
 /// <remarks>

@@ -1,7 +1,7 @@
 using Simulation.Components.Placement;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>The preference list of each key: its replicas, then the fallbacks of a sloppy quorum.</summary>
 /// <param name="nodes">The nodes of the store. A list holds indexes into them.</param>

@@ -1,10 +1,12 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
+using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// Sends client requests to the replicas that own the key and replies once a quorum has responded. With a

@@ -1,6 +1,8 @@
+using Simulation.Components;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Passes each client request to Paxos, to the counters or to the plain quorum coordinator.</summary>
 internal sealed class QuorumFrontend(

@@ -1,9 +1,9 @@
 using Simulation.Components.Placement;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.Protocols;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.Protocols;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Checks the copies and the levels of a quorum store against its nodes.</summary>
 internal sealed class QuorumLayout(QuorumOptions settings, GroupTopology topology)

@@ -1,7 +1,7 @@
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>The replicas of a key that a read or a write waits for.</summary>
-public enum QuorumLevel
+internal enum QuorumLevel
 {
     /// <summary>Any replica.</summary>
     One,

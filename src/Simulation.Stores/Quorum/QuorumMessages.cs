@@ -1,9 +1,11 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
+using Simulation.Components.Stores;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>A peer's request that a replica with <see cref="QuorumRules.DropsExpired"/> may ignore.</summary>
 internal abstract record ExpiringRequest

@@ -2,10 +2,10 @@ using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Options for a Dynamo-style quorum store.</summary>
-public sealed record QuorumOptions : IValidatedOptions
+internal sealed record QuorumOptions : IValidatedOptions
 {
     [Option(
         "The number of replicas of each key (N). If the store has fewer nodes, every node holds every "
@@ -213,7 +213,7 @@ public sealed record QuorumOptions : IValidatedOptions
 }
 
 /// <summary>The replicas of a key to which a request is sent.</summary>
-public enum QuorumReach
+internal enum QuorumReach
 {
     /// <summary>All replicas of the key.</summary>
     All,
@@ -226,7 +226,7 @@ public enum QuorumReach
 }
 
 /// <summary>The replicas that count towards a quorum.</summary>
-public enum QuorumKind
+internal enum QuorumKind
 {
     /// <summary>Only the key's own replicas.</summary>
     Strict,
@@ -238,7 +238,7 @@ public enum QuorumKind
 }
 
 /// <summary>How versions of a key are ordered.</summary>
-public enum VersionOrder
+internal enum VersionOrder
 {
     /// <summary>
     /// By vector clock. Concurrent versions remain as siblings until a later write supersedes them.
@@ -250,7 +250,7 @@ public enum VersionOrder
 }
 
 /// <summary>A deliberate bug in the quorum store, used to show that a checker detects it.</summary>
-public enum PlantedQuorumBug
+internal enum PlantedQuorumBug
 {
     /// <summary>No bug.</summary>
     None,

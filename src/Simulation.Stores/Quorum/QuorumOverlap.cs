@@ -1,7 +1,7 @@
 using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Decides whether the replicas of a read must include one that has acknowledged a write.</summary>
 internal static class QuorumOverlap

@@ -1,10 +1,11 @@
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// One replica's view of its peers, including each key's owners and fallbacks and the suspected replicas.

@@ -1,12 +1,14 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.Protocols;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
+using Simulation.Stores.Protocols;
 using static Simulation.Components.OptionCondition;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Defines <c>protocol: quorum</c>.</summary>
 internal sealed class QuorumProtocol : ProtocolDefinition<QuorumOptions>

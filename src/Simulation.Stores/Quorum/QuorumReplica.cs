@@ -1,8 +1,9 @@
+using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// A replica that coordinates client requests, serves other coordinators, stores hints and runs anti-entropy.

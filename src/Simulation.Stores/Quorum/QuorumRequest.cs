@@ -1,8 +1,9 @@
+using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>The continuation of a read or write that is part of a Paxos round or of an increment.</summary>
 /// <param name="OnQuorum">Receives the merged versions of a read, or none after a write.</param>

@@ -1,6 +1,6 @@
 using Simulation.Components.Stores.Levels;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>The replies that a level needs from each scope. A scope is a region, or the whole store.</summary>
 /// <param name="needed">The number of replies, by scope.</param>

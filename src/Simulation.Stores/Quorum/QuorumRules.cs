@@ -1,8 +1,9 @@
 using Simulation.Components.Products;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>A product's rules for a quorum store. They have no scenario keys, and the defaults are generic.</summary>
 internal sealed record QuorumRules

@@ -1,4 +1,6 @@
-namespace Simulation.Components.Stores.Quorum;
+using Simulation.Components;
+
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Sends a coordinator's reads and writes to a key's owners, their fallbacks and other regions.</summary>
 internal sealed class QuorumSender(IProcessContext context, QuorumOptions options, QuorumPeers peers)

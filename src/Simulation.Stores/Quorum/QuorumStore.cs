@@ -1,8 +1,9 @@
 using Simulation.Components.Calls;
+using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// A Dynamo-style store. Each key has N replicas, a write waits for W and a read for R, and any node can
@@ -15,7 +16,7 @@ namespace Simulation.Components.Stores.Quorum;
 /// Source: DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007, section 4;
 /// Gifford, "Weighted Voting for Replicated Data", SOSP 1979.
 /// </remarks>
-public static class QuorumStore
+internal static class QuorumStore
 {
     /// <summary>The event emitted when a read repairs stale replicas.</summary>
     public const string ReadRepaired = "read-repair";

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>The ranges that one node copies to another during a move.</summary>
 internal sealed class RangeStream(ProcessRef source, ProcessRef target)

@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>A step in the transfer of one slice of a stream.</summary>
 internal abstract record StreamMessage

@@ -1,4 +1,6 @@
-namespace Simulation.Components.Stores.Quorum;
+using Simulation.Components;
+
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Sends the result of a read to the owners that returned stale versions.</summary>
 internal sealed class ReadRepair(IProcessContext context, QuorumPeers peers)

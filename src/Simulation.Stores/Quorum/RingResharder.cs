@@ -1,11 +1,13 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Sharding;
+using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// Bootstraps and decommissions the nodes of a quorum ring. Each range streams from the replica that gives it up, so an

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>The ring that all replicas of a store share, so that they learn of a change at the same instant.</summary>
 /// <remarks>

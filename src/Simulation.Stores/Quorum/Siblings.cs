@@ -1,6 +1,6 @@
 using Simulation.Histories;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// Merges the versions of a key, keeping those that no other version supersedes. Merging is commutative,
@@ -8,7 +8,7 @@ namespace Simulation.Components.Stores.Quorum;
 /// arrays.
 /// </summary>
 /// <param name="order">How versions are ordered.</param>
-public sealed class Siblings(VersionOrder order)
+internal sealed class Siblings(VersionOrder order)
 {
     /// <summary>Merges one version. Returns the same array if nothing changes.</summary>
     public KeyVersion[] Merge(KeyVersion[] versions, KeyVersion version)

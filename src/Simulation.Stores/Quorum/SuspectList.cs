@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>Tracks the replicas that a coordinator suspects of being down.</summary>
 /// <param name="replicas">The number of replicas.</param>

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// Resizes the ranges of a ring until its nodes replicate equal shares, as far as their placement allows. The tokens

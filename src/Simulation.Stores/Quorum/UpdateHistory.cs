@@ -1,4 +1,6 @@
-namespace Simulation.Components.Stores.Quorum;
+using Simulation.Components.Stores;
+
+namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// The conditional updates and increments that a store has received. It belongs to the simulator, and all replicas

@@ -1,7 +1,7 @@
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>The causal order of two vector clocks.</summary>
-public enum ClockOrder
+internal enum ClockOrder
 {
     /// <summary>The clocks are equal.</summary>
     Equal,
@@ -19,7 +19,7 @@ public enum ClockOrder
 /// <summary>One actor's counter in a vector clock.</summary>
 /// <param name="Actor">An incarnation of a coordinator. A restarted coordinator is a new actor.</param>
 /// <param name="Count">The actor's write count, starting at 1.</param>
-public readonly record struct ClockEntry(long Actor, long Count);
+internal readonly record struct ClockEntry(long Actor, long Count);
 
 /// <summary>
 /// An immutable vector clock, which holds the last observed write count of each coordinator.
@@ -28,7 +28,7 @@ public readonly record struct ClockEntry(long Actor, long Count);
 /// Source: DeCandia et al., "Dynamo", SOSP 2007, section 4.4. As in Dynamo, a write can supersede an earlier
 /// write through the same coordinator without having seen it.
 /// </remarks>
-public sealed class VectorClock
+internal sealed class VectorClock
 {
     private readonly ClockEntry[] _entries;
 

@@ -1,8 +1,9 @@
+using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Stores.Quorum;
+namespace Simulation.Stores.Quorum;
 
 /// <summary>A replica's on-disk store of the versions of the keys that it owns.</summary>
 internal sealed class VersionStore

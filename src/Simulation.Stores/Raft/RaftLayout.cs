@@ -1,7 +1,9 @@
+using Simulation.Components;
 using Simulation.Components.Placement;
+using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Stores.Raft;
+namespace Simulation.Stores.Raft;
 
 /// <summary>Resolves a <see cref="RaftLayoutOptions"/> against the nodes of a component.</summary>
 internal static class RaftLayout

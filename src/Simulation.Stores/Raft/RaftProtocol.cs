@@ -1,14 +1,17 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Placement;
+using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Stores.Protocols;
+using Simulation.Components.Stores.Raft;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
+using Simulation.Stores.Protocols;
 using static Simulation.Components.OptionCondition;
 
-namespace Simulation.Components.Stores.Raft;
+namespace Simulation.Stores.Raft;
 
 /// <summary>A protocol that writes through a Raft log.</summary>
 internal abstract class RaftLogProtocol<TSettings> : ProtocolDefinition<TSettings>

@@ -1,5 +1,5 @@
 using BenchmarkDotNet.Attributes;
-using Simulation.Components.Caches.Eviction;
+using Simulation.DataTier.Caches.Eviction;
 
 namespace Simulation.Benchmarks.Caches;
 
@@ -11,8 +11,11 @@ public class CachesBenchmarks
     private int[] _keys = [];
 
     /// <summary>The eviction policy under test.</summary>
-    [ParamsAllValues]
-    public EvictionKind Policy { get; set; }
+    [ParamsSource(nameof(Policies))]
+    public string Policy { get; set; } = "";
+
+    /// <summary>The names of all eviction policies.</summary>
+    public static string[] Policies => Enum.GetNames<EvictionKind>();
 
     /// <summary>Generates the keys.</summary>
     [GlobalSetup]
@@ -20,5 +23,5 @@ public class CachesBenchmarks
 
     /// <summary>Accesses Zipf-distributed keys in a cache that holds a tenth of them.</summary>
     [Benchmark(OperationsPerInvoke = Accesses)]
-    public long Access() => CachesCommand.CountHits(Policy, _keys);
+    public long Access() => CachesCommand.CountHits(Enum.Parse<EvictionKind>(Policy), _keys);
 }

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
-using Simulation.Components.Caches.Eviction;
 using Simulation.Components.Sharding.Partitioning;
+using Simulation.DataTier.Caches.Eviction;
 using Simulation.Kernel.Randomness;
 
 namespace Simulation.Benchmarks.Caches;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Kernel.Determinism;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;

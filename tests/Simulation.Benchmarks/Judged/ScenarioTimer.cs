@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Kernel.Determinism;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 

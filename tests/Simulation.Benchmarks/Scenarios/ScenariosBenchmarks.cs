@@ -1,5 +1,5 @@
 using BenchmarkDotNet.Attributes;
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Scenarios.Loading;
 using Simulation.Testing;
 

@@ -1,9 +1,9 @@
-using Simulation.Components;
+using Simulation.Catalogue;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Benchmarks.Shrinking;
 

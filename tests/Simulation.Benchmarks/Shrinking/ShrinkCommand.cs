@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
 using Simulation.Kernel.Determinism;
+using Simulation.Language.Shrinking;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
-using Simulation.Scenarios.Shrinking;
 using Simulation.Testing;
 
 namespace Simulation.Benchmarks.Shrinking;

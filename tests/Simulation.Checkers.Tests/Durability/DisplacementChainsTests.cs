@@ -63,7 +63,7 @@ public sealed class DisplacementChainsTests
     [Theory]
     [InlineData(5, WriteFate.Misordered)]
     [InlineData(15, WriteFate.Kept)]
-    public void A_write_that_timed_out_may_beat_only_writes_that_were_sent_earlier(
+    internal void A_write_that_timed_out_may_beat_only_writes_that_were_sent_earlier(
         int timeout,
         WriteFate fate
     )
@@ -90,7 +90,7 @@ public sealed class DisplacementChainsTests
     [InlineData(2, 2, false, WriteFate.Kept)]
     [InlineData(2, 2, true, WriteFate.Overwritten)]
     [InlineData(2, 3, false, WriteFate.Overwritten)]
-    public void A_repair_orders_writes_only_if_their_quorums_intersect(
+    internal void A_repair_orders_writes_only_if_their_quorums_intersect(
         short first,
         short second,
         bool isSecondAcknowledged,
@@ -114,7 +114,7 @@ public sealed class DisplacementChainsTests
     [InlineData(ConflictEntry.AllReplicas, 4, WriteFate.Kept)]
     [InlineData(ConflictEntry.AllReplicas, 2, WriteFate.Overwritten)]
     [InlineData(ConflictEntry.NoReplicas, 4, WriteFate.Overwritten)]
-    public void A_repair_does_not_hide_an_earlier_loss(short rival, int rivalAcknowledged, WriteFate fate)
+    internal void A_repair_does_not_hide_an_earlier_loss(short rival, int rivalAcknowledged, WriteFate fate)
     {
         ConflictEntry[] entries =
         [

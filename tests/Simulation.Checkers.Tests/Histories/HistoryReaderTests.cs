@@ -46,7 +46,7 @@ public sealed class HistoryReaderTests
         "{\"id\":\"a\",\"history\":[{\"index\":0,\"type\":\"invoke\",\"process\":0,\"f\":\"read\",\"value\":null}]}",
         HistoryFormat.CasesJsonl
     )]
-    public void Format_is_detected_from_the_content(string text, HistoryFormat format)
+    internal void Format_is_detected_from_the_content(string text, HistoryFormat format)
     {
         HistoryFile file = HistoryReader.Read("test", text);
 

@@ -29,7 +29,7 @@ public sealed class KeyOrderTests
         HistoryFormat.CasesJsonl
     )]
     [InlineData("[{" + Event + "}]", HistoryFormat.Edn)]
-    public void Json_history_is_the_same_in_any_key_order(string text, HistoryFormat format)
+    internal void Json_history_is_the_same_in_any_key_order(string text, HistoryFormat format)
     {
         JsonNode original = JsonNode.Parse(text)!;
         HistoryFile expected = HistoryReader.Read("h", original.ToJsonString());

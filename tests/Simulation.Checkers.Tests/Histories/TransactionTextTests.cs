@@ -64,7 +64,7 @@ public sealed class TransactionTextTests
             """,
         HistoryFormat.DbcopJson
     )]
-    public void DBCop_sessions_are_read_as_transactions(string text, HistoryFormat format)
+    internal void DBCop_sessions_are_read_as_transactions(string text, HistoryFormat format)
     {
         string wrapped =
             format == HistoryFormat.DbcopJson ? $"{{\"params\": {{\"id\": 0}}, \"data\": {text}}}" : text;

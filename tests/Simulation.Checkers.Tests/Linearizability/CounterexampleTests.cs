@@ -147,7 +147,7 @@ public sealed class CounterexampleTests
 
         Verdict verdict = LinearizabilityChecker.Check(
             history,
-            SpecificationCatalog.Find("register")!,
+            SpecificationCatalog.All.Single(one => one.Name == "register"),
             FailedCas.DidNotHappen,
             configurationsMax: 10
         );

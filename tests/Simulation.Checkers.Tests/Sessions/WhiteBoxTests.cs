@@ -7,27 +7,6 @@ namespace Simulation.Checkers.Tests.Sessions;
 
 public sealed class WhiteBoxTests
 {
-    [Fact]
-    public void Read_age_starts_when_a_replica_first_applies_a_newer_version()
-    {
-        History history = HistoryLanguage.Parse(
-            """
-            c1 write x=1 ok 0..1
-            c1 write x=2 ok 2..30
-            c2 read x=1 ok 10..11
-            c2 read x=2 ok 12..13
-            """
-        );
-
-        WhiteBoxReport report = WhiteBox.Judge(history, Shown((1, 0), (4, 1)), JudgeOptions.Default);
-
-        Assert.Equal(
-            [(1, 6.Milliseconds), (0, SimDuration.Zero)],
-            report.Reads.Select(read => (read.Versions, read.Age))
-        );
-        Assert.Equal(1, report.HiddenStaleReads);
-    }
-
     [Theory]
     [InlineData("read-your-writes", "c1 write x=1 ok 0..1; c2 write x=2 ok 0..3; c1 read x=2 ok 4..5", "1,0")]
     [InlineData(
@@ -49,9 +28,14 @@ public sealed class WhiteBoxTests
         History history = HistoryLanguage.Parse(text.Replace("; ", "\n", StringComparison.Ordinal));
         (int, int)[] shown = [.. order.Split(',').Select((write, i) => (i, write[0] - '0'))];
 
-        WhiteBoxReport report = WhiteBox.Judge(history, Shown(shown), JudgeOptions.Default);
+        IReadOnlyList<IReadOnlyList<GuaranteeBreach>> found = WhiteBox.Breaches(history, Shown(shown));
 
-        Assert.True(report.Guarantees.Single(one => one.Model == model).IsHidden);
+        Assert.NotEmpty(found[WhiteBox.Guarantees.ToList().IndexOf(model)]);
+        Assert.IsType<Verdict.Holds>(
+            Assert
+                .Single(Judge.CheckAll(history, [ConsistencyModels.Find(model)!], JudgeOptions.Default))
+                .Verdict
+        );
     }
 
     [Fact]
@@ -77,7 +61,7 @@ public sealed class WhiteBoxTests
             truth.Apply(write.Invoked, 0, write.Key!, write.Index, Applied.Nothing, isAcceptance: true);
         }
 
-        WhiteBoxReport report = WhiteBox.Judge(history, truth, JudgeOptions.Default);
+        IReadOnlyList<IReadOnlyList<GuaranteeBreach>> found = WhiteBox.Breaches(history, truth);
 
         Assert.Equal(
             [
@@ -86,11 +70,10 @@ public sealed class WhiteBoxTests
                 ("monotonic-writes", "2"),
                 ("writes-follow-reads", "4"),
             ],
-            report.Guarantees.Select(one =>
-                (one.Model, string.Join(',', one.Breaches.Select(breach => breach.Read.Process)))
+            WhiteBox.Guarantees.Zip(found, (model, breaches) =>
+                (model, string.Join(',', breaches.Select(breach => breach.Read.Process)))
             )
         );
-        Assert.All(report.Guarantees, one => Assert.False(one.IsHidden));
     }
 
     [Theory]

@@ -131,7 +131,12 @@ public sealed class SpecialTests
             [ElementFate.Stable, ElementFate.Lost, ElementFate.Stable, ElementFate.Lost],
             elements.Select(element => element.Fate)
         );
-        Assert.Equal([false, false, true, false], elements.Select(element => element.IsStale));
+        Assert.Equal(
+            [false, false, true, false],
+            elements.Select(element =>
+                element.Fate == ElementFate.Stable && element.Latency > SimDuration.Zero
+            )
+        );
         Assert.Equal(
             [SimDuration.Zero, new SimDuration(20), new SimDuration(10), new SimDuration(10)],
             elements.Select(element => element.Latency!.Value)

@@ -25,7 +25,10 @@ public sealed class ObjectOracleTests
     {
         int accepted = 0;
         int rejected = 0;
-        JudgeOptions options = JudgeOptions.Default with { Specification = SpecificationCatalog.Find(kind) };
+        JudgeOptions options = JudgeOptions.Default with
+        {
+            Specification = SpecificationCatalog.All.Single(one => one.Name == kind),
+        };
 
         Histories(kind, isUnique)
             .Sample(
@@ -63,9 +66,9 @@ public sealed class ObjectOracleTests
     [InlineData("growing-set")]
     public void Unique_value_check_agrees_with_the_search_when_applicable(string kind)
     {
-        Specification specification = SpecificationCatalog.Find(
-            kind == "growing-set" ? "readable-set" : kind
-        )!;
+        Specification specification = SpecificationCatalog.All.Single(one =>
+            one.Name == (kind == "growing-set" ? "readable-set" : kind)
+        );
         int applied = 0;
         int broken = 0;
 
@@ -139,7 +142,7 @@ public sealed class ObjectOracleTests
             "linearizable",
             JudgeOptions.Default with
             {
-                Specification = SpecificationCatalog.Find(kind),
+                Specification = SpecificationCatalog.All.Single(one => one.Name == kind),
                 ConfigurationsMax = 1,
             }
         );
@@ -171,7 +174,7 @@ public sealed class ObjectOracleTests
             "linearizable",
             JudgeOptions.Default with
             {
-                Specification = SpecificationCatalog.Find("queue"),
+                Specification = SpecificationCatalog.All.Single(one => one.Name == "queue"),
             }
         );
 

@@ -1,17 +1,20 @@
-using Simulation.Components.Caches;
-using Simulation.Components.Derived;
-using Simulation.Components.Services;
-using Simulation.Components.Sharding;
-using Simulation.Components.Sharding.Indexing;
+using Simulation.Catalogue;
 using Simulation.Components.Stores;
 using Simulation.Components.Transactions;
-using Simulation.Components.Transactions.Deployment;
+using Simulation.DataTier.Caches;
+using Simulation.DataTier.Derived;
+using Simulation.DataTier.Sharding;
+using Simulation.DataTier.Sharding.Indexing;
+using Simulation.DataTier.Transactions;
+using Simulation.DataTier.Transactions.Deployment;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Services;
+using Simulation.Services.Options;
 using Simulation.Testing;
 
 namespace Simulation.Components.Tests.Calls;

@@ -1,5 +1,7 @@
-using Simulation.Components.Transactions;
+using Simulation.Catalogue;
+using Simulation.Catalogue.Workloads;
 using Simulation.Components.Workloads;
+using Simulation.DataTier.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Randomness;
@@ -127,7 +129,7 @@ public sealed class WorkloadKindTests
         {
             ClientLanguage.Keys => (
                 "kv-store",
-                (object)new Simulation.Components.Stores.KvStoreOptions { Protocol = "raft" }
+                (object)new Simulation.Stores.KvStoreOptions { Protocol = "raft" }
             ),
             _ => ("database", new DatabaseOptions { Isolation = "serializable" }),
         };

@@ -1,10 +1,10 @@
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.MultiLeader;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Stores.MultiLeader;
 
 namespace Simulation.Components.Tests.Workloads;
 
@@ -154,7 +154,7 @@ public sealed class WorkloadTests
         store.RunFor(4_000);
 
         Assert.True(store.Operations.Count(operation => operation.Outcome == Outcome.Succeeded) > 100);
-        Assert.Equal("eu", load.RegionOf(store.Operations[0].Process));
+        Assert.Equal("eu", load.Numbers.ClientOf(store.Operations[0].Process).Node.Place.Region);
     }
 
     private static (int, string, string?, SimTime) RequestOf(Operation operation) =>

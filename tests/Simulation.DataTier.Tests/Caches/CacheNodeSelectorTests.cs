@@ -1,5 +1,5 @@
-using Simulation.Components.Caches;
 using Simulation.Components.Calls;
+using Simulation.DataTier.Caches;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Testing;

@@ -1,5 +1,5 @@
-using Simulation.Components.Caches;
-using Simulation.Components.Caches.Eviction;
+using Simulation.DataTier.Caches;
+using Simulation.DataTier.Caches.Eviction;
 using Simulation.Histories;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;

@@ -1,17 +1,18 @@
 using CsCheck;
-using Simulation.Components.Caches.Eviction;
+using Simulation.DataTier.Caches.Eviction;
 using Simulation.Kernel.Randomness;
-using Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Caching;
 
 namespace Simulation.DataTier.Tests.Caches;
 
 public sealed class EvictionTests
 {
-    public static TheoryData<EvictionKind> Kinds => [.. Enum.GetValues<EvictionKind>()];
+    public static IEnumerable<TheoryDataRow> Kinds =>
+        Enum.GetValues<EvictionKind>().Select(kind => new TheoryDataRow(kind));
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void Eviction_keeps_the_cache_within_its_capacity(EvictionKind kind) =>
+    internal void Eviction_keeps_the_cache_within_its_capacity(EvictionKind kind) =>
         Gen.Select(Gen.Int[0, 30], Gen.Int[0, 9])
             .Array[1, 400]
             .Sample(
@@ -64,7 +65,7 @@ public sealed class EvictionTests
     [InlineData(EvictionKind.S3Fifo)]
     [InlineData(EvictionKind.WTinyLfu)]
     [InlineData(EvictionKind.Arc)]
-    public void Scan_resistant_policies_get_more_hits_than_LRU_during_a_scan(EvictionKind kind)
+    internal void Scan_resistant_policies_get_more_hits_than_LRU_during_a_scan(EvictionKind kind)
     {
         Assert.True(HitsDuringScan(kind) > HitsDuringScan(EvictionKind.Lru));
     }

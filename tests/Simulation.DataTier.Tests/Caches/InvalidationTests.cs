@@ -1,4 +1,4 @@
-using Simulation.Components.Caches;
+using Simulation.DataTier.Caches;
 using Simulation.Histories;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;

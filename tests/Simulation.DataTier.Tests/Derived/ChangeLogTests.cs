@@ -1,6 +1,6 @@
 using Simulation.Components.Stores;
 using Simulation.Components.Transactions;
-using Simulation.Components.Transactions.Shards;
+using Simulation.DataTier.Transactions.Shards;
 using Simulation.Histories;
 
 namespace Simulation.DataTier.Tests.Derived;

@@ -1,8 +1,8 @@
-using Simulation.Components;
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.Failover;
+using Simulation.Catalogue;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
+using Simulation.Stores;
+using Simulation.Stores.Failover;
 
 namespace Simulation.DataTier.Tests.Selection;
 

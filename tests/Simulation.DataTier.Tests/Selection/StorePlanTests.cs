@@ -1,9 +1,9 @@
-using Simulation.Components.Stores;
-using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
+using Simulation.Stores;
 using Simulation.Testing;
 using static Simulation.DataTier.Tests.Selection.StoreDesign;
 

@@ -1,7 +1,7 @@
-using Simulation.Components.Stores;
 using Simulation.Kernel;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
+using Simulation.Stores;
 using Simulation.Testing;
 using static Simulation.DataTier.Tests.Selection.StoreDesign;
 

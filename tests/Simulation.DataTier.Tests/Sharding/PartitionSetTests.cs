@@ -1,6 +1,6 @@
 using CsCheck;
-using Simulation.Components.Sharding;
-using Simulation.Components.Sharding.Partitioning;
+using Simulation.DataTier.Sharding;
+using Simulation.DataTier.Sharding.Partitioning;
 
 namespace Simulation.DataTier.Tests.Sharding;
 

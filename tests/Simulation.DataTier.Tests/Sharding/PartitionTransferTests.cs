@@ -1,6 +1,6 @@
-using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
+using Simulation.DataTier.Sharding;
 using Simulation.Histories;
 
 namespace Simulation.DataTier.Tests.Sharding;

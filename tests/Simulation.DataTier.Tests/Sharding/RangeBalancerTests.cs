@@ -1,4 +1,4 @@
-using Simulation.Components.Sharding.Partitioning;
+using Simulation.DataTier.Sharding.Partitioning;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 

@@ -1,4 +1,5 @@
 using Simulation.Components.Sharding.Partitioning;
+using Simulation.DataTier.Sharding.Partitioning;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -1,6 +1,6 @@
-using Simulation.Components.Stores.Quorum;
 using Simulation.Kernel.Randomness;
 using Simulation.Scenarios.Running;
+using Simulation.Stores.Quorum;
 using static Simulation.DataTier.Tests.Sharding.GrowthScenario;
 
 namespace Simulation.DataTier.Tests.Sharding;
@@ -37,7 +37,9 @@ public sealed class RingGrowthTests
             ?? 1000
                 * Enumerable
                     .Range(0, 10_000)
-                    .Count(key => ring.PreferenceList($"k{key}").Take(3).Contains(adds ? 4 : 1));
+                    .Count(key =>
+                        ring.NodesInRingOrder(ring.TokenIndexOf($"k{key}")).Take(3).Contains(adds ? 4 : 1)
+                    );
         RunResult run = new GrowthScenario(store, adds ? Add("0s", "2MB/s") : Remove(1, "1s", "2MB/s"))
         {
             Load = Preloaded,

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Simulation.Components.Stores;
 using Simulation.Scenarios.Running;
+using Simulation.Stores;
 using Simulation.Testing;
 
 namespace Simulation.DataTier.Tests.Sharding;

@@ -1,8 +1,8 @@
-using Simulation.Components.Caches.Eviction;
-using Simulation.Components.StorageEngines;
+using Simulation.DataTier.Caches.Eviction;
+using Simulation.DataTier.StorageEngines;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
-using Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Caching;
 
 namespace Simulation.DataTier.Tests.StorageEngines;
 

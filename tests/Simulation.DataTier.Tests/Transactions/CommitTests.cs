@@ -1,5 +1,6 @@
 using Simulation.Components.Transactions;
-using Simulation.Components.Transactions.Shards;
+using Simulation.DataTier.Transactions;
+using Simulation.DataTier.Transactions.Shards;
 using Simulation.Histories;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Networking;

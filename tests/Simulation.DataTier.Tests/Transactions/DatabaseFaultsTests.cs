@@ -1,4 +1,4 @@
-using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;

@@ -1,4 +1,4 @@
-using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions;
 using Simulation.Histories;
 
 namespace Simulation.DataTier.Tests.Transactions;

@@ -1,5 +1,6 @@
 using Simulation.Components;
 using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
@@ -28,7 +29,7 @@ internal sealed class DatabaseWorld : IDisposable
 
         Nodes = [.. World.Topology.Nodes];
         Database = (Component)
-            Simulation.Components.Transactions.Deployment.Database.Kind.Deploy(
+            Simulation.DataTier.Transactions.Deployment.Database.Kind.Deploy(
                 new ComponentDeployment(World, "db", Truth, []),
                 options
             );

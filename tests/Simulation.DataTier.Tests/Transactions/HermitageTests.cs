@@ -1,4 +1,4 @@
-using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions;
 using Simulation.Testing;
 
 namespace Simulation.DataTier.Tests.Transactions;

@@ -1,6 +1,6 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Components.Products;
-using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions;
 using Simulation.Testing;
 using Simulation.Testing.Schedules;
 

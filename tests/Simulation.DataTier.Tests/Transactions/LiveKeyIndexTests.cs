@@ -1,4 +1,4 @@
-using Simulation.Components.Transactions.Shards;
+using Simulation.DataTier.Transactions.Shards;
 using Simulation.Histories;
 
 namespace Simulation.DataTier.Tests.Transactions;

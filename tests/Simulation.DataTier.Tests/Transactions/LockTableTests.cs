@@ -1,6 +1,6 @@
 using CsCheck;
 using Simulation.Components.Transactions;
-using Simulation.Components.Transactions.Shards;
+using Simulation.DataTier.Transactions.Shards;
 using Simulation.Histories;
 
 namespace Simulation.DataTier.Tests.Transactions;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions;
 using Simulation.Histories;
 
 namespace Simulation.DataTier.Tests.Transactions;

@@ -1,5 +1,5 @@
 using Simulation.Components.Transactions;
-using Simulation.Components.Transactions.Coordination;
+using Simulation.DataTier.Transactions.Coordination;
 using Simulation.Histories;
 
 namespace Simulation.DataTier.Tests.Transactions;

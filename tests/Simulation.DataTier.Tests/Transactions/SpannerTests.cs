@@ -1,4 +1,5 @@
 using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 

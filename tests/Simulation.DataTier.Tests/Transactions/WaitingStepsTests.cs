@@ -1,5 +1,6 @@
 using Simulation.Components.Transactions;
-using Simulation.Components.Transactions.Shards;
+using Simulation.DataTier.Transactions;
+using Simulation.DataTier.Transactions.Shards;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
@@ -10,7 +11,7 @@ public sealed class WaitingStepsTests
     [Theory]
     [InlineData(DeadlockRule.Detect)]
     [InlineData(DeadlockRule.WoundWait)]
-    public void A_release_retries_only_two_writers_of_a_hot_key(DeadlockRule rule)
+    internal void A_release_retries_only_two_writers_of_a_hot_key(DeadlockRule rule)
     {
         Shard shard = new(rule, sharesQueues: true);
         ActiveTransaction[] writers = [.. Enumerable.Range(0, 500).Select(Transaction)];
@@ -26,7 +27,7 @@ public sealed class WaitingStepsTests
     [InlineData(DeadlockRule.Detect)]
     [InlineData(DeadlockRule.WoundWait)]
     [InlineData(DeadlockRule.WaitDie)]
-    public void Skipping_gives_the_same_grants_and_edges_as_retrying_every_step(DeadlockRule rule) =>
+    internal void Skipping_gives_the_same_grants_and_edges_as_retrying_every_step(DeadlockRule rule) =>
         Assert.Equal(
             RunRandomSteps(new Shard(rule, sharesQueues: false)),
             RunRandomSteps(new Shard(rule, sharesQueues: true))

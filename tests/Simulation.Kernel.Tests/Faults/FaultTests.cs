@@ -376,6 +376,6 @@ public sealed class FaultTests
         test.RunTo(3.Seconds);
 
         Assert.True(fault.Effect.IsEmpty);
-        Assert.Equal("touched nothing", fault.EffectLine);
+        Assert.Equal("touched nothing", fault.DescribeEffect(SimTime.Zero, _ => true));
     }
 }

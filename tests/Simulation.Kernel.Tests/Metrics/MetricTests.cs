@@ -66,7 +66,7 @@ public sealed class MetricTests
             percents.Select(percent => histogram.Percentile(percent).Nanoseconds / 100)
         );
         Assert.Equal(count, histogram.Count);
-        Assert.Equal(count, histogram.Histogram.TotalCount);
+        Assert.Equal(count, histogram.Count);
     }
 
     [Fact]

@@ -1,7 +1,7 @@
 using CsCheck;
-using Simulation.Components.Events;
 using Simulation.Components.Stores;
 using Simulation.Histories;
+using Simulation.Messaging.Events;
 
 namespace Simulation.Messaging.Tests.Events;
 

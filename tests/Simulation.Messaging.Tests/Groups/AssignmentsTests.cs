@@ -1,5 +1,5 @@
 using CsCheck;
-using Simulation.Components.Groups;
+using Simulation.Messaging.Groups;
 
 namespace Simulation.Messaging.Tests.Groups;
 

@@ -1,6 +1,6 @@
-using Simulation.Components.Groups;
-using Simulation.Components.Logs.Records;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Groups;
+using Simulation.Messaging.Logs.Records;
 
 namespace Simulation.Messaging.Tests.Groups;
 

@@ -1,6 +1,6 @@
 using CsCheck;
-using Simulation.Components.Groups;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Groups;
 
 namespace Simulation.Messaging.Tests.Groups;
 

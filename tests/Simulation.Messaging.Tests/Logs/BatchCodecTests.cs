@@ -1,7 +1,7 @@
-using Simulation.Components.Logs.Records;
 using Simulation.Histories;
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs.Records;
 
 namespace Simulation.Messaging.Tests.Logs;
 

@@ -1,6 +1,6 @@
-using Simulation.Components.Logs.Records;
 using Simulation.Histories;
 using Simulation.Kernel.Storage;
+using Simulation.Messaging.Logs.Records;
 
 namespace Simulation.Messaging.Tests.Logs;
 

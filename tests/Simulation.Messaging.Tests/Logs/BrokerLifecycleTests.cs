@@ -1,6 +1,7 @@
-using Simulation.Components;
-using Simulation.Components.Logs.Cluster;
-using Simulation.Components.Logs.Records;
+using Simulation.Catalogue;
+using Simulation.Messaging.Logs.Cluster;
+using Simulation.Messaging.Logs.Records;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

@@ -1,5 +1,5 @@
 using CsCheck;
-using Simulation.Components.Logs.Cluster;
+using Simulation.Messaging.Logs.Cluster;
 
 namespace Simulation.Messaging.Tests.Logs;
 

@@ -1,6 +1,6 @@
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Cluster;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Cluster;
 
 namespace Simulation.Messaging.Tests.Logs;
 

@@ -1,5 +1,5 @@
 using CsCheck;
-using Simulation.Components.Logs.Records;
+using Simulation.Messaging.Logs.Records;
 
 namespace Simulation.Messaging.Tests.Logs;
 

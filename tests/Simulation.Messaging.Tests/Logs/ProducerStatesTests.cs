@@ -1,4 +1,4 @@
-using Simulation.Components.Logs.Records;
+using Simulation.Messaging.Logs.Records;
 
 namespace Simulation.Messaging.Tests.Logs;
 

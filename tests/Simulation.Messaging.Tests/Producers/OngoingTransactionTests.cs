@@ -1,5 +1,5 @@
-using Simulation.Components.LogTransactions;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.LogTransactions;
 
 namespace Simulation.Messaging.Tests.Producers;
 

@@ -1,9 +1,9 @@
 using CsCheck;
-using Simulation.Components.Logs.Records;
-using Simulation.Components.Producers;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs.Records;
+using Simulation.Messaging.Producers;
 using Simulation.Messaging.Tests.Logs;
 
 namespace Simulation.Messaging.Tests.Producers;

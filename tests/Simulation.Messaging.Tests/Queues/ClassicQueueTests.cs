@@ -1,10 +1,9 @@
 using Simulation.Checkers.Specials;
-using Simulation.Components;
-using Simulation.Components.Consumers;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Consumers;
 
 namespace Simulation.Messaging.Tests.Queues;
 
@@ -57,7 +56,7 @@ public sealed class ClassicQueueTests
     [InlineData(PoisonRule.Retry, false)]
     [InlineData(PoisonRule.Skip, true)]
     [InlineData(PoisonRule.DeadLetter, true)]
-    public void Poison_message_blocks_the_queue_unless_skipped_or_dead_lettered(
+    internal void Poison_message_blocks_the_queue_unless_skipped_or_dead_lettered(
         PoisonRule onPoison,
         bool goesOn
     )

@@ -1,5 +1,4 @@
 using Simulation.Checkers.Specials;
-using Simulation.Components;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
@@ -13,24 +12,14 @@ namespace Simulation.Messaging.Tests.Queues;
 /// <summary>Tests queues under random broker, client and network faults.</summary>
 public sealed class QueueFaultTests
 {
-    public static TheoryData<BrokerMode, ulong> Cases
-    {
-        get
-        {
-            var cases = new TheoryData<BrokerMode, ulong>();
-            foreach (ulong seed in TestScale.Seeds(8).Select(seed => (ulong)seed))
-            {
-                cases.Add(BrokerMode.QuorumQueue, seed);
-                cases.Add(BrokerMode.ClassicQueue, seed);
-            }
-
-            return cases;
-        }
-    }
+    public static IEnumerable<TheoryDataRow> Cases =>
+        from seed in TestScale.Seeds(8)
+        from mode in new[] { BrokerMode.QuorumQueue, BrokerMode.ClassicQueue }
+        select new TheoryDataRow(mode, (ulong)seed);
 
     [ScaledTheory]
     [MemberData(nameof(Cases))]
-    public void Confirmed_messages_are_delivered_under_random_faults(BrokerMode mode, ulong seed)
+    internal void Confirmed_messages_are_delivered_under_random_faults(BrokerMode mode, ulong seed)
     {
         using var world = new QueueWorld(
             new MessageBrokerOptions { Mode = mode, DeliveryLimit = -1 },

@@ -1,6 +1,4 @@
 using Simulation.Components;
-using Simulation.Components.Consumers;
-using Simulation.Components.Queues.Clients;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel;
@@ -9,6 +7,8 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.Messaging.Consumers;
+using Simulation.Messaging.Queues.Clients;
 
 namespace Simulation.Messaging.Tests.Queues;
 

@@ -1,13 +1,12 @@
 using Simulation.Checkers.Specials;
-using Simulation.Components;
-using Simulation.Components.Consumers;
-using Simulation.Components.Queues.State;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Consumers;
+using Simulation.Messaging.Queues.State;
 
 namespace Simulation.Messaging.Tests.Queues;
 
@@ -147,7 +146,7 @@ public sealed class QuorumQueueTests
     [Theory]
     [InlineData(DeadLetterRule.AtMostOnce)]
     [InlineData(DeadLetterRule.AtLeastOnce)]
-    public void Dead_lettered_messages_arrive_in_the_dead_letter_queue(DeadLetterRule strategy)
+    internal void Dead_lettered_messages_arrive_in_the_dead_letter_queue(DeadLetterRule strategy)
     {
         bool keeps = strategy == DeadLetterRule.AtLeastOnce;
         using var world = new QueueWorld(

@@ -1,5 +1,6 @@
-using Simulation.Components.Sagas;
 using Simulation.Histories;
+using Simulation.Messaging.Sagas;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

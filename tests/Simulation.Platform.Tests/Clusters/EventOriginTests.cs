@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Recovery;
+using Simulation.Results.Recovery;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Platform.Tests.Clusters;

@@ -1,12 +1,13 @@
-using Simulation.Components.Clusters;
-using Simulation.Components.Clusters.Nodes;
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Delivery;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Topologies;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Clusters.Nodes;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Delivery;
 
 namespace Simulation.Platform.Tests.Clusters;
 

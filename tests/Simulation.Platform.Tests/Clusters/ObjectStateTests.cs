@@ -1,4 +1,5 @@
 using Simulation.Components.Clusters.Objects;
+using Simulation.Platform.Clusters.Objects;
 
 namespace Simulation.Platform.Tests.Clusters;
 

@@ -1,8 +1,8 @@
-using Simulation.Components.Delivery;
-using Simulation.Components.Services;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Delivery;
+using Simulation.Services.Options;
 
 namespace Simulation.Platform.Tests.Delivery;
 

@@ -1,5 +1,5 @@
-using Simulation.Components.ModelRegistry;
 using Simulation.Kernel.Randomness;
+using Simulation.Platform.ModelRegistry;
 
 namespace Simulation.Platform.Tests.ModelRegistry;
 

@@ -1,5 +1,5 @@
-using Simulation.Components.Services;
 using Simulation.Kernel;
+using Simulation.Services.Workers;
 
 namespace Simulation.Platform.Tests.ModelRegistry;
 

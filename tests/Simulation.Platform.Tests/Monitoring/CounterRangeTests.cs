@@ -1,4 +1,4 @@
-using Simulation.Components.Monitoring.Series;
+using Simulation.Platform.Monitoring.Series;
 
 namespace Simulation.Platform.Tests.Monitoring;
 

@@ -1,6 +1,7 @@
-using Simulation.Components;
+using Simulation.Catalogue;
+using Simulation.Language.Problems;
+using Simulation.Platform.Monitoring;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Platform.Tests.Monitoring;
 
@@ -111,12 +112,12 @@ public sealed class LabelValueTests
     [Fact]
     public void Every_scraped_series_is_documented() =>
         Assert.Equal(
-            Simulation
-                .Components.Monitoring.MonitoringQueries.GetOrCreate(new() { Targets = [] })
+            MonitoringQueries
+                .GetOrCreate(new() { Targets = [] })
                 .AvailableSeries.Select(series => series.Name)
                 .Order(StringComparer.Ordinal),
-            Simulation
-                .Components.Monitoring.ScrapedSeries.Terms.Select(term => term.Name)
+            ScrapedSeries
+                .Terms.Select(term => term.Name)
                 .Where(name => name[^1] is not ('}' or ')'))
                 .Order(StringComparer.Ordinal)
         );

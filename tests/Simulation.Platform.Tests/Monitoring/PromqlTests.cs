@@ -1,6 +1,6 @@
-using Simulation.Components.Monitoring.Queries;
-using Simulation.Components.Monitoring.Series;
 using Simulation.Kernel.Options;
+using Simulation.Platform.Monitoring.Queries;
+using Simulation.Platform.Monitoring.Series;
 
 namespace Simulation.Platform.Tests.Monitoring;
 

@@ -1,4 +1,4 @@
-using Simulation.Components.Monitoring.Queries;
+using Simulation.Platform.Monitoring.Queries;
 
 namespace Simulation.Platform.Tests.Monitoring;
 

@@ -1,8 +1,8 @@
 using CsCheck;
-using Simulation.Components.Monitoring.Queries;
-using Simulation.Components.Monitoring.Series;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
+using Simulation.Platform.Monitoring.Queries;
+using Simulation.Platform.Monitoring.Series;
 
 namespace Simulation.Platform.Tests.Monitoring;
 

@@ -1,7 +1,7 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.Operators;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Operators;
 using Simulation.Testing;
 
 namespace Simulation.Platform.Tests.Operators;

@@ -1,8 +1,8 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.Operators;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Operators;
 
 namespace Simulation.Platform.Tests.Operators;
 

@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 using Simulation.Testing;
 using Simulation.Testing.Schedules;
 

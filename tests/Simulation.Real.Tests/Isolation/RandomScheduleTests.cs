@@ -1,6 +1,6 @@
 using MongoDB.Driver;
+using Simulation.Language.Format;
 using Simulation.Real.Failovers;
-using Simulation.Scenarios.Format;
 using Simulation.Testing.Schedules;
 
 namespace Simulation.Real.Tests.Isolation;

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
 using Simulation.Histories;
+using Simulation.Language.Format;
 using Simulation.Real.Adapters;
 using Simulation.Real.Guarding;
 using Simulation.Real.Targets;
-using Simulation.Scenarios.Format;
 using Simulation.Testing;
 
 namespace Simulation.Real.Tests.Resharding;

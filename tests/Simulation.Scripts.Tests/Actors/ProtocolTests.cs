@@ -1,6 +1,6 @@
 using System.Globalization;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using static Simulation.Scripts.Tests.Actors.ActorScenario;
 

@@ -1,5 +1,5 @@
+using Simulation.Language.Shrinking;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Shrinking;
 using static Simulation.Scripts.Tests.Loading.ScriptedScenario;
 
 namespace Simulation.Scripts.Tests.Loading;

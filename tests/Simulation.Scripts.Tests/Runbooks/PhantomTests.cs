@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Simulation.Scripts.Tests.Actors;
 using Simulation.Scripts.Tests.Targets;
 using Simulation.Testing.Schedules;

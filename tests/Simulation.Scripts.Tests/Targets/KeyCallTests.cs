@@ -1,8 +1,9 @@
 using Simulation.Components.Scripts;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Products;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Running;
+using Simulation.Stores;
+using Simulation.Stores.Products;
 using Simulation.Testing;
 
 namespace Simulation.Scripts.Tests.Targets;

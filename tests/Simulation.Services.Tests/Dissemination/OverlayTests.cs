@@ -1,4 +1,4 @@
-using Simulation.Components.Dissemination;
+using Simulation.Services.Dissemination;
 
 namespace Simulation.Services.Tests.Dissemination;
 
@@ -10,7 +10,7 @@ public sealed class OverlayTests
     [InlineData(OverlayShape.Ring, 25)]
     [InlineData(OverlayShape.Grid, 40)]
     [InlineData(OverlayShape.Tree, 24)]
-    public void Overlay_of_25_nodes_has_the_link_count_of_its_shape(OverlayShape shape, int links)
+    internal void Overlay_of_25_nodes_has_the_link_count_of_its_shape(OverlayShape shape, int links)
     {
         int ends = Enumerable.Range(0, 25).Sum(place => Overlay.Neighbours(shape, 25, place, 4).Count);
 

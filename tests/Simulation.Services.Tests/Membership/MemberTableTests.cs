@@ -1,4 +1,4 @@
-using Simulation.Components.Membership;
+using Simulation.Services.Membership;
 
 namespace Simulation.Services.Tests.Membership;
 
@@ -17,7 +17,7 @@ public sealed class MemberTableTests
     [InlineData(MemberState.Dead, 1, 0, MemberState.Alive, 2, 0, true)]
     [InlineData(MemberState.Alive, 2, 0, MemberState.Dead, 1, 9, false)]
     [InlineData(MemberState.Alive, 2, 0, MemberState.Suspect, 1, 9, false)]
-    public void Update_overrides_a_member_state_by_state_and_incarnation(
+    internal void Update_overrides_a_member_state_by_state_and_incarnation(
         MemberState current,
         int start,
         int refutation,

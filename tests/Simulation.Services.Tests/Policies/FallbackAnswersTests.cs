@@ -1,7 +1,7 @@
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Policies;
 using Simulation.Components.Stores;
 using Simulation.Histories;
+using Simulation.Services.Jobs;
+using Simulation.Services.Policies;
 
 namespace Simulation.Services.Tests.Policies;
 
@@ -34,7 +34,7 @@ public sealed class FallbackAnswersTests
     [Theory]
     [InlineData(FallbackAnswer.LastKnown)]
     [InlineData(FallbackAnswer.Nothing)]
-    public void Failed_write_gets_no_fallback(FallbackAnswer answer)
+    internal void Failed_write_gets_no_fallback(FallbackAnswer answer)
     {
         var answers = new FallbackAnswers(answer);
         Call write = CreateCall(KvFunction.Write, "x");

@@ -1,4 +1,4 @@
-using Simulation.Components.Routing;
+using Simulation.Services.Routing;
 
 namespace Simulation.Services.Tests.Routing;
 

@@ -1,6 +1,6 @@
-using Simulation.Components.Services.Scaling;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Services.Scaling;
 
 namespace Simulation.Services.Tests.Scaling;
 

@@ -1,5 +1,5 @@
-using Simulation.Components.Services.Scaling;
 using Simulation.Kernel.Time;
+using Simulation.Services.Scaling;
 
 namespace Simulation.Services.Tests.Scaling;
 

@@ -1,8 +1,8 @@
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Causal;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
+using Simulation.Stores.Causal;
 
 namespace Simulation.Stores.Tests.Causal;
 
@@ -11,7 +11,7 @@ public sealed class CausalStoreTests
     [Theory]
     [InlineData(PlantedCausalBug.None, false)]
     [InlineData(PlantedCausalBug.SkipDependencies, true)]
-    public void Effect_is_not_visible_before_its_cause_unless_dependencies_are_skipped(
+    internal void Effect_is_not_visible_before_its_cause_unless_dependencies_are_skipped(
         PlantedCausalBug planted,
         bool isReversed
     )
@@ -38,7 +38,7 @@ public sealed class CausalStoreTests
     [Theory]
     [InlineData(SessionGuarantee.ReadYourWrites, true)]
     [InlineData(SessionGuarantee.MonotonicReads, false)]
-    public void Read_waits_for_the_clients_own_write_only_with_read_your_writes(
+    internal void Read_waits_for_the_clients_own_write_only_with_read_your_writes(
         SessionGuarantee guarantee,
         bool waits
     )

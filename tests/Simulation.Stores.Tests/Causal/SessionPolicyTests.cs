@@ -1,5 +1,5 @@
-using Simulation.Components.Stores.Causal;
-using Simulation.Components.Stores.MultiLeader;
+using Simulation.Stores.Causal;
+using Simulation.Stores.MultiLeader;
 
 namespace Simulation.Stores.Tests.Causal;
 
@@ -18,7 +18,7 @@ public sealed class SessionPolicyTests
     [InlineData(SessionGuarantee.MonotonicReads, "[3 0]", "[0 0]")]
     [InlineData(SessionGuarantee.MonotonicWrites, "[0 0]", "[0 5]")]
     [InlineData(SessionGuarantee.WritesFollowReads, "[0 0]", "[3 0]")]
-    public void Each_guarantee_checks_one_set_before_one_kind_of_operation(
+    internal void Each_guarantee_checks_one_set_before_one_kind_of_operation(
         SessionGuarantee guarantee,
         string beforeRead,
         string beforeWrite

@@ -1,7 +1,7 @@
 using CsCheck;
-using Simulation.Components.Stores.Causal;
-using Simulation.Components.Stores.MultiLeader;
 using Simulation.Histories;
+using Simulation.Stores.Causal;
+using Simulation.Stores.MultiLeader;
 
 namespace Simulation.Stores.Tests.Causal;
 

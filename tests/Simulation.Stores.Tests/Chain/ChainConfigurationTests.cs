@@ -1,5 +1,5 @@
-using Simulation.Components.Stores.Chain;
 using Simulation.Histories;
+using Simulation.Stores.Chain;
 
 namespace Simulation.Stores.Tests.Chain;
 

@@ -1,9 +1,9 @@
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Chain;
 using Simulation.Components.Stores.Raft;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Running;
+using Simulation.Stores.Chain;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests.Chain;

@@ -1,5 +1,5 @@
-using Simulation.Components.Stores.Chain;
 using Simulation.Kernel.Time;
+using Simulation.Stores.Chain;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests.Chain;

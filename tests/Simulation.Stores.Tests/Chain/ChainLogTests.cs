@@ -1,7 +1,7 @@
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Chain;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.Chain;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests.Chain;

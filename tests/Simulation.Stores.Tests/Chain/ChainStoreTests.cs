@@ -1,10 +1,10 @@
 using Simulation.Checkers;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Chain;
 using Simulation.Components.Stores.Raft;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
+using Simulation.Stores.Chain;
 
 namespace Simulation.Stores.Tests.Chain;
 

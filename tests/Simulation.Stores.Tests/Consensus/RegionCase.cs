@@ -1,5 +1,6 @@
-using Simulation.Components;
-using Simulation.KnownAnswers;
+using Simulation.Catalogue;
+using Simulation.KnownAnswers.Replication;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
@@ -14,7 +15,7 @@ namespace Simulation.Stores.Tests.Consensus;
 /// <param name="Faults">The keys of each fault, separated by semicolons.</param>
 internal sealed record RegionCase(string Store, string Load = "", string Faults = "")
 {
-    public const string Raft = "kind: kv-store, protocol: raft";
+    public const string PlainRaft = "kind: kv-store, protocol: raft";
     public const string Etcd = "product: etcd, runs-on: [us1, eu1, asia1]";
     public const string Cockroach = "product: cockroachdb, survive: region";
     public const string Spanner = "product: spanner, config: multi-region";

@@ -10,7 +10,7 @@ public sealed class RegionFaultTests
     private const string Strong = "reads: {level: strong}";
     private const string Timers =
         "raft: {election-timeout-min: 1s, election-timeout-max: 2s, snapshot-after: 50, snapshot-keep: 5}";
-    private const string Generic = $"{Raft}, replication: {{factor: 5}}, {Timers}";
+    private const string Generic = $"{PlainRaft}, replication: {{factor: 5}}, {Timers}";
     private const string Sharded = $", kind: database, shards: 2, {Timers}";
 
     private static readonly string[] Faults =

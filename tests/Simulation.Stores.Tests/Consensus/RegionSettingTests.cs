@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Simulation.Testing;
 using static Simulation.Stores.Tests.Consensus.RegionCase;
 
@@ -71,15 +71,19 @@ public sealed class RegionSettingTests
     [InlineData(Dynamo + ", runs-on: [us, eu1]", "", "runs on 1 in 'eu'")]
     [InlineData(Dynamo + ", GlobalTableWitnesses: eu", "", "only a strongly consistent table")]
     [InlineData(Dynamo, "reads: {level: session}", "eventual, strong")]
-    [InlineData(Raft + ", runs-on: [us1]", "reads: {from: replica}", "primary, nearest")]
-    [InlineData(Raft + ", raft: {layout: {regions: [{voters: 3}], other-regions: refused}}", "", "exactly 1")]
-    [InlineData(Raft + ", raft: {layout: {extra-voters: 5, follower-commit: true}}", "", "not 5")]
+    [InlineData(PlainRaft + ", runs-on: [us1]", "reads: {from: replica}", "primary, nearest")]
+    [InlineData(
+        PlainRaft + ", raft: {layout: {regions: [{voters: 3}], other-regions: refused}}",
+        "",
+        "exactly 1"
+    )]
+    [InlineData(PlainRaft + ", raft: {layout: {extra-voters: 5, follower-commit: true}}", "", "not 5")]
     [InlineData("kind: kv-store, protocol: chain, raft: {layout: {extra-voters: 3}}", "", "raft protocol")]
     public void An_unusable_setting_is_reported(string store, string load, string message) =>
         Assert.Contains(message, new RegionCase(store, load).Validate(), StringComparison.Ordinal);
 
     [Theory]
-    [InlineData(Cockroach, Raft, "membership-change")]
+    [InlineData(Cockroach, PlainRaft, "membership-change")]
     [InlineData(
         Spanner + ", kind: database",
         "kind: database, shards: 2, replication: {factor: 3}",

@@ -1,6 +1,5 @@
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.Products;
 using Simulation.Scenarios.Running;
+using Simulation.Stores.Products;
 using static Simulation.Stores.Tests.Cpu.CpuScenario;
 
 namespace Simulation.Stores.Tests.Cpu;

@@ -1,9 +1,9 @@
 using Simulation.Checkers.Convergence;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Crdt;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Stores.Crdt;
 
 namespace Simulation.Stores.Tests.Crdt;
 
@@ -12,7 +12,7 @@ public sealed class CrdtStoreTests
     [Theory]
     [InlineData(PlantedCrdtBug.None, true)]
     [InlineData(PlantedCrdtBug.ReplaceOnMerge, false)]
-    public void Increments_across_a_partition_add_up_unless_merge_overwrites(
+    internal void Increments_across_a_partition_add_up_unless_merge_overwrites(
         PlantedCrdtBug planted,
         bool isSum
     )
@@ -106,7 +106,7 @@ public sealed class CrdtStoreTests
     [Theory]
     [InlineData(CrdtType.LwwMap)]
     [InlineData(CrdtType.MvRegister)]
-    public void Replicas_converge_after_random_faults(CrdtType type)
+    internal void Replicas_converge_after_random_faults(CrdtType type)
     {
         using StoreWorld store = Deploy(type);
 

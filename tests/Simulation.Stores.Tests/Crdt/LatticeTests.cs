@@ -1,7 +1,7 @@
 using CsCheck;
-using Simulation.Components.Stores.Crdt;
-using Simulation.Components.Stores.MultiLeader;
 using Simulation.Histories;
+using Simulation.Stores.Crdt;
+using Simulation.Stores.MultiLeader;
 
 namespace Simulation.Stores.Tests.Crdt;
 
@@ -16,11 +16,12 @@ public sealed class LatticeTests
         Gen.Int[-3, 3]
     ).Array[0, 20];
 
-    public static TheoryData<CrdtType> Types => [.. Enum.GetValues<CrdtType>()];
+    public static IEnumerable<TheoryDataRow> Types =>
+        Enum.GetValues<CrdtType>().Select(type => new TheoryDataRow(type));
 
     [Theory]
     [MemberData(nameof(Types))]
-    public void A_join_is_commutative_associative_and_idempotent(CrdtType type) =>
+    internal void A_join_is_commutative_associative_and_idempotent(CrdtType type) =>
         Updates.Sample(updates =>
         {
             Lattice[] states = Run(type, updates);

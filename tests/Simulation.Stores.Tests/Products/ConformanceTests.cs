@@ -1,6 +1,7 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Components.Products;
-using Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Measuring;
+using Simulation.KnownAnswers.Replication;
 
 namespace Simulation.Stores.Tests.Products;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Simulation.Components;
+using Simulation.Catalogue;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests.Products;

@@ -1,8 +1,8 @@
 using Simulation.Checkers.Durability;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Products;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Stores.Products;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests.Products;

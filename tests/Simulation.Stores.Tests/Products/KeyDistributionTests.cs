@@ -1,6 +1,6 @@
-using Simulation.Components.Stores.Quorum;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
+using Simulation.Stores.Quorum;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests.Products;

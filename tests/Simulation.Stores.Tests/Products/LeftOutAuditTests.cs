@@ -1,5 +1,5 @@
 using Simulation.Components.Products;
-using Simulation.Components.Stores.Products;
+using Simulation.Stores.Products;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests.Products;

@@ -1,13 +1,12 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Components.Products;
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.Failover;
-using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions;
 using Simulation.Kernel.Time;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
+using Simulation.Stores.Failover;
+using Simulation.Stores.PrimaryBackup;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests.Products;

@@ -1,5 +1,6 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Components.Products;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Stores.Tests.Consensus;

@@ -1,4 +1,4 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Histories;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;

@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests.Products;

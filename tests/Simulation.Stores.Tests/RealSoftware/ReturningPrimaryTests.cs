@@ -1,5 +1,6 @@
-using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
+using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.Stores.Tests.RealSoftware;
 

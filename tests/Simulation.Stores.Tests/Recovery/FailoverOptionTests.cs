@@ -1,8 +1,8 @@
-using Simulation.Components;
-using Simulation.Components.Stores.Failover;
+using Simulation.Catalogue;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
+using Simulation.Stores.Failover;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests.Recovery;

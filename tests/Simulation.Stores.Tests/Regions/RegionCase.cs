@@ -1,6 +1,7 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Kernel.Randomness;
-using Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Replication;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

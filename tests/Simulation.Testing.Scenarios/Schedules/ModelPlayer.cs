@@ -1,5 +1,6 @@
 using Simulation.Components;
 using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
@@ -53,7 +54,7 @@ public sealed class ModelPlayer : SchedulePlayer, IDisposable
 
     public World World { get; }
 
-    public DatabaseOptions Options { get; }
+    internal DatabaseOptions Options { get; }
 
     /// <summary>Called before each wait, for example to inject a fault.</summary>
     public Action? OnWait { get; set; }

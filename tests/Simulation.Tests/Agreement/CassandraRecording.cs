@@ -1,6 +1,6 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using static Simulation.Tests.Agreement.RecordedFault;
 
 namespace Simulation.Tests.Agreement;

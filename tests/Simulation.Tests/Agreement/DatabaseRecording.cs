@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Agreement;

@@ -1,5 +1,5 @@
 using Simulation.Histories;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Tests.Agreement;
 

@@ -1,7 +1,8 @@
 using System.Text.RegularExpressions;
 using Simulation.Cli.Lab;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Shrinking;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Problems;
+using Simulation.Language.Shrinking;
 using Simulation.Testing;
 using Simulation.Tests.Guards;
 using static Simulation.Tests.Applications.ApplicationScenarios;

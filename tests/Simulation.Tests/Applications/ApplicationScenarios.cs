@@ -1,4 +1,5 @@
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

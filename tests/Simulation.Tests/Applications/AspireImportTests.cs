@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Simulation.Reports;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Tests.Guards;
 using static Simulation.Tests.Applications.ApplicationScenarios;

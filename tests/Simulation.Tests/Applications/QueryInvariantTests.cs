@@ -1,5 +1,6 @@
 using Simulation.Applications.Servers;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using static Simulation.Tests.Applications.ServerScenarios;
 

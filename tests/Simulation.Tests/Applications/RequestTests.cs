@@ -1,7 +1,8 @@
 using Simulation.Applications.Kinds;
 using Simulation.Experiments.Lab;
 using Simulation.Histories;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using static Simulation.Tests.Applications.ServerScenarios;
 

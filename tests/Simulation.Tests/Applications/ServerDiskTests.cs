@@ -1,7 +1,8 @@
 using System.Globalization;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Histories;
 using Simulation.Kernel.Faults;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using static Simulation.Tests.Applications.ServerScenarios;

@@ -1,8 +1,9 @@
 using System.Globalization;
-using Simulation.Components.Stores.Failover;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
+using Simulation.Stores.Failover;
 using static Simulation.Tests.Applications.ServerScenarios;
 
 namespace Simulation.Tests.Applications;

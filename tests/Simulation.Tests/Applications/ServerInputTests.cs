@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
-using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
-using Simulation.Components;
-using Simulation.Scenarios.Problems;
+using Simulation.Catalogue;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Problems;
 using Simulation.Testing;
 using static Simulation.Tests.Applications.ApplicationScenarios;
 using static Simulation.Tests.Applications.ServerScenarios;

@@ -1,5 +1,6 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Histories;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Tests.Composition.Laws;
 using static Simulation.Tests.Applications.ServerScenarios;

@@ -1,6 +1,8 @@
 using Simulation.Applications.Servers;
 using Simulation.Applications.Servers.Native;
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using static Simulation.Tests.Applications.ApplicationScenarios;
 

@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Simulation.Applications.Servers;
+using Simulation.Language.Problems;
 using Simulation.Real.Targets;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using Simulation.Tests.Guards;

@@ -1,4 +1,6 @@
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using static Simulation.Tests.Applications.ApplicationScenarios;
 

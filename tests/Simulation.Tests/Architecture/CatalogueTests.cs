@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
+using Simulation.Catalogue.Faults;
 using Simulation.Cli.Lab;
 using Simulation.Components;
-using Simulation.Components.Faults;
 using Simulation.Kernel.Faults;
 
 namespace Simulation.Tests.Architecture;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Simulation.Components;
-using Simulation.Components.Stores;
+using Simulation.Catalogue;
+using Simulation.Stores;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Architecture;

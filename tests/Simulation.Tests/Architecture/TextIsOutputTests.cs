@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Simulation.Components.Waits;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Architecture;

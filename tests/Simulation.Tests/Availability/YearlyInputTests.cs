@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 using static Simulation.Tests.Availability.YearlyScenarios;
 
 namespace Simulation.Tests.Availability;

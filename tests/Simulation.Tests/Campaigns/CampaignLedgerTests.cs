@@ -100,8 +100,8 @@ public sealed class CampaignLedgerTests
             ])
         );
 
-        Results first = ledger.GetResultsPage(0, 5);
-        Results rest = ledger.GetResultsPage(first.Next, 5);
+        CampaignResults first = ledger.GetResultsPage(0, 5);
+        CampaignResults rest = ledger.GetResultsPage(first.Next, 5);
 
         Assert.Equal([0, 2], first.Recorded.Select(result => result.Trial));
         Assert.Equal([3, 4], rest.Recorded.Select(result => result.Trial));

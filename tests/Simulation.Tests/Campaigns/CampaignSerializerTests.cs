@@ -57,7 +57,7 @@ public sealed class CampaignSerializerTests
             },
             { new AskResults(0, 100), "ask-results-2", """{"from":0,"count":100}""" },
             {
-                new Results([Result], [3]) { Next = 8 },
+                new CampaignResults([Result], [3]) { Next = 8 },
                 "results-2",
                 $$"""{"recorded":[{{ResultBytes}}],"contradicted":[3],"next":8}"""
             },

@@ -1,5 +1,5 @@
-using Simulation.Cli.Lab;
 using Simulation.Components;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Testing;
 

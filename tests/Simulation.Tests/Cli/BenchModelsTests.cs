@@ -1,7 +1,8 @@
 using System.Globalization;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Levels;
-using Simulation.Components.Stores;
+using Simulation.Experiments.Lab;
+using Simulation.Stores;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Cli;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Xml.Linq;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Simulation.Tests.Guards;
 
 namespace Simulation.Tests.Cli;

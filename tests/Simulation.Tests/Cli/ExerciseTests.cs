@@ -1,5 +1,6 @@
 using Simulation.Cli.Learning;
 using Simulation.Components;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Yaml;
 using Simulation.Testing;
 using Simulation.Tests.Guards;

@@ -5,6 +5,7 @@ using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Reference;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Testing;
 using Simulation.Tests.Documentation;
 

@@ -1,7 +1,8 @@
+using Simulation.Catalogue;
 using Simulation.Cli;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
-using Simulation.Components;
+using Simulation.Experiments.Lab;
 using Simulation.Reports.Comparisons;
 using Simulation.Scenarios.Loading;
 using Simulation.Testing;
@@ -50,7 +51,7 @@ public sealed class FirstUseTests
 
     [Fact]
     public void A_failure_rule_accepts_underscores() =>
-        Assert.Equal(new FailureRule("lost-writes", 0), FailureRule.Parse("lost_writes worse"));
+        Assert.Equal(new FailureRule("lost-writes", 0), FailureRule.ParseAnyMetric("lost_writes worse"));
 
     [Theory]
     [InlineData("explain pdb", "budget.min-available")]

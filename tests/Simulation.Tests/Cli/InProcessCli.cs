@@ -1,6 +1,7 @@
 using Simulation.Cli;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 
 namespace Simulation.Tests.Cli;
 

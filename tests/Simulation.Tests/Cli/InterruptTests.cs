@@ -3,6 +3,7 @@ using System.Xml.Linq;
 using Simulation.Checkers;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Sweeps;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;

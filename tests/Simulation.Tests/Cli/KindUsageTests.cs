@@ -1,8 +1,9 @@
 using System.CommandLine;
 using Simulation.Cli.Explaining;
 using Simulation.Cli.Lab;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Options;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Format;
+using Simulation.Language.Options;
 
 namespace Simulation.Tests.Cli;
 

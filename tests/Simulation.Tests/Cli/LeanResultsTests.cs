@@ -3,7 +3,7 @@ using Simulation.Cli;
 using Simulation.Cli.Lab;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 
 namespace Simulation.Tests.Cli;
 

@@ -1,4 +1,5 @@
 using Simulation.Cli.Invocation;
+using Simulation.Reports.Documents;
 using Simulation.Reports.Terminal;
 
 namespace Simulation.Tests.Cli;

@@ -1,7 +1,7 @@
 using Simulation.Experiments.Capacity;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Capacity;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Tests.Cli;
 

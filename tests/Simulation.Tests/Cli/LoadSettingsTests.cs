@@ -2,9 +2,10 @@ using System.Reflection;
 using System.Text.Json;
 using Simulation.Applications.Workers;
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Sweeps;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
 
 namespace Simulation.Tests.Cli;

@@ -1,10 +1,10 @@
 using Simulation.Cli;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
-using Simulation.Components.Stores.PrimaryBackup;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
+using Simulation.Stores.PrimaryBackup;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Cli;

@@ -1,6 +1,7 @@
 using Simulation.Cli.Lab;
-using Simulation.Cli.Reference;
 using Simulation.Components;
+using Simulation.Experiments.Lab;
+using Simulation.Experiments.Reference;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Cli;

@@ -2,11 +2,12 @@ using System.Globalization;
 using System.Text.Json;
 using System.Xml.Linq;
 using Simulation.Kernel.Metrics;
+using Simulation.Measurement.Measuring;
 using Simulation.Reports;
 using Simulation.Reports.Comparisons;
 using Simulation.Reports.Json;
 using Simulation.Reports.Surveys;
-using Simulation.Scenarios.Measuring;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Tests.Reports;
 

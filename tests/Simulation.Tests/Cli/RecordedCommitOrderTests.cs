@@ -1,4 +1,5 @@
 using System.Globalization;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -4,7 +4,7 @@ using Simulation.Cli.Commands;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Validation;
-using Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Monitoring;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Cli;

@@ -1,8 +1,8 @@
 using System.Globalization;
-using Simulation.Components.Stores.Products;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
+using Simulation.Stores.Products;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Cli;

@@ -6,7 +6,7 @@ using Simulation.Reports;
 using Simulation.Reports.Comparisons;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Rendering;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Tests.Cli;
 
@@ -132,7 +132,7 @@ public sealed class RegressionGateTests
                 [new("old", null) { Runs = before }, new("new", null) { Runs = after }],
                 baseline
             ),
-            [FailureRule.Parse(rule)!],
+            [FailureRule.ParseAnyMetric(rule)!],
             level
         );
 

@@ -1,6 +1,7 @@
-using Simulation.Cli.Lab;
-using Simulation.Cli.Reference;
+using Simulation.Catalogue;
 using Simulation.Components;
+using Simulation.Experiments.Lab;
+using Simulation.Experiments.Reference;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
 using Simulation.Tests.Reports;

@@ -1,5 +1,5 @@
+using Simulation.Catalogue;
 using Simulation.Cli.Lab;
-using Simulation.Components;
 using Simulation.Scenarios.Schema;
 
 namespace Simulation.Tests.Cli;

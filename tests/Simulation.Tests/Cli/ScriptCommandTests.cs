@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Simulation.Cli.Commands;
 using Simulation.Cli.Lab;
 using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Sweeps;
 using Simulation.Testing;
 using Simulation.Tests.Documentation;

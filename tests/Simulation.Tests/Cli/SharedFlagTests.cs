@@ -3,7 +3,8 @@ using System.Text.Json;
 using Simulation.Cli;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Reports;
 
 namespace Simulation.Tests.Cli;

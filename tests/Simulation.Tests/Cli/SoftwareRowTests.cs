@@ -1,5 +1,6 @@
 using Simulation.Cli.Lab;
 using Simulation.Cli.Validation;
+using Simulation.Experiments.Lab;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Cli;

@@ -1,5 +1,5 @@
-using Simulation.Cli.Invocation;
 using Simulation.Cli.Stored;
+using Simulation.Experiments.Invocation;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
@@ -7,6 +7,7 @@ using Simulation.Reports.Exporters;
 using Simulation.Reports.Files;
 using Simulation.Reports.Json;
 using Simulation.Reports.Traces;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

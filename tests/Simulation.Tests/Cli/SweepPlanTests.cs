@@ -1,4 +1,5 @@
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Sweeps;
 
 namespace Simulation.Tests.Cli;

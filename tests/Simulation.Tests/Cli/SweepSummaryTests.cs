@@ -1,7 +1,7 @@
 using System.Xml.Linq;
 using Simulation.Campaigns;
+using Simulation.Catalogue;
 using Simulation.Cli.Sweeps;
-using Simulation.Components;
 using Simulation.Experiments.Sweeps;
 using Simulation.Reports;
 using Simulation.Reports.Rendering;
@@ -25,7 +25,10 @@ public sealed class SweepSummaryTests
     {
         SweepSummary summary = new(
             Plan,
-            new Results([Trial(0, TrialVerdict.Failed), Trial(1, TrialVerdict.Held)], Contradicted: [1]),
+            new CampaignResults(
+                [Trial(0, TrialVerdict.Failed), Trial(1, TrialVerdict.Held)],
+                Contradicted: [1]
+            ),
             LabCatalog.Kinds,
             []
         );
@@ -41,11 +44,11 @@ public sealed class SweepSummaryTests
     [InlineData(TrialVerdict.Held, ExitCode.Held)]
     [InlineData(TrialVerdict.Failed, ExitCode.Failed)]
     [InlineData(TrialVerdict.Unknown, ExitCode.Unknown)]
-    public void The_worst_trial_verdict_determines_the_exit_code(TrialVerdict verdict, ExitCode exit)
+    internal void The_worst_trial_verdict_determines_the_exit_code(TrialVerdict verdict, ExitCode exit)
     {
         SweepSummary summary = new(
             Plan,
-            new Results([Trial(0, TrialVerdict.Held), Trial(1, verdict)], Contradicted: []),
+            new CampaignResults([Trial(0, TrialVerdict.Held), Trial(1, verdict)], Contradicted: []),
             LabCatalog.Kinds,
             []
         );
@@ -56,7 +59,10 @@ public sealed class SweepSummaryTests
     [Fact]
     public void JUnit_has_a_case_per_cause_and_an_error_for_missing_trials()
     {
-        Results results = new([Trial(0, TrialVerdict.Failed), Trial(1, TrialVerdict.Held)], Contradicted: []);
+        CampaignResults results = new(
+            [Trial(0, TrialVerdict.Failed), Trial(1, TrialVerdict.Held)],
+            Contradicted: []
+        );
 
         XElement root = XElement.Parse(TestRenderer.JUnit(SweepTestReport.Of(Plan, results, trials: 3)));
 
@@ -78,7 +84,7 @@ public sealed class SweepSummaryTests
                 Group = "serializable; db",
                 Anomalies = anomaly,
             };
-        Results results = new(
+        CampaignResults results = new(
             [Failure(0, "G0", "node"), Failure(1, "G2", "node"), Failure(2, "G2", "clock")],
             Contradicted: []
         );

@@ -1,11 +1,11 @@
 using System.Text.Json;
 using Simulation.Campaigns;
+using Simulation.Catalogue;
 using Simulation.Cli.Sweeps;
-using Simulation.Components;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Sweeps;
 using Simulation.Reports.Documents;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Search;
 using Simulation.Testing;
 

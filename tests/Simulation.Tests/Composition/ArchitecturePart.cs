@@ -1,4 +1,4 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 
 namespace Simulation.Tests.Composition;
 

@@ -2,6 +2,7 @@ using Simulation.Kernel.Faults;
 using Simulation.Kernel.Randomness;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Files;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Blame;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;

@@ -1,6 +1,7 @@
 using Simulation.Reports.Designs;
 using Simulation.Reports.Files;
 using Simulation.Reports.Html;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

@@ -1,7 +1,7 @@
+using Simulation.Catalogue;
 using Simulation.Cli.Reference;
-using Simulation.Components;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Composition;

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using static Simulation.Tests.Composition.ArchitectureRunner;
 

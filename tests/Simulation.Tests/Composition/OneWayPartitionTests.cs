@@ -1,10 +1,11 @@
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.Crdt;
 using Simulation.Histories;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
+using Simulation.Stores;
+using Simulation.Stores.Crdt;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Composition;

@@ -1,4 +1,4 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Components.Scripts;
 using Simulation.Kernel.Randomness;
 using Simulation.Scenarios.Loading;

@@ -1,4 +1,5 @@
 using Simulation.Reports;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -1,6 +1,6 @@
 using Simulation.Checkers;
 using Simulation.Histories;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Tests.Scenarios.Loading;
 using static Simulation.Tests.Composition.LabScenario;

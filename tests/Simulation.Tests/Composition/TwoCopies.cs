@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Simulation.Kernel.Randomness;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -1,9 +1,11 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Topologies;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
+using Simulation.Stores;
 using Simulation.Testing;
 using Simulation.Tests.Reports.Setup;
 using Simulation.Tests.Scenarios.Loading;

@@ -2,13 +2,13 @@ using System.Collections;
 using System.Collections.Concurrent;
 using System.Reflection;
 using Simulation.Components;
-using Simulation.Components.Dissemination;
 using Simulation.Components.Scripts;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.Causal;
-using Simulation.Components.Transactions.Shards;
+using Simulation.DataTier.Transactions.Shards;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
+using Simulation.Services.Dissemination;
+using Simulation.Stores.Causal;
 
 namespace Simulation.Tests.Contracts;
 

@@ -1,5 +1,6 @@
-using Simulation.Components.Stores;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
+using Simulation.Stores;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Contracts;

@@ -1,6 +1,8 @@
 using System.Text.Json;
+using Simulation.Catalogue;
 using Simulation.Components;
 using Simulation.Reports;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

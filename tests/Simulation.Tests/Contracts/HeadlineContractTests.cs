@@ -1,4 +1,5 @@
 using Simulation.Applications.Kinds;
+using Simulation.Catalogue;
 using Simulation.Components;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Html;

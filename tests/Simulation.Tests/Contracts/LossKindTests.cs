@@ -1,8 +1,9 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Experiments.Comparisons;
 using Simulation.Reports.Comparisons;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Recovery;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using Simulation.Tests.Examples;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Simulation.Reports;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Tests.Contracts;
 

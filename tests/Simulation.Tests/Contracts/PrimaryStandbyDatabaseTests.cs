@@ -1,5 +1,6 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

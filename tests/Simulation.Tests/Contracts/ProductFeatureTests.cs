@@ -1,8 +1,8 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Components.Products;
-using Simulation.Components.Stores.Products;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
+using Simulation.Stores.Products;
 using Simulation.Testing;
 using static Simulation.Tests.Contracts.FeatureScenarios;
 

@@ -1,5 +1,5 @@
 using System.Reflection;
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Scenarios.Running;

@@ -1,9 +1,10 @@
-using Simulation.Components;
-using Simulation.Components.Stores;
+using Simulation.Catalogue;
+using Simulation.Catalogue.Workloads;
 using Simulation.Components.Workloads;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
+using Simulation.Stores;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Contracts;

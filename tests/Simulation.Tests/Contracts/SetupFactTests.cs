@@ -1,7 +1,9 @@
+using Simulation.Catalogue;
 using Simulation.Components;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

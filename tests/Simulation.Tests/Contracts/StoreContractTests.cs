@@ -1,7 +1,8 @@
 using Simulation.Components;
-using Simulation.Components.Stores;
 using Simulation.Kernel.Networking;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
+using Simulation.Stores;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Contracts;

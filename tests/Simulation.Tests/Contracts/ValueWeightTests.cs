@@ -1,5 +1,5 @@
-using Simulation.Components.Stores;
 using Simulation.Scenarios.Running;
+using Simulation.Stores;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Contracts;

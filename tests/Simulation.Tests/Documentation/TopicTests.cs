@@ -2,6 +2,7 @@ using Simulation.Cli;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Reference;
+using Simulation.Experiments.Lab;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Documentation;

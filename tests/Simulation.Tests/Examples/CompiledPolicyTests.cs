@@ -1,4 +1,5 @@
 using Simulation.Components.Services.Policies;
+using Simulation.Services.Policies;
 
 namespace Simulation.Tests.Examples;
 

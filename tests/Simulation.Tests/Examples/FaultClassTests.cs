@@ -1,5 +1,6 @@
+using Simulation.Catalogue;
+using Simulation.Catalogue.Faults;
 using Simulation.Components;
-using Simulation.Components.Faults;
 using Simulation.Kernel.Faults;
 
 namespace Simulation.Tests.Examples;

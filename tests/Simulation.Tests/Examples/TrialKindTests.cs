@@ -1,9 +1,11 @@
+using Simulation.Catalogue;
 using Simulation.Cli;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
-using Simulation.Components;
+using Simulation.Experiments.Lab;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Html;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Trial;
 

@@ -1,3 +1,4 @@
+using Simulation.Catalogue;
 using Simulation.Components;
 using Simulation.Components.Extensions;
 using Simulation.Components.Services.Policies;

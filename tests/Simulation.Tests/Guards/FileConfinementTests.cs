@@ -1,6 +1,7 @@
 using System.Net;
 using Simulation.Cli.Lab;
-using Simulation.Scenarios.Problems;
+using Simulation.Experiments.Lab;
+using Simulation.Language.Problems;
 using static Simulation.Tests.Guards.GuardedScenarios;
 
 namespace Simulation.Tests.Guards;

@@ -1,7 +1,8 @@
+using Simulation.Language.Matrix;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
+using Simulation.Results.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
 using Simulation.Testing;
 using Simulation.Tests.Cli;
 

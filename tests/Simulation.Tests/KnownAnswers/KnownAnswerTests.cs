@@ -1,4 +1,5 @@
 using Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Measuring;
 using Simulation.Testing;
 using Simulation.Tests.Cli;
 

@@ -1,4 +1,5 @@
 using Simulation.KnownAnswers;
+using Simulation.KnownAnswers.Measuring;
 
 namespace Simulation.Tests.KnownAnswers;
 

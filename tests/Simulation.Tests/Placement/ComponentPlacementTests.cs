@@ -1,8 +1,9 @@
-using Simulation.Components.Caches;
 using Simulation.Components.Calls;
-using Simulation.Components.Sharding;
+using Simulation.DataTier.Caches;
+using Simulation.DataTier.Sharding;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

@@ -1,4 +1,5 @@
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using Simulation.Tests.Scenarios.Loading;

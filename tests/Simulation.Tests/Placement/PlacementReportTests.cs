@@ -8,6 +8,7 @@ using Simulation.Reports.Json;
 using Simulation.Reports.Rendering;
 using Simulation.Reports.Runs.Blocks;
 using Simulation.Reports.Terminal;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using static Simulation.Tests.Placement.PlacementScenario;

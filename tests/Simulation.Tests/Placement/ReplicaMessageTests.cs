@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 using Simulation.Testing;
 using Simulation.Tests.Scenarios.Loading;
 using static Simulation.Tests.Placement.PlacementScenario;

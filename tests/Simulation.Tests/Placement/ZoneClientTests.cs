@@ -1,5 +1,5 @@
+using Simulation.Language.Problems;
 using Simulation.Real.Faults;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using Simulation.Tests.Scenarios.Loading;

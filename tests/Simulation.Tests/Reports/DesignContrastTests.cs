@@ -3,6 +3,7 @@ using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Runs.Blocks;
 using Simulation.Reports.Terminal;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -2,6 +2,7 @@ using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Files;
 using Simulation.Reports.Html;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

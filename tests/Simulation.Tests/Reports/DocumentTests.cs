@@ -2,7 +2,7 @@ using System.Xml.Linq;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Rendering;
 using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Tests.Reports;
 

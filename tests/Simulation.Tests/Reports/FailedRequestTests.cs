@@ -7,6 +7,7 @@ using Simulation.Reports.Files;
 using Simulation.Reports.Html;
 using Simulation.Reports.Json;
 using Simulation.Reports.Terminal;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
 using Simulation.Testing;

@@ -1,6 +1,7 @@
 using Simulation.Kernel.Time;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
+using Simulation.Results.Running;
 
 namespace Simulation.Tests.Reports;
 
@@ -46,7 +47,14 @@ public sealed class FiguresTests
         long[] all =
         [
             .. outcomes
-                .SelectMany(outcome => WindowPool.Latencies([outcome.History], window.Start, window.End))
+                .SelectMany(outcome =>
+                    RequestSelection.SortLatencies([
+                        new RequestTable(outcome.History.InvokedIn(window.Start, window.End), []).In(
+                            window.Start,
+                            window.End
+                        ),
+                    ])
+                )
                 .Order(),
         ];
 

@@ -5,6 +5,7 @@ using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Html;
 using Simulation.Reports.Terminal;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

@@ -1,3 +1,4 @@
+using Simulation.Catalogue;
 using Simulation.Components;
 using Simulation.Kernel.Metrics;
 using Simulation.Reports;
@@ -7,6 +8,7 @@ using Simulation.Reports.Documents;
 using Simulation.Reports.Files;
 using Simulation.Reports.Html;
 using Simulation.Reports.Terminal;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

@@ -3,6 +3,7 @@ using Simulation.Reports.Charts;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Html;
 using Simulation.Reports.Playbacks;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using Simulation.Tests.Reports.Playbacks;

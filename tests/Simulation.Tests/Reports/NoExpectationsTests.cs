@@ -3,6 +3,7 @@ using Simulation.Reports.Designs;
 using Simulation.Reports.Files;
 using Simulation.Reports.Html;
 using Simulation.Reports.Terminal;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Tests.Server;
 

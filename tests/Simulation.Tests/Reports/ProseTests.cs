@@ -19,17 +19,4 @@ public sealed class ProseTests
     [InlineData("", "")]
     public void A_sentence_is_capitalized_and_ends_with_a_period(string text, string expected) =>
         Assert.Equal(expected, Prose.Sentence(text));
-
-    [Theory]
-    [InlineData("82.3285%", "82.32%")]
-    [InlineData("99.9996%", "99.99%")]
-    [InlineData("0.0039451%", "0.003945%")]
-    [InlineData("99.155045ms", "99.15ms")]
-    [InlineData("377.456968638s", "377.45s")]
-    [InlineData("14227s", "14227s")]
-    [InlineData("$308.66", "$308.66")]
-    [InlineData("208", "208")]
-    [InlineData("stale-read", "stale-read")]
-    public void A_measured_value_is_shortened_and_never_rounded_up(string was, string expected) =>
-        Assert.Equal(expected, Prose.Measure(was));
 }

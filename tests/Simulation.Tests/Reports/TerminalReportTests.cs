@@ -1,5 +1,7 @@
 using Simulation.Reports;
 using Simulation.Reports.Designs;
+using Simulation.Reports.Documents;
+using Simulation.Reports.Rendering;
 using Simulation.Reports.Terminal;
 using Simulation.Scenarios.Running;
 

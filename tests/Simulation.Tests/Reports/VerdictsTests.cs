@@ -1,5 +1,6 @@
 using Simulation.Histories;
 using Simulation.Reports;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Reports;

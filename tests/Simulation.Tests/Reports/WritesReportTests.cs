@@ -6,6 +6,7 @@ using Simulation.Reports.Comparisons;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Files;
 using Simulation.Reports.Html;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Server.Runs;
 

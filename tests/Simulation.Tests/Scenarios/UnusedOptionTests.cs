@@ -1,5 +1,5 @@
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 
 namespace Simulation.Tests.Scenarios;
 

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Learning;
 using Simulation.Cli.Serving;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Yaml;
 using Simulation.Server.Gallery;
 using Simulation.Server.Lab;

@@ -1,8 +1,10 @@
 using System.Text.Json;
-using Simulation.Cli.Invocation;
+using Simulation.Catalogue;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Serving;
 using Simulation.Components;
+using Simulation.Experiments.Invocation;
+using Simulation.Experiments.Lab;
 using Simulation.Reports.Playbacks;
 using Simulation.Scenarios.Loading;
 using Simulation.Server.Gallery;

@@ -1,8 +1,9 @@
 using System.Text.Json;
+using Simulation.Catalogue;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Serving;
-using Simulation.Components;
 using Simulation.Components.Products;
+using Simulation.Experiments.Lab;
 using Simulation.Reports.Playbacks;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Settings;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Simulation.Reports.Surveys;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using static Simulation.Tests.Surveys.SurveyScenarios;
 
 namespace Simulation.Tests.Surveys;

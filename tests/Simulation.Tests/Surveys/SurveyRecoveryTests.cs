@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Surveys;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using static Simulation.Tests.Surveys.SurveyScenarios;
 
 namespace Simulation.Tests.Surveys;

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Simulation.Cli;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 
 namespace Simulation.Tests.Surveys;
 

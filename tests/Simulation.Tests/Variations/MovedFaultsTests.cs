@@ -1,5 +1,7 @@
 using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Variations;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;

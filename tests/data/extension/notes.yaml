@@ -1,4 +1,4 @@
-extensions: [bin/Release/net10.0/Notes.dll]
+extensions: [bin/Release/net11.0/Notes.dll]
 scenario: v1
 name: notes
 title: Does a component from an assembly of its own keep its notes?

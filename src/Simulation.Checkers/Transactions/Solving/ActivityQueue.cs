@@ -32,8 +32,6 @@ internal sealed class ActivityQueue
         _count = count;
     }
 
-    public bool IsEmpty => _count == 0;
-
     /// <summary>Removes and returns the most active variable.</summary>
     public int Dequeue()
     {

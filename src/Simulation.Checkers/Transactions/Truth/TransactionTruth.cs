@@ -16,7 +16,7 @@ namespace Simulation.Checkers.Transactions.Truth;
 /// Certificate Recovery", EuroSys 2024 (Emme), for checking with known versions; Adya, MIT 1999, for the
 /// dependencies.
 /// </remarks>
-public static class TransactionTruth
+internal static class TransactionTruth
 {
     /// <summary>
     /// Returns one verdict per requested transactional model, in order. Returns null if there is no such

@@ -1,6 +1,5 @@
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
-using Simulation.Kernel.Tracing;
 
 namespace Simulation.Components.Queues.State;
 
@@ -90,7 +89,6 @@ internal abstract record QueueCommand : ISized
     internal sealed record ExpireMessages : QueueCommand;
 
     /// <summary>Removes a dead letter that the dead-letter queue has confirmed.</summary>
-    [TraceName("Simulation.Components.Queues.State.QueueCommand+Bury")]
     internal sealed record ConfirmDeadLetter(long Id) : QueueCommand;
 }
 

@@ -4,7 +4,7 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.Components.Services.Balancing;
 
 /// <summary>The load balancing options under <c>balance:</c>.</summary>
-public sealed record BalancerOptions : IValidatedOptions
+internal sealed record BalancerOptions : IValidatedOptions
 {
     [Option(
         "The load balancing strategy. One of nearest (each caller keeps to one replica), round-robin, random, "
@@ -62,7 +62,7 @@ public sealed record BalancerOptions : IValidatedOptions
 }
 
 /// <summary>A load balancing strategy.</summary>
-public enum BalancerStrategy
+internal enum BalancerStrategy
 {
     /// <summary>Picks each replica in turn.</summary>
     RoundRobin,

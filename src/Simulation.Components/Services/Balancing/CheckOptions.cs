@@ -8,7 +8,7 @@ namespace Simulation.Components.Services.Balancing;
 /// The names and defaults are from the HAProxy 2.6 Configuration Manual, sections 5.2 (check, inter, fall, rise)
 /// and 4.2 (timeout check).
 /// </remarks>
-public sealed record CheckOptions
+internal sealed record CheckOptions
 {
     [Option("The interval between the end of one health check and the start of the next.", Min = "1ms")]
     [AlsoWritten("every")]

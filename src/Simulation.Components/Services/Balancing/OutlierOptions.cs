@@ -5,7 +5,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Services.Balancing;
 
 /// <summary>The outlier detection options under <c>outliers:</c>.</summary>
-public sealed record OutlierOptions
+internal sealed record OutlierOptions
 {
     private readonly SimDuration? _maxFor;
 

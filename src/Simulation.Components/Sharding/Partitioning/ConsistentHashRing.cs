@@ -11,7 +11,7 @@ namespace Simulation.Components.Sharding.Partitioning;
 /// Source: Karger et al., "Consistent Hashing and Random Trees", STOC 1997; virtual nodes: DeCandia et al.,
 /// "Dynamo", SOSP 2007, section 4.2.
 /// </remarks>
-public sealed class ConsistentHashRing
+internal sealed class ConsistentHashRing
 {
     private readonly ulong[] _points;
     private readonly int[] _ownerOfPoint;
@@ -45,9 +45,6 @@ public sealed class ConsistentHashRing
 
     /// <summary>The number of points per owner.</summary>
     public int VirtualNodes { get; }
-
-    /// <summary>Returns the owner of a hash, such as <see cref="KeyHash.Of(string)"/> of a key.</summary>
-    public string OwnerOf(ulong hash) => Owners[PlaceOf(hash)];
 
     /// <summary>Returns the index in <see cref="Owners"/> of a hash's owner.</summary>
     public int PlaceOf(ulong hash) => _ownerOfPoint[FindPointIndex(hash)];

@@ -3,7 +3,7 @@ using Simulation.Kernel.Tracing;
 namespace Simulation.Components.Sharding.Partitioning;
 
 /// <summary>Hash functions for partitioning keys. The results are the same in every run.</summary>
-public static class KeyHash
+internal static class KeyHash
 {
     /// <summary>Returns a well-mixed 64-bit hash of a string.</summary>
     /// <remarks>

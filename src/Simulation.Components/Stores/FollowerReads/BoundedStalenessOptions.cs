@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Stores.FollowerReads;
 
 /// <summary>The staleness bounds for follower reads.</summary>
-public sealed record BoundedStalenessOptions : IValidatedOptions
+internal sealed record BoundedStalenessOptions : IValidatedOptions
 {
     [Option(
         "The maximum staleness of a read. A follower that cannot prove it is this fresh redirects the client "
@@ -44,7 +44,7 @@ public sealed record BoundedStalenessOptions : IValidatedOptions
 }
 
 /// <summary>A deliberate bug in bounded-staleness reads, used to show that a checker detects it.</summary>
-public enum PlantedStalenessBug
+internal enum PlantedStalenessBug
 {
     /// <summary>No bug.</summary>
     None,

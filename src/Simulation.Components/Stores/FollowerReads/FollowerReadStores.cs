@@ -4,7 +4,7 @@ using Simulation.Kernel.Nodes;
 namespace Simulation.Components.Stores.FollowerReads;
 
 /// <summary>Deploys stores that write through a Raft log and serve reads from any replica.</summary>
-public static class FollowerReadStores
+internal static class FollowerReadStores
 {
     /// <summary>
     /// Deploys a sequentially consistent store. A replica delays a read until it has applied the log up to the

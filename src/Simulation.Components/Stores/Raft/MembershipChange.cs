@@ -172,4 +172,4 @@ internal sealed class MembershipChange(RaftState state, Followers followers)
 /// <summary>A request to add or remove one voter of a Raft group.</summary>
 /// <param name="Place">The replica's index in the group.</param>
 /// <param name="IsJoining">True to add the replica, and false to remove it.</param>
-public readonly record struct MemberWish(int Place, bool IsJoining);
+internal readonly record struct MemberWish(int Place, bool IsJoining);

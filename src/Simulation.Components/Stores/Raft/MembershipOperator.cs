@@ -6,7 +6,7 @@ namespace Simulation.Components.Stores.Raft;
 
 /// <summary>A sequence of Raft membership changes.</summary>
 /// <param name="wishes">The changes, in order.</param>
-public sealed class MembershipPlan(IEnumerable<MemberWish> wishes)
+internal sealed class MembershipPlan(IEnumerable<MemberWish> wishes)
 {
     private readonly Queue<MemberWish> _changes = new(wishes);
 
@@ -128,7 +128,7 @@ internal sealed class MembershipOperator(RaftGroup group, Queue<MembershipPlan> 
 
 /// <summary>An idempotent request for a membership change. A follower replies with the current leader.</summary>
 /// <param name="Wish">The change.</param>
-public sealed record ChangeMembers(MemberWish Wish);
+internal sealed record ChangeMembers(MemberWish Wish);
 
 /// <summary>The reply to <see cref="ChangeMembers"/>.</summary>
 /// <param name="Wish">The requested change.</param>

@@ -9,7 +9,7 @@ namespace Simulation.Components.Stores.Raft;
 /// An operator's view of a Raft group, with its replicas and current voters. The initial replicas have the lowest
 /// indexes, and an index is never reused.
 /// </summary>
-public sealed class RaftGroup
+internal sealed class RaftGroup
 {
     private readonly StoreDeployment _deployment;
     private readonly Func<int, RaftGroup, Process> _createReplica;

@@ -3,7 +3,7 @@ using Simulation.Kernel.Options;
 namespace Simulation.Components.Stores.Raft;
 
 /// <summary>What a Raft layout does with a region that gets no other replica.</summary>
-public enum OtherRegionRule
+internal enum OtherRegionRule
 {
     /// <summary>The region gets no replica.</summary>
     Unused,
@@ -16,7 +16,7 @@ public enum OtherRegionRule
 }
 
 /// <summary>The replicas that a Raft group has in one region.</summary>
-public sealed record RaftRegionOptions : IValidatedOptions
+internal sealed record RaftRegionOptions : IValidatedOptions
 {
     [Option("The region.", Names = NameKind.Region, Default = "the next region that no entry names")]
     public string? At { get; init; }
@@ -62,7 +62,7 @@ public sealed record RaftRegionOptions : IValidatedOptions
 /// A replica's index determines its role. The listed voters come first, followed by the extra voters, the witnesses
 /// and the non-voters.
 /// </remarks>
-public sealed record RaftLayoutOptions : IValidatedOptions
+internal sealed record RaftLayoutOptions : IValidatedOptions
 {
     [Option("The replicas in each region. Each gets its own node, and its own zone if possible.")]
     public IReadOnlyList<RaftRegionOptions> Regions { get; init; } = [];

@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Stores.Raft;
 
 /// <summary>How a Raft replica answers a read.</summary>
-public enum RaftReads
+internal enum RaftReads
 {
     /// <summary>
     /// The leader confirms its leadership with a majority before each read. Linearizable regardless of clocks.
@@ -45,7 +45,7 @@ public enum RaftReads
 }
 
 /// <summary>A deliberate bug in Raft, used to show that a checker detects it.</summary>
-public enum PlantedRaftBug
+internal enum PlantedRaftBug
 {
     /// <summary>No bug.</summary>
     None,
@@ -79,7 +79,7 @@ public enum PlantedRaftBug
 }
 
 /// <summary>The options of a Raft group. The defaults suit replicas that are a few milliseconds apart.</summary>
-public sealed record RaftOptions : IValidatedOptions
+internal sealed record RaftOptions : IValidatedOptions
 {
     [Option(
         "The minimum time without contact from a leader before a replica starts an election.",

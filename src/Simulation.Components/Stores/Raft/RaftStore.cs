@@ -8,7 +8,7 @@ namespace Simulation.Components.Stores.Raft;
 /// Source: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC 2014; Ongaro,
 /// "Consensus: Bridging Theory and Practice", Stanford 2014.
 /// </remarks>
-public static class RaftStore
+internal static class RaftStore
 {
     /// <summary>The role of the leader. More than one replica may briefly have it.</summary>
     public const string LeaderRole = "leader";
@@ -99,4 +99,4 @@ public static class RaftStore
 /// <summary>Asks the leader to transfer leadership to a follower. Other replicas ignore it.</summary>
 /// <param name="Target">The follower's zero-based index in the group.</param>
 /// <remarks>Source: Ongaro 2014 (thesis), section 3.10.</remarks>
-public sealed record TransferLeadership(int Target);
+internal sealed record TransferLeadership(int Target);

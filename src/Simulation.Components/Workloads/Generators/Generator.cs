@@ -10,7 +10,7 @@ namespace Simulation.Components.Workloads.Generators;
 /// <param name="Key">The key's index.</param>
 /// <param name="Argument">The operation's argument, or nil for none.</param>
 /// <param name="Program">The transaction, or null. If it is set, the other properties are unused.</param>
-public readonly record struct Question(
+internal readonly record struct Question(
     KvFunction Function,
     int Key,
     Value Argument,

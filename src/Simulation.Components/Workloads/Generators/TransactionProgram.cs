@@ -5,7 +5,7 @@ namespace Simulation.Components.Workloads.Generators;
 
 /// <summary>The client-side logic of one transaction.</summary>
 /// <param name="opening">The steps that are known before the transaction starts; at least one.</param>
-public class TransactionProgram(IReadOnlyList<TransactionStep> opening)
+internal class TransactionProgram(IReadOnlyList<TransactionStep> opening)
 {
     /// <summary>The steps that are known before the transaction starts.</summary>
     public IReadOnlyList<TransactionStep> Opening => opening;

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>
 /// Adaptive replacement cache (ARC). Keeps one list of entries used once and one of entries used repeatedly.
@@ -8,7 +8,7 @@ namespace Simulation.Components.Caches.Eviction;
 /// Source: Megiddo and Modha, "ARC: A Self-Tuning, Low Overhead Replacement Cache", FAST 2003, Figure 4. The
 /// capacity is inferred from the number of entries at each eviction.
 /// </remarks>
-public sealed class ArcPolicy : EvictionPolicy
+internal sealed class ArcPolicy : EvictionPolicy
 {
     private const int RecentList = 0;
     private const int FrequentList = 1;

@@ -1,10 +1,10 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Randomness;
 
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>The eviction policy of a full cache.</summary>
-public enum EvictionKind
+internal enum EvictionKind
 {
     /// <summary>Least recently used.</summary>
     Lru,
@@ -34,7 +34,7 @@ public enum EvictionKind
 }
 
 /// <summary>Creates eviction policies.</summary>
-public static class EvictionPolicies
+internal static class EvictionPolicies
 {
     /// <summary>Creates the eviction policy for one cache.</summary>
     /// <param name="kind">The policy to create.</param>

@@ -1,11 +1,11 @@
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>
 /// Chooses the entry to evict from a full cache. Entries are identified by slots, which are small reusable
 /// indexes, and keys by their hashes. The cache adds an entry before it evicts, so the new entry may itself
 /// be evicted.
 /// </summary>
-public abstract class EvictionPolicy
+internal abstract class EvictionPolicy
 {
     /// <summary>Records a new entry.</summary>
     /// <param name="slot">The entry's slot, which must be unused.</param>

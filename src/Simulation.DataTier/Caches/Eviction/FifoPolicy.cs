@@ -1,7 +1,7 @@
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>First in, first out. Evicts the oldest entry, regardless of hits.</summary>
-public sealed class FifoPolicy : EvictionPolicy
+internal sealed class FifoPolicy : EvictionPolicy
 {
     private readonly SlotLists _lists = new(1);
 

@@ -1,6 +1,6 @@
 using Simulation.Components.Sharding.Partitioning;
 
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>
 /// Estimates recent key frequencies with four 4-bit counters per key. All counters are halved periodically,

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>A FIFO queue of the hashes of recently evicted keys.</summary>
 internal sealed class GhostQueue

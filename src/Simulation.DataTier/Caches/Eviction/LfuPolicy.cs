@@ -1,11 +1,11 @@
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>
 /// Least frequently used, with ties broken by least recent use. Counts are kept for evicted keys too, so a
 /// steady workload ends up with its most popular keys cached.
 /// </summary>
 /// <remarks>Uses an indexed binary heap, so each operation takes O(log n) time.</remarks>
-public sealed class LfuPolicy : EvictionPolicy
+internal sealed class LfuPolicy : EvictionPolicy
 {
     private readonly Dictionary<ulong, long> _countByHash = [];
     private readonly SlotValues<ulong> _hashes = new();

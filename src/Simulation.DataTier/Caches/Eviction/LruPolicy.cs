@@ -1,7 +1,7 @@
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>Evicts the least recently used entry.</summary>
-public sealed class LruPolicy : EvictionPolicy
+internal sealed class LruPolicy : EvictionPolicy
 {
     private readonly SlotLists _lists = new(1);
 

@@ -1,10 +1,10 @@
 using Simulation.Kernel.Randomness;
 
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>Evicts a random entry.</summary>
 /// <param name="random">The random stream that selects the entry.</param>
-public sealed class RandomPolicy(RandomStream random) : EvictionPolicy
+internal sealed class RandomPolicy(RandomStream random) : EvictionPolicy
 {
     private readonly List<int> _slots = [];
     private readonly SlotValues<int> _indexBySlot = new();

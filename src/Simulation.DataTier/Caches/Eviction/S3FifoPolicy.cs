@@ -1,4 +1,4 @@
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>
 /// S3-FIFO. New entries go to a small queue and are promoted to the main queue only if they are reused. A
@@ -9,7 +9,7 @@ namespace Simulation.Components.Caches.Eviction;
 /// Source: Yang et al., "FIFO Queues Are All You Need for Cache Eviction", SOSP 2023, Algorithm 1. The small
 /// queue holds 10% of the entries, and counters saturate at 3.
 /// </remarks>
-public sealed class S3FifoPolicy : EvictionPolicy
+internal sealed class S3FifoPolicy : EvictionPolicy
 {
     private const int SmallQueue = 0;
     private const int MainQueue = 1;

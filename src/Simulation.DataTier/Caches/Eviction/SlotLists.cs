@@ -1,4 +1,4 @@
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>
 /// Doubly linked lists of slots, stored in shared arrays. A slot is in at most one list, and moving it takes

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>An array of per-slot values that grows on demand.</summary>
 internal sealed class SlotValues<T>

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>
 /// Segmented LRU. New entries start in the probationary segment and move to the protected segment on a hit.
@@ -8,7 +8,7 @@ namespace Simulation.Components.Caches.Eviction;
 /// Source: Karedla, Love and Wherry, "Caching Strategies to Improve Disk System Performance", IEEE Computer
 /// 27(3), 1994.
 /// </remarks>
-public sealed class SlruPolicy : EvictionPolicy
+internal sealed class SlruPolicy : EvictionPolicy
 {
     private const int ProbationList = 0;
     private const int ProtectedList = 1;

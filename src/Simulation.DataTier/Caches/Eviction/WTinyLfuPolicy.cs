@@ -1,4 +1,4 @@
-namespace Simulation.Components.Caches.Eviction;
+namespace Simulation.DataTier.Caches.Eviction;
 
 /// <summary>
 /// Window TinyLFU. New entries start in a small LRU window. An entry that leaves the window is admitted to
@@ -8,7 +8,7 @@ namespace Simulation.Components.Caches.Eviction;
 /// Source: Einziger, Friedman and Manes, "TinyLFU: A Highly Efficient Cache Admission Policy", ACM
 /// Transactions on Storage 13(4), 2017, section 4. The window holds 1% of the entries.
 /// </remarks>
-public sealed class WTinyLfuPolicy : EvictionPolicy
+internal sealed class WTinyLfuPolicy : EvictionPolicy
 {
     private readonly SlotLists _window = new(1);
     private readonly SlruPolicy _mainCache = new();

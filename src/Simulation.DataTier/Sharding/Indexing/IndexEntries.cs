@@ -1,7 +1,7 @@
 using Simulation.Components.Stores;
 using Simulation.Histories;
 
-namespace Simulation.Components.Sharding.Indexing;
+namespace Simulation.DataTier.Sharding.Indexing;
 
 /// <summary>
 /// The entries of a global index term: unordered keys with their values and versions. A key that loses the

@@ -2,7 +2,7 @@ using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Histories;
 
-namespace Simulation.Components.Sharding.Indexing;
+namespace Simulation.DataTier.Sharding.Indexing;
 
 /// <summary>The state machine functions that read and maintain a global index.</summary>
 /// <remarks>Index updates have no client session. Versions make it safe to repeat and reorder them.</remarks>

@@ -1,9 +1,9 @@
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Sharding.Indexing;
+namespace Simulation.DataTier.Sharding.Indexing;
 
 /// <summary>How a secondary index is partitioned.</summary>
-public enum IndexKind
+internal enum IndexKind
 {
     /// <summary>Each shard indexes its own records, so a query goes to all shards.</summary>
     Local,
@@ -15,7 +15,7 @@ public enum IndexKind
 }
 
 /// <summary>When a global index is updated.</summary>
-public enum IndexUpdate
+internal enum IndexUpdate
 {
     /// <summary>After the write is acknowledged, so queries may briefly miss it.</summary>
     Async,
@@ -27,7 +27,7 @@ public enum IndexUpdate
 /// <summary>A secondary index on the attribute of records.</summary>
 /// <remarks>Source: Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6, partitioning by document
 /// and by term.</remarks>
-public sealed record IndexOptions
+internal sealed record IndexOptions
 {
     [Option(
         "The index type. With local, each shard indexes its own records and a query goes to all "

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding.Indexing;
+namespace Simulation.DataTier.Sharding.Indexing;
 
 /// <summary>The query and index metrics of a database. They survive simulated crashes.</summary>
 internal sealed class QueryMetrics(MetricRegistry registry, string component)

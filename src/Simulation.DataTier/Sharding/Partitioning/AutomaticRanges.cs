@@ -2,10 +2,10 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding.Partitioning;
+namespace Simulation.DataTier.Sharding.Partitioning;
 
 /// <summary>The thresholds for splitting and merging ranges automatically.</summary>
-public sealed record AutomaticRanges : IValidatedOptions
+internal sealed record AutomaticRanges : IValidatedOptions
 {
     [Option("The request rate above which a range is split into two halves of equal load.")]
     [Decision]

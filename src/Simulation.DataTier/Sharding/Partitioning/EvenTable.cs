@@ -1,13 +1,13 @@
 using Simulation.Kernel;
 
-namespace Simulation.Components.Sharding.Partitioning;
+namespace Simulation.DataTier.Sharding.Partitioning;
 
 /// <summary>Balances slots across owners with the fewest possible moves.</summary>
 /// <remarks>
 /// Source: DeCandia et al., "Dynamo", SOSP 2007, section 6.2, strategy 3. Each node has Q/S tokens. A joining
 /// node takes tokens from all others, and a leaving node distributes its tokens among them.
 /// </remarks>
-public static class EvenTable
+internal static class EvenTable
 {
     /// <summary>Returns the owner of each slot. The owners' slot counts differ by at most one.</summary>
     /// <param name="current">The current owner of each slot. A slot with -1 or a removed owner is

@@ -1,6 +1,6 @@
 using Simulation.Kernel;
 
-namespace Simulation.Components.Sharding.Partitioning;
+namespace Simulation.DataTier.Sharding.Partitioning;
 
 /// <summary>
 /// Jump consistent hashing. A new bucket takes an equal fraction of the hashes, and no hash moves between
@@ -9,7 +9,7 @@ namespace Simulation.Components.Sharding.Partitioning;
 /// <remarks>
 /// Source: Lamping and Veach, "A Fast, Minimal Memory, Consistent Hash Algorithm", 2014, figure 1.
 /// </remarks>
-public static class JumpHash
+internal static class JumpHash
 {
     /// <summary>Returns the bucket of a hash, from 0 to <paramref name="count"/> - 1.</summary>
     /// <param name="hash">The hash of a key.</param>

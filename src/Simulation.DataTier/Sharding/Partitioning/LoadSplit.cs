@@ -1,11 +1,11 @@
-namespace Simulation.Components.Sharding.Partitioning;
+namespace Simulation.DataTier.Sharding.Partitioning;
 
 /// <summary>Finds the key that splits a range into two halves of similar load.</summary>
 /// <remarks>
 /// Source: Adya et al., "Slicer: Auto-Sharding for Datacenter Applications", OSDI 2016, section 4.4.2; Taft
 /// et al., "CockroachDB", SIGMOD 2020, section 2.1, load-based splitting.
 /// </remarks>
-public static class LoadSplit
+internal static class LoadSplit
 {
     /// <summary>
     /// Returns the first key of the second half, or null if no split leaves load on both sides.

@@ -1,16 +1,16 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Sharding.Partitioning;
+namespace Simulation.DataTier.Sharding.Partitioning;
 
 /// <summary>A range with its size and recent load.</summary>
 /// <param name="Range">The range and its owner.</param>
 /// <param name="KeyCount">The number of keys, or 0 if keys are not counted.</param>
 /// <param name="MedianKey">The median key, or null if there are too few keys.</param>
 /// <param name="Requests">The number of requests in the measurement interval.</param>
-public readonly record struct RangeLoad(KeyRange Range, long KeyCount, string? MedianKey, long Requests);
+internal readonly record struct RangeLoad(KeyRange Range, long KeyCount, string? MedianKey, long Requests);
 
 /// <summary>A decision to split or merge ranges.</summary>
-public abstract record RangeDecision
+internal abstract record RangeDecision
 {
     private RangeDecision() { }
 
@@ -32,7 +32,7 @@ public abstract record RangeDecision
 /// Source: Chang et al., "Bigtable", OSDI 2006, section 5.2, by size; Taft et al., "CockroachDB", SIGMOD
 /// 2020, section 2.1, by load and for merging.
 /// </remarks>
-public static class RangeBalancer
+internal static class RangeBalancer
 {
     /// <summary>Returns the next split or merge, or null if none is needed.</summary>
     /// <param name="ranges">All ranges in key order.</param>

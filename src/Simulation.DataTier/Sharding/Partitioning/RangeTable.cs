@@ -1,12 +1,12 @@
 using Simulation.Kernel;
 
-namespace Simulation.Components.Sharding.Partitioning;
+namespace Simulation.DataTier.Sharding.Partitioning;
 
 /// <summary>A half-open range of keys in ordinal order.</summary>
 /// <param name="First">The inclusive start, or the empty string for no lower bound.</param>
 /// <param name="End">The exclusive end, or null for no upper bound.</param>
 /// <param name="Owner">The shard that owns the range.</param>
-public readonly record struct KeyRange(string First, string? End, int Owner)
+internal readonly record struct KeyRange(string First, string? End, int Owner)
 {
     /// <summary>Returns whether the range contains a key.</summary>
     public bool Contains(string key) =>
@@ -18,7 +18,7 @@ public readonly record struct KeyRange(string First, string? End, int Owner)
 /// Source: Chang et al., "Bigtable: A Distributed Storage System for Structured Data", OSDI 2006, section 5:
 /// tablets that split and merge.
 /// </remarks>
-public sealed class RangeTable
+internal sealed class RangeTable
 {
     private readonly string[] _startKeys;
     private readonly int[] _owners;
@@ -45,15 +45,6 @@ public sealed class RangeTable
         int found = Array.BinarySearch(_startKeys, key, StringComparer.Ordinal);
         return found >= 0 ? found : ~found - 1;
     }
-
-    /// <summary>Returns the owner of a key.</summary>
-    public int OwnerOf(string key) => _owners[IndexOf(key)];
-
-    /// <summary>
-    /// Returns the indexes of the first and last range that a scan from <paramref name="first"/> to
-    /// <paramref name="last"/>, inclusive, must read.
-    /// </summary>
-    public (int From, int To) Prune(string first, string last) => (IndexOf(first), IndexOf(last));
 
     /// <summary>
     /// Returns a table in which a range starts at <paramref name="key"/>. Both parts keep their owner.
@@ -110,4 +101,7 @@ public sealed class RangeTable
         owners[index] = owner;
         return new RangeTable(_startKeys, owners);
     }
+
+    /// <summary>Returns the owner of a key.</summary>
+    public int OwnerOf(string key) => _owners[IndexOf(key)];
 }

@@ -1,6 +1,7 @@
+using Simulation.Components.Sharding.Partitioning;
 using Simulation.Kernel;
 
-namespace Simulation.Components.Sharding.Partitioning;
+namespace Simulation.DataTier.Sharding.Partitioning;
 
 /// <summary>
 /// Rendezvous (highest random weight) hashing. The owner with the highest score for a hash owns it. When an
@@ -10,7 +11,7 @@ namespace Simulation.Components.Sharding.Partitioning;
 /// Source: Thaler and Ravishankar, "Using Name-Based Mappings to Increase Hit Rates", IEEE/ACM Transactions
 /// on Networking 1998.
 /// </remarks>
-public static class RendezvousHash
+internal static class RendezvousHash
 {
     /// <summary>Returns the owner of a hash.</summary>
     /// <param name="hash">The hash of a key.</param>

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Sharding.Partitioning;
+namespace Simulation.DataTier.Sharding.Partitioning;
 
 /// <summary>Moves chunks from the largest shard to the smallest, until their sizes are within a threshold.</summary>
 /// <remarks>Source: MongoDB, balancer_policy.cpp.</remarks>

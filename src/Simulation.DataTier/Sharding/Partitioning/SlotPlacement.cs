@@ -1,10 +1,11 @@
 using System.Globalization;
+using Simulation.Components.Sharding.Partitioning;
 using Simulation.Kernel;
 
-namespace Simulation.Components.Sharding.Partitioning;
+namespace Simulation.DataTier.Sharding.Partitioning;
 
 /// <summary>The scheme that assigns hash slots or key ranges to shards.</summary>
-public enum PartitionRule
+internal enum PartitionRule
 {
     /// <summary>Consistent hashing, with virtual nodes for each shard.</summary>
     Hash,
@@ -32,7 +33,7 @@ public enum PartitionRule
 /// Source: DeCandia et al., "Dynamo", SOSP 2007, section 6.2, strategy 3: a fixed number of equal partitions,
 /// each of which moves as a unit.
 /// </remarks>
-public static class SlotPlacement
+internal static class SlotPlacement
 {
     /// <summary>Returns the slot of a key.</summary>
     public static int SlotOf(string key, int slotCount) => SlotOf(KeyHash.Of(key), slotCount);

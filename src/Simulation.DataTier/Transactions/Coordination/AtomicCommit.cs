@@ -1,9 +1,11 @@
-using Simulation.Components.Transactions.Shards;
+using Simulation.Components;
+using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions.Shards;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Coordination;
+namespace Simulation.DataTier.Transactions.Coordination;
 
 /// <summary>
 /// The coordinator's side of the commit protocol, which ensures that all of a transaction's shards commit or

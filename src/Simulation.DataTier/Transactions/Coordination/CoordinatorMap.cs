@@ -1,9 +1,10 @@
-using Simulation.Components.Sharding;
+using Simulation.Components;
+using Simulation.DataTier.Sharding;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Coordination;
+namespace Simulation.DataTier.Transactions.Coordination;
 
 /// <summary>Follows the shard map for a coordinator, and holds fenced transactions until it changes.</summary>
 internal sealed class CoordinatorMap(

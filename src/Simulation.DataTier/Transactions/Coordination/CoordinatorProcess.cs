@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Coordination;
+namespace Simulation.DataTier.Transactions.Coordination;
 
 /// <summary>Runs a <see cref="Coordinator"/> as a process that reaches the shards over the network.</summary>
 internal sealed class CoordinatorProcess(int nodeIndex, DatabaseLayout layout, DatabaseOptions options)

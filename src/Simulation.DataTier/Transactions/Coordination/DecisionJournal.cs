@@ -1,7 +1,8 @@
+using Simulation.Components.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel.Storage;
 
-namespace Simulation.Components.Transactions.Coordination;
+namespace Simulation.DataTier.Transactions.Coordination;
 
 /// <summary>The coordinator's on-disk log of commit decisions.</summary>
 /// <remarks>

@@ -1,10 +1,12 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Products;
-using Simulation.Components.Transactions.Shards;
+using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions.Shards;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Coordination;
+namespace Simulation.DataTier.Transactions.Coordination;
 
 /// <summary>
 /// Decides how long a transaction may wait for its client. A product's lease can be unlimited, so a product also rolls

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Transactions.Coordination;
+namespace Simulation.DataTier.Transactions.Coordination;
 
 /// <summary>
 /// Decides who releases the locks of an attempt that finds another frontend's attempt committed. The shard's probe does

@@ -1,6 +1,8 @@
+using Simulation.Components;
+using Simulation.Components.Transactions;
 using Simulation.Kernel;
 
-namespace Simulation.Components.Transactions.Coordination;
+namespace Simulation.DataTier.Transactions.Coordination;
 
 /// <summary>Decides what a coordinator does with another copy of a transaction's latest request.</summary>
 internal static class RepeatedRequests

@@ -1,10 +1,12 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Transactions.Shards;
+using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions.Shards;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Coordination;
+namespace Simulation.DataTier.Transactions.Coordination;
 
 /// <summary>
 /// Sends each step of a read-only transaction to the nearest replica that may serve it. Raft shards share the snapshot

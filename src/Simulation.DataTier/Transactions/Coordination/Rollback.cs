@@ -1,8 +1,10 @@
-using Simulation.Components.Transactions.Shards;
+using Simulation.Components;
+using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions.Shards;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Coordination;
+namespace Simulation.DataTier.Transactions.Coordination;
 
 /// <summary>Aborts undecided transactions.</summary>
 /// <param name="context">The coordinator.</param>

@@ -1,12 +1,13 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Products;
-using Simulation.Components.Transactions.Shards;
+using Simulation.Components.Transactions;
 using Simulation.Components.Waits;
+using Simulation.DataTier.Transactions.Shards;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Coordination;
+namespace Simulation.DataTier.Transactions.Coordination;
 
 /// <summary>The phase of a transaction at its coordinator.</summary>
 internal enum SessionPhase
@@ -167,7 +168,7 @@ internal sealed class Session(TransactionStart start, int client)
     public IReadOnlyList<ParticipantState> Participants => _participants;
 
     /// <summary>The shard map that has routed the current batch.</summary>
-    public Sharding.ShardMap Map { get; set; } = null!;
+    public Simulation.DataTier.Sharding.ShardMap Map { get; set; } = null!;
 
     /// <summary>The steps of the current batch that fences have rejected, or null if there are none.</summary>
     public List<(int Turn, TransactionStep Step)>? HeldSteps { get; set; }

@@ -1,8 +1,10 @@
-using Simulation.Components.Transactions.Shards;
+using Simulation.Components;
+using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions.Shards;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Coordination;
+namespace Simulation.DataTier.Transactions.Coordination;
 
 /// <summary>A coordinator's transactions and their deadlines.</summary>
 internal sealed class SessionTable

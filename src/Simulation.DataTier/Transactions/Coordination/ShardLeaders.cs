@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Components.Products;
-using Simulation.Components.Transactions.Shards;
+using Simulation.DataTier.Transactions.Shards;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Coordination;
+namespace Simulation.DataTier.Transactions.Coordination;
 
 /// <summary>Tracks the leader of each shard and sends a coordinator's requests to it.</summary>
 /// <param name="context">The coordinator.</param>

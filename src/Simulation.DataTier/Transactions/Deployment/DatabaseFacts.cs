@@ -1,10 +1,11 @@
-using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
-using Simulation.Components.Stores.PrimaryBackup;
+using Simulation.DataTier.Sharding;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
+using Simulation.Stores;
+using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Components.Transactions.Deployment;
+namespace Simulation.DataTier.Transactions.Deployment;
 
 /// <summary>Describes a database for the setup of reports.</summary>
 internal static class DatabaseFacts

@@ -1,8 +1,9 @@
+using Simulation.Components.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>The phase of a transaction on a shard.</summary>
 internal enum TransactionPhase

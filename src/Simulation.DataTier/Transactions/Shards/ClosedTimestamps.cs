@@ -1,7 +1,8 @@
 using Simulation.Components.Stores.Levels;
+using Simulation.Components.Transactions;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// Lets any replica of a Raft shard serve a stale snapshot. The leader periodically closes a timestamp in the log. A

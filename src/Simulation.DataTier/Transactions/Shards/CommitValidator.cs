@@ -1,8 +1,8 @@
 using Simulation.Components.Products;
-using Simulation.Components.Sharding;
+using Simulation.DataTier.Sharding;
 using Simulation.Histories;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// The commit-time conflict checks for snapshot isolation and optimistic concurrency control.

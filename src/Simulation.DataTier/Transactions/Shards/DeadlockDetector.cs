@@ -2,7 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// Checks each waiting transaction once for a wait-for cycle, after a timeout. The delay saves work when most

@@ -1,9 +1,10 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Products;
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// The client with which a shard's leader deletes expired rows. Each delete is an ordinary transaction, so it waits for

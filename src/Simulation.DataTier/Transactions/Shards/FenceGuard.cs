@@ -1,8 +1,9 @@
-using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions;
+using Simulation.DataTier.Sharding;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>Applies a shard's fences to transactions. Those that already use fenced keys may finish.</summary>
 internal static class FenceGuard

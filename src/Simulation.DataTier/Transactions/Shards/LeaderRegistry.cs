@@ -1,7 +1,8 @@
+using Simulation.Components.Transactions;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>What the shard leaders of a product exchange in the background. Those messages are not simulated.</summary>
 internal sealed class LeaderRegistry

@@ -1,6 +1,6 @@
 using Simulation.Components.Stores;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>Lets a range read skip deleted rows, such as the delivered rows of an outbox.</summary>
 internal sealed class LiveKeyIndex

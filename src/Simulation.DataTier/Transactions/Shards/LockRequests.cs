@@ -1,6 +1,6 @@
 using Simulation.Histories;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>Requests locks under the deadlock rule. Each method returns null if the lock was granted.</summary>
 /// <param name="wound">Aborts an open transaction in favour of an older one.</param>

@@ -1,6 +1,7 @@
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// A shard's locks, held only in the leader's memory. Keys have shared and exclusive locks, and ranges have

@@ -1,7 +1,8 @@
+using Simulation.Components.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>A shard's side of the one-phase and two-phase commit protocols.</summary>
 /// <param name="self">The replica's context.</param>

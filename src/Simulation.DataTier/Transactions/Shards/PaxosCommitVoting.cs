@@ -1,6 +1,7 @@
+using Simulation.Components.Transactions;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// A shard's side of Paxos Commit. Each shard replicates its vote. If the coordinator stops responding, the

@@ -2,7 +2,7 @@ using Simulation.Components.Products;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// A shard leader's periodic work for a product, whose transactions can stay open for long. It ends those that are too

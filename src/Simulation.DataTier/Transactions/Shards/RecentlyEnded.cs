@@ -1,6 +1,7 @@
+using Simulation.Components.Transactions;
 using Simulation.Histories;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// The transactions that recently ended on a shard. It prevents a delayed or duplicate request from reopening

@@ -1,9 +1,10 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>The state that a read-only transaction sees on a replica.</summary>
 /// <param name="History">Identifies the log of a standby, which a restart or a rollback replaces.</param>

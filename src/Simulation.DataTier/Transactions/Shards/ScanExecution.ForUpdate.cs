@@ -1,8 +1,9 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions;
 using Simulation.Histories;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <content>Scans with <c>FOR UPDATE</c>. The tests compare them with real PostgreSQL and MySQL.</content>
 internal sealed partial class ScanExecution

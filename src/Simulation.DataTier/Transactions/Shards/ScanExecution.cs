@@ -1,8 +1,9 @@
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>Executes the scans that have a limit, under the isolation level of <paramref name="steps"/>.</summary>
 internal sealed partial class ScanExecution(

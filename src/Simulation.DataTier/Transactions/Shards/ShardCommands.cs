@@ -1,9 +1,11 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>An entry in a shard's replicated log.</summary>
 internal abstract record ShardCommand : ISized

@@ -1,7 +1,9 @@
+using Simulation.Components;
+using Simulation.Components.Transactions;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// The context shared by the parts of a shard's replica: its configuration, state and clock.

@@ -1,10 +1,12 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>A message about a transaction, usually addressed to a shard's leader.</summary>
 internal abstract record ShardRequest(TransactionId Id) : ICallMessage

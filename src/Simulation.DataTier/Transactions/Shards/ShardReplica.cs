@@ -1,13 +1,13 @@
 using System.Globalization;
-using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Stores.Raft;
+using Simulation.DataTier.Sharding;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>One Raft replica of a transactional shard. A leader change aborts all open transactions.</summary>
 internal sealed class ShardReplica : ReplicatedProcess, IExecutesOperations

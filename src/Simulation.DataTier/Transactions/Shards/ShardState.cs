@@ -1,9 +1,11 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// A shard's replicated state machine: key versions, prepared transactions, and the decisions for which it is

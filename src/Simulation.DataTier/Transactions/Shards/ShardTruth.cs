@@ -1,9 +1,10 @@
 using System.Runtime.InteropServices;
-using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions;
+using Simulation.DataTier.Sharding;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// Reports a replica's visible writes to the ground truth. It belongs to the simulator, so it survives the

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// Maintains the replicated upper bound on snapshot timestamps. Every later write gets a higher timestamp

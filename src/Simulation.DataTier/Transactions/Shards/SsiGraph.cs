@@ -1,4 +1,6 @@
-namespace Simulation.Components.Transactions.Shards;
+using Simulation.Components.Transactions;
+
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// Serializable snapshot isolation on one shard. An anti-dependency leads from a reader to a concurrent transaction

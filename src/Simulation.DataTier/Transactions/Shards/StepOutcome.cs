@@ -1,6 +1,6 @@
 using Simulation.Histories;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>The outcome of executing a step on a shard.</summary>
 internal abstract record StepOutcome

@@ -1,10 +1,12 @@
-using Simulation.Components.Sharding;
-using Simulation.Components.StorageEngines;
+using Simulation.Components;
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions;
+using Simulation.DataTier.Sharding;
+using Simulation.DataTier.StorageEngines;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>Queues transaction steps at a shard leader with limited processing capacity.</summary>
 internal sealed class StepQueue

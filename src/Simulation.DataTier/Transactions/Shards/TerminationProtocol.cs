@@ -1,9 +1,10 @@
-using Simulation.Components.Sharding;
+using Simulation.Components.Transactions;
 using Simulation.Components.Waits;
+using Simulation.DataTier.Sharding;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>
 /// A shard's termination protocol, which resolves transactions whose client or coordinator has stopped

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using Simulation.Histories;
 using Simulation.Kernel;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>A committed version of a key.</summary>
 /// <param name="Timestamp">The commit timestamp. Later versions of a key have higher timestamps.</param>

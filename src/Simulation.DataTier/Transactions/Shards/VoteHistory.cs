@@ -1,4 +1,6 @@
-namespace Simulation.Components.Transactions.Shards;
+using Simulation.Components.Transactions;
+
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>A shard's vote on a transaction.</summary>
 /// <param name="Id">The attempt.</param>

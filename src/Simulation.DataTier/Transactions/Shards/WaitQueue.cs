@@ -1,4 +1,6 @@
-namespace Simulation.Components.Transactions.Shards;
+using Simulation.Components.Transactions;
+
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>Blocked steps in retry order.</summary>
 /// <param name="request">The lock request that all steps make, or null if they wait for different things.</param>

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Shards;
+namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>A step that is blocked by a lock or a snapshot.</summary>
 internal readonly record struct WaitingStep(

@@ -1,13 +1,15 @@
 using System.Globalization;
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Products;
-using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
-using Simulation.Components.Transactions.Coordination;
+using Simulation.Components.Transactions;
+using Simulation.DataTier.Sharding.Indexing;
+using Simulation.DataTier.Transactions.Coordination;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Transactions.SingleKeys;
+namespace Simulation.DataTier.Transactions.SingleKeys;
 
 /// <summary>
 /// Runs each single-key operation or query as a transaction, so that a write updates the record and its

@@ -1,10 +1,12 @@
+using Simulation.Components;
+using Simulation.Components.Transactions;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Transactions.Standbys;
+namespace Simulation.DataTier.Transactions.Standbys;
 
 /// <summary>
 /// A process context that queues the messages that a process sends to itself, so that they bypass the network.

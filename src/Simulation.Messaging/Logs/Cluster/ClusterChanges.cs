@@ -1,6 +1,6 @@
 using Simulation.Kernel;
 
-namespace Simulation.Components.Logs.Cluster;
+namespace Simulation.Messaging.Logs.Cluster;
 
 /// <summary>
 /// Applies commands to the cluster metadata. It is pure, so all controllers compute the same state.

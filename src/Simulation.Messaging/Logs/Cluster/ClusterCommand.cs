@@ -1,6 +1,7 @@
+using Simulation.Components;
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Components.Logs.Cluster;
+namespace Simulation.Messaging.Logs.Cluster;
 
 /// <summary>An entry in the controllers' metadata log.</summary>
 internal abstract record ClusterCommand : ISized

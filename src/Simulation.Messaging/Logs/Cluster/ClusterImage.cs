@@ -1,6 +1,7 @@
+using Simulation.Components;
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Components.Logs.Cluster;
+namespace Simulation.Messaging.Logs.Cluster;
 
 /// <summary>The replicas and leader of a partition.</summary>
 /// <param name="Replicas">The brokers with a replica, preferred leader first.</param>

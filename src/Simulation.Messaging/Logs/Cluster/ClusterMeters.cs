@@ -1,7 +1,7 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Logs.Cluster;
+namespace Simulation.Messaging.Logs.Cluster;
 
 /// <summary>
 /// The metrics of a cluster. Each change is counted once, when the first controller applies it.

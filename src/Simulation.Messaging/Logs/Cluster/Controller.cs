@@ -6,7 +6,7 @@ using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Logs.Cluster;
+namespace Simulation.Messaging.Logs.Cluster;
 
 /// <summary>
 /// A member of the Raft quorum that stores partition leaders and ISRs. The active controller receives broker

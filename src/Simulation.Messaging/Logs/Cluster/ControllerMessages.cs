@@ -1,8 +1,7 @@
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
-using Simulation.Kernel.Tracing;
 
-namespace Simulation.Components.Logs.Cluster;
+namespace Simulation.Messaging.Logs.Cluster;
 
 /// <summary>A broker's heartbeat, with its incarnation and metadata version.</summary>
 internal sealed record BrokerHeartbeat(int Broker, int Incarnation, long Version)
@@ -16,7 +15,6 @@ internal sealed record BrokerHeartbeat(int Broker, int Incarnation, long Version
 
 /// <summary>The active controller's response to a heartbeat.</summary>
 /// <param name="Image">The current metadata if the broker's is older, and null otherwise.</param>
-[TraceName("Simulation.Components.Logs.Cluster.HeartbeatHeard")]
 internal sealed record BrokerHeartbeatResponse(ClusterImage? Image) : ISized
 {
     /// <inheritdoc/>

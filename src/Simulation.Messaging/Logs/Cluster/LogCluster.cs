@@ -1,7 +1,7 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Logs.Cluster;
+namespace Simulation.Messaging.Logs.Cluster;
 
 /// <summary>The configuration shared by the controllers of a cluster.</summary>
 internal sealed class LogCluster(IReadOnlyList<ProcessRef> brokers, ClusterMeters meters)

@@ -1,6 +1,6 @@
 using System.Collections;
 
-namespace Simulation.Components.Logs.Cluster;
+namespace Simulation.Messaging.Logs.Cluster;
 
 /// <summary>
 /// An immutable list of partition states. Successive versions share their unchanged chunks, so changing one

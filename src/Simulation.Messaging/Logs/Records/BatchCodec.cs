@@ -5,7 +5,7 @@ using Simulation.Kernel.Archives;
 using Simulation.Kernel.Events;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Logs.Records;
+namespace Simulation.Messaging.Logs.Records;
 
 /// <summary>Serializes old batches compactly to save memory in long logs.</summary>
 internal sealed class BatchCodec : IRecordCodec<RecordBatch>

@@ -1,7 +1,7 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Storage;
 
-namespace Simulation.Components.Logs.Records;
+namespace Simulation.Messaging.Logs.Records;
 
 /// <summary>A leader epoch and the offset after its last record.</summary>
 internal readonly record struct EpochEnd(int Epoch, long End);

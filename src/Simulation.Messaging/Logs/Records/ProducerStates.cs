@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Simulation.Components.Logs.Records;
+namespace Simulation.Messaging.Logs.Records;
 
 /// <summary>The result of checking a batch's producer epoch and sequence numbers.</summary>
 internal enum SequenceCheck

@@ -1,9 +1,10 @@
+using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Logs.Records;
+namespace Simulation.Messaging.Logs.Records;
 
 /// <summary>A record in a log.</summary>
 /// <param name="Key">The key used for partitioning and compaction.</param>

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Queues.Brokers;
+namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>A client's connection to a broker.</summary>
 internal sealed class Channel(Connection connection)

@@ -3,7 +3,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Queues.Brokers;
+namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>Handles the client connections of a queue broker.</summary>
 /// <remarks>

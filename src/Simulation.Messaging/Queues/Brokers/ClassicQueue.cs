@@ -1,4 +1,5 @@
 using System.Globalization;
+using Simulation.Components.Queues;
 using Simulation.Components.Queues.State;
 using Simulation.Histories;
 using Simulation.Kernel;
@@ -7,7 +8,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Queues.Brokers;
+namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>
 /// The single broker of a classic queue. It confirms messages when they are in the page cache, and keeps delivery

@@ -1,7 +1,7 @@
 using Simulation.Components.Queues.State;
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Components.Queues.Brokers;
+namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>Publishes a message (<c>basic.publish</c>).</summary>
 /// <param name="Number">The publish sequence number.</param>

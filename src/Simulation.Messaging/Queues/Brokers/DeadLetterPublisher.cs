@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Queues.State;
 using Simulation.Histories;
@@ -5,7 +6,7 @@ using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Queues.Brokers;
+namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>Publishes dead-lettered messages to the dead-letter queue as a client of that queue.</summary>
 /// <remarks>Source: RabbitMQ 4.3 documentation, "Quorum Queues", "Dead Lettering".</remarks>

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Queues.Brokers;
+namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>Fires once when the message at the head of a queue reaches its TTL.</summary>
 internal sealed class ExpiryTimer(IQueueBroker broker, ProcessTimer timer)

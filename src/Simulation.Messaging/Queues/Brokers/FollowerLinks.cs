@@ -2,7 +2,7 @@ using Simulation.Components.Queues.State;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Queues.Brokers;
+namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>
 /// The queue leader's connections to the other brokers. It routes deliveries to their clients and detects

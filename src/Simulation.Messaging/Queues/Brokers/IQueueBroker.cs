@@ -3,7 +3,7 @@ using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Queues.Brokers;
+namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>The broker operations shared by classic and quorum queues.</summary>
 internal interface IQueueBroker

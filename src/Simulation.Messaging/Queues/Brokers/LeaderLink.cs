@@ -3,7 +3,7 @@ using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Queues.Brokers;
+namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>A follower's connection to the leader of its queue.</summary>
 /// <param name="retry">The reconnect timer.</param>

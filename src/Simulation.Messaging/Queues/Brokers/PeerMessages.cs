@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Components.Queues.State;
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Components.Queues.Brokers;
+namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>The first message from a broker to its queue's leader.</summary>
 /// <param name="Broker">The broker's index.</param>

@@ -1,6 +1,6 @@
 using Simulation.Components.Queues.State;
 
-namespace Simulation.Components.Queues.Brokers;
+namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>A broker's client requests that are not yet known to be applied, in order.</summary>
 /// <param name="broker">The broker's index.</param>

@@ -7,7 +7,7 @@ using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Queues.Brokers;
+namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>
 /// A broker with a replica of a quorum queue. It forwards its clients' requests to the leader and relays the

@@ -1,6 +1,6 @@
 using Simulation.Components.Queues.State;
 
-namespace Simulation.Components.Queues.Brokers;
+namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>
 /// Performs a quorum queue's side effects. The leader routes deliveries and responses to each consumer's

@@ -1,13 +1,13 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Producers;
 using Simulation.Components.Queues.State;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Producers;
 
-namespace Simulation.Components.Queues.Clients;
+namespace Simulation.Messaging.Queues.Clients;
 
 /// <summary>Publishes to a queue with publisher confirms.</summary>
 internal sealed class QueueClient : PublishingClient

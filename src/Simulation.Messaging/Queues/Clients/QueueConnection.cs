@@ -1,10 +1,10 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Queues.Brokers;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Queues.Brokers;
 
-namespace Simulation.Components.Queues.Clients;
+namespace Simulation.Messaging.Queues.Clients;
 
 /// <summary>A client's connection to a queue broker, which fails over to the next broker.</summary>
 /// <remarks>Source: RabbitMQ .NET client guide 7.1, "Automatic Recovery From Network Failures".</remarks>

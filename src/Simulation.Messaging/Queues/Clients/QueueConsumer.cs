@@ -1,7 +1,6 @@
 using System.Globalization;
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Consumers;
-using Simulation.Components.Queues.Brokers;
 using Simulation.Components.Queues.State;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
@@ -9,8 +8,10 @@ using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Consumers;
+using Simulation.Messaging.Queues.Brokers;
 
-namespace Simulation.Components.Queues.Clients;
+namespace Simulation.Messaging.Queues.Clients;
 
 /// <summary>A queue consumer that processes and acknowledges messages one at a time.</summary>
 /// <param name="member">The consumer's index. Consumer 0 polls the queue length even while busy.</param>

@@ -1,8 +1,8 @@
-using Simulation.Components.Consumers;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Consumers;
 
-namespace Simulation.Components.Queues.Clients;
+namespace Simulation.Messaging.Queues.Clients;
 
 /// <summary>Creates the consumers of a queue.</summary>
 internal sealed class QueueConsumers

@@ -1,12 +1,12 @@
-using Simulation.Components.Producers;
 using Simulation.Components.Queues.State;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Messaging.Producers;
 
-namespace Simulation.Components.Queues.Clients;
+namespace Simulation.Messaging.Queues.Clients;
 
 /// <summary>A workload client that publishes to a queue.</summary>
 internal sealed class QueueProducer(Workload workload, int number, QueueLayout layout)

@@ -1,6 +1,4 @@
 using System.Globalization;
-using Simulation.Components.Producers;
-using Simulation.Components.Queues.Brokers;
 using Simulation.Components.Queues.State;
 using Simulation.Components.Workloads;
 using Simulation.Histories;
@@ -8,8 +6,10 @@ using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Producers;
+using Simulation.Messaging.Queues.Brokers;
 
-namespace Simulation.Components.Queues.Clients;
+namespace Simulation.Messaging.Queues.Clients;
 
 /// <summary>
 /// A queue publisher embedded in a process. It resends each message until it gets a confirm, so a lost confirm

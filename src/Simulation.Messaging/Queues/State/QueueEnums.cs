@@ -1,7 +1,7 @@
-namespace Simulation.Components.Queues.State;
+namespace Simulation.Messaging.Queues.State;
 
 /// <summary>What a queue does when it reaches its maximum length (<c>x-overflow</c>).</summary>
-public enum OverflowRule
+internal enum OverflowRule
 {
     /// <summary>Drop or dead-letter the oldest message.</summary>
     DropHead,
@@ -11,7 +11,7 @@ public enum OverflowRule
 }
 
 /// <summary>The delivery guarantee of a quorum queue's dead-lettering.</summary>
-public enum DeadLetterRule
+internal enum DeadLetterRule
 {
     /// <summary>Publish the message without waiting for a confirm.</summary>
     AtMostOnce,

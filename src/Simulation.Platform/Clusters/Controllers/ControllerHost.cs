@@ -1,13 +1,16 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.Clusters.Scaling;
-using Simulation.Components.Clusters.Serving;
-using Simulation.Components.Services;
 using Simulation.Components.Waits;
+using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.Clusters.Scaling;
+using Simulation.Platform.Clusters.Serving;
+using Simulation.Services;
 
-namespace Simulation.Components.Clusters.Controllers;
+namespace Simulation.Platform.Clusters.Controllers;
 
 /// <summary>The configuration of a cluster's controllers.</summary>
 /// <remarks>

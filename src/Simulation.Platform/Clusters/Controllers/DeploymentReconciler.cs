@@ -1,8 +1,10 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
 
-namespace Simulation.Components.Clusters.Controllers;
+namespace Simulation.Platform.Clusters.Controllers;
 
 /// <summary>The deployment controller. Scales each version's replica set as a rollout progresses.</summary>
 internal sealed class DeploymentReconciler(IApiHost host) : IReconciler

@@ -1,8 +1,9 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters.Controllers;
+namespace Simulation.Platform.Clusters.Controllers;
 
 /// <summary>Keeps a deployment's endpoint slice equal to its ready pods.</summary>
 internal sealed class EndpointReconciler : IReconciler

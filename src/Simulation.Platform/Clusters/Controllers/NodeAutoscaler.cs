@@ -1,10 +1,11 @@
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.Clusters.Scaling;
-using Simulation.Components.Services.Scaling;
 using Simulation.Kernel.Nodes;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.Clusters.Scaling;
+using Simulation.Services.Scaling;
 
-namespace Simulation.Components.Clusters.Controllers;
+namespace Simulation.Platform.Clusters.Controllers;
 
 /// <summary>
 /// The cluster autoscaler's configuration, with the capacity of a new node and the number of fixed nodes.

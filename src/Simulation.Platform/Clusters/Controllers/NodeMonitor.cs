@@ -3,8 +3,10 @@ using Simulation.Components.Clusters.Reconciling;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
 
-namespace Simulation.Components.Clusters.Controllers;
+namespace Simulation.Platform.Clusters.Controllers;
 
 /// <summary>
 /// The node lifecycle controller. Marks nodes that stop sending heartbeats as not ready, and later evicts

@@ -2,10 +2,10 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Clusters.Controllers;
+namespace Simulation.Platform.Clusters.Controllers;
 
 /// <summary>The options under a cluster's <c>nodes</c> key.</summary>
-public sealed record NodeOptions : IValidatedOptions
+internal sealed record NodeOptions : IValidatedOptions
 {
     [Option(
         "The CPU of each node that pods can request. Write cores or millicores, such as 4 or 3500m. If it "
@@ -51,7 +51,7 @@ public sealed record NodeOptions : IValidatedOptions
 }
 
 /// <summary>The options under a cluster's <c>eviction</c> key.</summary>
-public sealed record EvictionOptions
+internal sealed record EvictionOptions
 {
     [Option(
         "How long pods stay on a node that is tainted as unreachable before they are evicted.",

@@ -1,7 +1,7 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Components.Clusters.Controllers;
+namespace Simulation.Platform.Clusters.Controllers;
 
 /// <summary>
 /// Indexes pods and their requests by node. Includes bindings that are assumed but not yet committed.

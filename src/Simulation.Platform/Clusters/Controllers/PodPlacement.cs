@@ -1,8 +1,9 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Placement;
 using Simulation.Kernel.Topologies;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters.Controllers;
+namespace Simulation.Platform.Clusters.Controllers;
 
 /// <summary>The rules for the pods of one deployment.</summary>
 /// <param name="Spread">How the pods are spread.</param>

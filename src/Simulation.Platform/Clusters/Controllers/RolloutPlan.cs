@@ -1,6 +1,7 @@
 using Simulation.Components.Clusters.Objects;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters.Controllers;
+namespace Simulation.Platform.Clusters.Controllers;
 
 /// <summary>
 /// Computes the next step of a rolling update. The new replica set grows within maxSurge and old ones shrink

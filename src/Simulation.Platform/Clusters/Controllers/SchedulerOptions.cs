@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Clusters.Controllers;
+namespace Simulation.Platform.Clusters.Controllers;
 
 /// <summary>The options under a cluster's <c>scheduler</c> key.</summary>
-public sealed record SchedulerOptions : IValidatedOptions
+internal sealed record SchedulerOptions : IValidatedOptions
 {
     [Option(
         "The initial delay before an unschedulable pod is retried once capacity may be free.",

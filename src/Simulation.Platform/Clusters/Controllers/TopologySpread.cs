@@ -1,7 +1,8 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Placement;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters.Controllers;
+namespace Simulation.Platform.Clusters.Controllers;
 
 /// <summary>The part of scheduling that keeps the pods of a deployment in different failure domains.</summary>
 /// <remarks>

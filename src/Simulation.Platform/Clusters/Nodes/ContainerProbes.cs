@@ -1,9 +1,9 @@
-using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.Services;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Services;
 
-namespace Simulation.Components.Clusters.Nodes;
+namespace Simulation.Platform.Clusters.Nodes;
 
 /// <summary>Runs the startup, readiness and liveness probes of a pod's current container.</summary>
 /// <param name="host">The kubelet.</param>

@@ -1,13 +1,16 @@
 using System.Globalization;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.Clusters.Scaling;
-using Simulation.Components.Clusters.Serving;
-using Simulation.Components.Services;
+using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.Clusters.Scaling;
+using Simulation.Platform.Clusters.Serving;
+using Simulation.Services;
 
-namespace Simulation.Components.Clusters.Nodes;
+namespace Simulation.Platform.Clusters.Nodes;
 
 /// <summary>
 /// The configuration shared by all kubelets. <c>IsMissing</c> returns whether an image pull currently fails.

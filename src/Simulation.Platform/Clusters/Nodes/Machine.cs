@@ -1,8 +1,9 @@
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Services;
 using Simulation.Kernel.Nodes;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Services;
 
-namespace Simulation.Components.Clusters.Nodes;
+namespace Simulation.Platform.Clusters.Nodes;
 
 /// <summary>The state of a worker node that outlives its kubelet: pod slots and pulled images.</summary>
 internal sealed class Machine(Node node, WorkerNode registration)

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Clusters.Nodes;
+namespace Simulation.Platform.Clusters.Nodes;
 
 /// <summary>How the kubelet runs the pods of a deployment.</summary>
 /// <param name="Probe">The readiness probe, or null for none.</param>

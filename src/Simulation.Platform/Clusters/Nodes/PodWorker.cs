@@ -1,12 +1,12 @@
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.Clusters.Scaling;
-using Simulation.Components.Services;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.Clusters.Scaling;
+using Simulation.Services;
 
-namespace Simulation.Components.Clusters.Nodes;
+namespace Simulation.Platform.Clusters.Nodes;
 
 /// <summary>
 /// The lifecycle of one pod on its node: image pull, start, probes, restarts and termination.

@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Clusters.Nodes;
+namespace Simulation.Platform.Clusters.Nodes;
 
 /// <summary>The options of a deployment's readiness (<c>probe</c>), liveness or startup probe.</summary>
-public sealed record ProbeOptions
+internal sealed record ProbeOptions
 {
     [Option("The interval between probes.", Min = "100ms")]
     [AlsoWritten("inter", "interval")]

@@ -1,7 +1,8 @@
 using System.Globalization;
+using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Components.Clusters.Objects;
+namespace Simulation.Platform.Clusters.Objects;
 
 /// <summary>
 /// The store's deterministic state machine: all objects, and a revision that each change increments.

@@ -1,7 +1,8 @@
 using System.Collections;
 using System.Runtime.CompilerServices;
+using Simulation.Components.Clusters.Objects;
 
-namespace Simulation.Components.Clusters.Objects;
+namespace Simulation.Platform.Clusters.Objects;
 
 /// <summary>A set of objects, ordered by kind and name.</summary>
 internal sealed class ObjectTable

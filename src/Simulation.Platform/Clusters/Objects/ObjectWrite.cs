@@ -1,9 +1,10 @@
+using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Components.Clusters.Objects;
+namespace Simulation.Platform.Clusters.Objects;
 
 /// <summary>The operation that an API request performs on an object.</summary>
-public enum WriteVerb
+internal enum WriteVerb
 {
     /// <summary>Creates a new object.</summary>
     Create,
@@ -30,7 +31,7 @@ public enum WriteVerb
 /// <summary>A client's request to write one object.</summary>
 /// <param name="Verb">The operation.</param>
 /// <param name="Object">The desired object or, for a deletion, its last known state.</param>
-public sealed record ObjectWrite(WriteVerb Verb, ClusterObject Object) : ISized
+internal sealed record ObjectWrite(WriteVerb Verb, ClusterObject Object) : ISized
 {
     /// <summary>The function that a patch applies to the stored object. It must be pure.</summary>
     public Func<ClusterObject, ClusterObject>? Change { get; init; }
@@ -41,7 +42,7 @@ public sealed record ObjectWrite(WriteVerb Verb, ClusterObject Object) : ISized
 }
 
 /// <summary>The outcome of a write.</summary>
-public enum WriteStatus
+internal enum WriteStatus
 {
     /// <summary>The write succeeded.</summary>
     Done,
@@ -67,7 +68,7 @@ public enum WriteStatus
 /// <summary>The response to a write.</summary>
 /// <param name="Status">The outcome.</param>
 /// <param name="Object">The current object, or null if it does not exist or is unknown.</param>
-public sealed record WriteResult(WriteStatus Status, ClusterObject? Object) : ISized
+internal sealed record WriteResult(WriteStatus Status, ClusterObject? Object) : ISized
 {
     /// <inheritdoc/>
     public long PayloadBytes => Object?.PayloadBytes ?? 0;
@@ -77,7 +78,7 @@ public sealed record WriteResult(WriteStatus Status, ClusterObject? Object) : IS
 /// <param name="Revision">The store revision of the change.</param>
 /// <param name="Object">The object after the change, or its last state if it was deleted.</param>
 /// <param name="IsGone">Whether the object was deleted.</param>
-public sealed record ObjectChange(long Revision, ClusterObject Object, bool IsGone);
+internal sealed record ObjectChange(long Revision, ClusterObject Object, bool IsGone);
 
 /// <summary>
 /// A committed change, for checkers. <c>Before</c> is null for a creation and <c>After</c> for a deletion.

@@ -1,7 +1,8 @@
+using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Components.Clusters.Objects;
+namespace Simulation.Platform.Clusters.Objects;
 
 /// <summary>The API object of a node that runs pods.</summary>
 internal sealed record WorkerNode(string Name) : ClusterObject(Name)

@@ -1,11 +1,12 @@
-using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Clusters.Serving;
+using Simulation.Components.Clusters.Reconciling;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Serving;
 
-namespace Simulation.Components.Clusters.Reconciling;
+namespace Simulation.Platform.Clusters.Reconciling;
 
 /// <summary>
 /// A client that writes objects and watches them into an <see cref="ObjectView"/>. It starts with the API

@@ -1,8 +1,10 @@
+using Simulation.Components;
+using Simulation.Components.Clusters.Reconciling;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Clusters.Reconciling;
+namespace Simulation.Platform.Clusters.Reconciling;
 
 /// <summary>The process services that an API client needs.</summary>
 internal interface IApiHost : IProcessContext

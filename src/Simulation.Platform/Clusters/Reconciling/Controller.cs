@@ -1,8 +1,10 @@
 using Simulation.Components.Clusters.Objects;
+using Simulation.Components.Clusters.Reconciling;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters.Reconciling;
+namespace Simulation.Platform.Clusters.Reconciling;
 
 internal sealed record ControllerOptions
 {

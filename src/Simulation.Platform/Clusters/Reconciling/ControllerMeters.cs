@@ -1,7 +1,7 @@
-using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Metrics;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters.Reconciling;
+namespace Simulation.Platform.Clusters.Reconciling;
 
 /// <summary>The metrics of one controller.</summary>
 internal sealed class ControllerMeters(MetricRegistry metrics, string component, string controller)

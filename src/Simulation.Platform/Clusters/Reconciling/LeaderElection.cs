@@ -1,8 +1,8 @@
-using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters.Reconciling;
+namespace Simulation.Platform.Clusters.Reconciling;
 
 /// <summary>
 /// Elects a leader through a lease object. A leader that cannot renew the lease steps down before it expires.

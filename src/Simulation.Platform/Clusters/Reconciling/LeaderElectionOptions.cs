@@ -1,11 +1,11 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Clusters.Reconciling;
+namespace Simulation.Platform.Clusters.Reconciling;
 
 /// <summary>The options under a <c>leader-election</c> key.</summary>
 /// <remarks>Source: Kubernetes, client-go, tools/leaderelection/leaderelection.go.</remarks>
-public sealed record LeaderElectionOptions : IValidatedOptions
+internal sealed record LeaderElectionOptions : IValidatedOptions
 {
     [Option(
         "How long a candidate waits after the last renewal that it saw before it takes the lease.",

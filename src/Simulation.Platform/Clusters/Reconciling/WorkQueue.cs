@@ -2,7 +2,7 @@ using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Clusters.Reconciling;
+namespace Simulation.Platform.Clusters.Reconciling;
 
 /// <summary>
 /// A deduplicating queue of keys to reconcile. A key is never given to two workers at once.

@@ -1,12 +1,12 @@
-using Simulation.Components.Services.Scaling;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Services.Scaling;
 
-namespace Simulation.Components.Clusters.Scaling;
+namespace Simulation.Platform.Clusters.Scaling;
 
 /// <summary>The options under a deployment's <c>hpa</c> key (a HorizontalPodAutoscaler).</summary>
-public sealed record HpaOptions : IValidatedOptions
+internal sealed record HpaOptions : IValidatedOptions
 {
     private readonly Ratio? _cpu;
     private readonly GrowthPace? _up;

@@ -1,9 +1,9 @@
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Services.Scaling;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Services.Scaling;
 
-namespace Simulation.Components.Clusters.Scaling;
+namespace Simulation.Platform.Clusters.Scaling;
 
 /// <summary>Computes the replica count that the targets of a horizontal pod autoscaler require.</summary>
 /// <remarks>Source: Kubernetes, pkg/controller/podautoscaler: horizontal.go and replica_calculator.go.</remarks>

@@ -1,12 +1,12 @@
-using Simulation.Components.Services.Scaling;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Services.Scaling;
 
-namespace Simulation.Components.Clusters.Scaling;
+namespace Simulation.Platform.Clusters.Scaling;
 
 /// <summary>The options under a cluster's <c>node-autoscaler</c> key.</summary>
-public sealed record NodeAutoscalerOptions
+internal sealed record NodeAutoscalerOptions
 {
     [Option(
         "The maximum number of worker nodes. This includes the fixed nodes in 'runs-on', which are never "

@@ -3,7 +3,7 @@ using Simulation.Kernel.Events;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Clusters.Scaling;
+namespace Simulation.Platform.Clusters.Scaling;
 
 /// <summary>
 /// Starts and stops autoscaled nodes through the cloud provider's control plane. The nodes are initially off.

@@ -1,11 +1,12 @@
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.Services.Scaling;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Services.Scaling;
 
-namespace Simulation.Components.Clusters.Scaling;
+namespace Simulation.Platform.Clusters.Scaling;
 
 /// <summary>The configuration and metrics source of a deployment's horizontal pod autoscaler.</summary>
 internal sealed record AutoscalerPlan(string Deployment, HpaOptions Options, UsageSource Source);

@@ -1,17 +1,17 @@
+using Simulation.Components;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Kernel.Tracing;
+using Simulation.Platform.Clusters.Reconciling;
 
-namespace Simulation.Components.Clusters.Scaling;
+namespace Simulation.Platform.Clusters.Scaling;
 
 /// <summary>
 /// Requests the usage of a deployment's pods from a kubelet. <c>IsForRequests</c> is true for the vertical
 /// autoscaler and false for the horizontal one.
 /// </summary>
-[TraceName("Simulation.Components.Clusters.Scaling.AskUsage")]
 internal sealed record UsageRequest(string Deployment, bool IsForRequests);
 
 /// <summary>
@@ -102,7 +102,6 @@ internal sealed class PodSample(PodReading first, SimTime at)
 }
 
 /// <summary>A kubelet's reply to <see cref="UsageRequest"/>.</summary>
-[TraceName("Simulation.Components.Clusters.Scaling.UsageTold")]
 internal sealed record UsageReport(UsageRequest Request, IReadOnlyList<PodReading> Pods) : ISized
 {
     /// <inheritdoc/>

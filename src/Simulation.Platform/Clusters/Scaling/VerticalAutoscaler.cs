@@ -1,10 +1,11 @@
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.Services.Scaling;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Services.Scaling;
 
-namespace Simulation.Components.Clusters.Scaling;
+namespace Simulation.Platform.Clusters.Scaling;
 
 /// <summary>
 /// The configuration of a deployment's vertical pod autoscaler. Recommendations are capped at a node's

@@ -1,12 +1,12 @@
-using Simulation.Components.Services.Scaling;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Services.Scaling;
 
-namespace Simulation.Components.Clusters.Scaling;
+namespace Simulation.Platform.Clusters.Scaling;
 
 /// <summary>How the vertical pod autoscaler applies its recommendation.</summary>
-public enum VpaMode
+internal enum VpaMode
 {
     /// <summary>Applies the recommendation to new pods, and evicts pods that are far from it.</summary>
     Recreate,
@@ -19,7 +19,7 @@ public enum VpaMode
 }
 
 /// <summary>The options under a deployment's <c>vpa</c> key (a VerticalPodAutoscaler).</summary>
-public sealed record VpaOptions
+internal sealed record VpaOptions
 {
     [Option(
         "How recommendations are applied. recreate: to new pods, and by evicting pods that are far from "

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Clusters.Serving;
+namespace Simulation.Platform.Clusters.Serving;
 
 /// <summary>The fault state of a cluster's API servers.</summary>
 internal sealed class ApiControl

@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Networking;
-using Simulation.Kernel.Tracing;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters.Serving;
+namespace Simulation.Platform.Clusters.Serving;
 
 /// <summary>
 /// Selects the objects of a kind to watch. If <c>Node</c> is set, it selects only the pods on that node.
@@ -19,7 +20,6 @@ internal readonly record struct Selection(string Kind, string? Node = null)
 internal sealed record Subscribe(IReadOnlyList<Selection> Selections, long? Since);
 
 /// <summary>A write request. The response carries the same number.</summary>
-[TraceName("Simulation.Components.Clusters.Serving.AskWrite")]
 internal sealed record WriteRequest(int Number, ObjectWrite Write) : ISized
 {
     /// <inheritdoc/>
@@ -27,7 +27,6 @@ internal sealed record WriteRequest(int Number, ObjectWrite Write) : ISized
 }
 
 /// <summary>The response to a list: the selected objects at a revision.</summary>
-[TraceName("Simulation.Components.Clusters.Serving.Listed")]
 internal sealed record ListResponse(long Revision, IReadOnlyList<ClusterObject> Objects) : ISized
 {
     /// <inheritdoc/>
@@ -35,7 +34,6 @@ internal sealed record ListResponse(long Revision, IReadOnlyList<ClusterObject> 
 }
 
 /// <summary>A batch of watch events, in revision order.</summary>
-[TraceName("Simulation.Components.Clusters.Serving.Changed")]
 internal sealed record WatchEvents(IReadOnlyList<ObjectChange> Changes) : ISized
 {
     /// <inheritdoc/>
@@ -43,15 +41,12 @@ internal sealed record WatchEvents(IReadOnlyList<ObjectChange> Changes) : ISized
 }
 
 /// <summary>The requested revision has been compacted, so the client must list again (HTTP 410).</summary>
-[TraceName("Simulation.Components.Clusters.Serving.TooOld")]
 internal sealed record RevisionTooOld;
 
 /// <summary>The server is overloaded or behind, so the client must retry later (HTTP 429).</summary>
-[TraceName("Simulation.Components.Clusters.Serving.TooMany")]
 internal sealed record TooManyRequests;
 
 /// <summary>The response to the write request with the same number.</summary>
-[TraceName("Simulation.Components.Clusters.Serving.Written")]
 internal sealed record WriteResponse(int Number, WriteResult Result) : ISized
 {
     /// <inheritdoc/>

@@ -1,10 +1,10 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Clusters.Serving;
+namespace Simulation.Platform.Clusters.Serving;
 
 /// <summary>The options under a cluster's <c>api</c> key.</summary>
-public sealed record ApiOptions
+internal sealed record ApiOptions
 {
     [Option(
         "The interval between compactions, each of which discards the changes from before the previous "

@@ -1,12 +1,12 @@
 using System.Globalization;
-using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Stores.Raft;
 using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters.Serving;
+namespace Simulation.Platform.Clusters.Serving;
 
 /// <summary>
 /// An API server and its etcd member, which share a node and fail together. Writes go through the Raft log.

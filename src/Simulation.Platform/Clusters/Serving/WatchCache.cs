@@ -1,8 +1,9 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
 
-namespace Simulation.Components.Clusters.Serving;
+namespace Simulation.Platform.Clusters.Serving;
 
 /// <summary>
 /// Serves lists and watches for an API server. Holds the objects, the watchers, and the changes since the

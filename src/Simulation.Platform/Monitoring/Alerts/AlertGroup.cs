@@ -1,6 +1,6 @@
-using Simulation.Components.Monitoring.Series;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.Components.Monitoring.Alerts;
+namespace Simulation.Platform.Monitoring.Alerts;
 
 /// <summary>
 /// An Alertmanager group. It notifies after the group wait, then at each group interval if alerts have

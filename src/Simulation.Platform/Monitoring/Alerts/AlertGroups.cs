@@ -1,6 +1,6 @@
-using Simulation.Components.Monitoring.Series;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.Components.Monitoring.Alerts;
+namespace Simulation.Platform.Monitoring.Alerts;
 
 /// <summary>
 /// Groups alerts by the labels in <paramref name="by"/>. With no labels, there is a single group.

@@ -1,7 +1,7 @@
-using Simulation.Components.Monitoring.Queries;
-using Simulation.Components.Monitoring.Series;
+using Simulation.Platform.Monitoring.Queries;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.Components.Monitoring.Alerts;
+namespace Simulation.Platform.Monitoring.Alerts;
 
 /// <summary>
 /// The state of an alerting rule. Each series is pending for <paramref name="pendingMs"/> milliseconds, then

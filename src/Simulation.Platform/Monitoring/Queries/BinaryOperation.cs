@@ -1,7 +1,7 @@
-using Simulation.Components.Monitoring.Series;
 using Simulation.Kernel;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>Applies PromQL's binary operators, with vector matching.</summary>
 /// <remarks>Source: Prometheus 3 documentation, "Operators".</remarks>

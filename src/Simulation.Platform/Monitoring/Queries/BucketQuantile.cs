@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>Estimates a quantile from histogram buckets.</summary>
 /// <remarks>Source: Prometheus 3 documentation, "Query functions", <c>histogram_quantile</c>.</remarks>

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>Parses function calls and aggregations, and checks the types of their arguments.</summary>
 internal abstract class CallParser(string text, IReadOnlyList<KnownSeries> known, LabelPatterns patterns)

@@ -1,6 +1,6 @@
-using Simulation.Components.Monitoring.Series;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>Computes the extrapolated increase of a counter over a time range.</summary>
 /// <remarks>

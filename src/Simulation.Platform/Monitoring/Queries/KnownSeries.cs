@@ -1,4 +1,4 @@
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>A series name that queries may use. <c>Labels</c> is null if its labels are unknown.</summary>
 internal sealed record KnownSeries(string Name, bool IsCounter, IReadOnlyList<string>? Labels);

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>A PromQL label matcher: <c>=</c>, <c>!=</c>, <c>=~</c> or <c>!~</c>.</summary>
 /// <param name="Name">The label name.</param>

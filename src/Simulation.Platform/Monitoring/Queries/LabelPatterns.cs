@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Text.RegularExpressions;
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>Compiles and caches the regular expressions of label matchers.</summary>
 /// <remarks>As in Prometheus, a pattern must match the whole value, and matching takes linear time.</remarks>

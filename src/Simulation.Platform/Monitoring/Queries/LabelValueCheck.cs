@@ -1,7 +1,7 @@
 using Simulation.Kernel.Options;
 using Shape = System.Collections.Immutable.ImmutableSortedDictionary<string, string[]?>;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>Finds label matchers that cannot match any series.</summary>
 /// <remarks>

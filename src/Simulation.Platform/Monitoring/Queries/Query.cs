@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Simulation.Components.Monitoring.Series;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>The type of a PromQL expression.</summary>
 internal enum QueryType

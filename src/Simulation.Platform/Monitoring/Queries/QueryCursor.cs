@@ -1,6 +1,6 @@
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>The parser's position in the tokens of a query, and the errors found so far.</summary>
 internal abstract class QueryCursor(string text)

@@ -1,7 +1,7 @@
-using Simulation.Components.Monitoring.Series;
 using Simulation.Kernel;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>Evaluates queries at one instant. The time and the lookback delta are in milliseconds.</summary>
 internal sealed class QueryEvaluator(SeriesStore store, long time, long lookback)

@@ -1,6 +1,6 @@
-using static Simulation.Components.Monitoring.Queries.QueryType;
+using static Simulation.Platform.Monitoring.Queries.QueryType;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>A PromQL function: its signature and its implementation.</summary>
 /// <remarks>Source: Prometheus 3 documentation, "Query functions".</remarks>

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>Limits that bound the stack depth and the time needed to parse and evaluate queries.</summary>
 internal static class QueryLimits

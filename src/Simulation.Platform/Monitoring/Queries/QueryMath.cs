@@ -1,6 +1,6 @@
 using Simulation.Kernel.Randomness;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>Math functions that accept any value and give the same result on every machine.</summary>
 internal static class QueryMath

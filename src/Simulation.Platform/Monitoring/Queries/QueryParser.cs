@@ -1,6 +1,6 @@
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>Parses PromQL and reports the position of each error.</summary>
 internal sealed class QueryParser : CallParser

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>A token of a query, with its zero-based offset. The end token has empty text.</summary>
 internal readonly record struct QueryToken(QueryTokenKind Kind, int Offset, string Text)

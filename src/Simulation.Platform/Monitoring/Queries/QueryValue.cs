@@ -1,6 +1,6 @@
-using Simulation.Components.Monitoring.Series;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>One element of an instant vector.</summary>
 internal readonly record struct QueryValue(LabelSet Labels, double Value)

@@ -1,6 +1,6 @@
-using Simulation.Components.Monitoring.Series;
+using Simulation.Platform.Monitoring.Series;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>The samples of one series in the range of <c>Length</c> milliseconds that ends at <c>End</c>.</summary>
 /// <remarks>Source: Prometheus 3 documentation, "Query functions".</remarks>

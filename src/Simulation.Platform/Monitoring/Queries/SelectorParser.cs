@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>Parses the parts of a query that contain no expressions: selectors, label lists and durations.</summary>
 internal abstract class SelectorParser(

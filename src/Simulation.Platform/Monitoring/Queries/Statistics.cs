@@ -1,4 +1,4 @@
-namespace Simulation.Components.Monitoring.Queries;
+namespace Simulation.Platform.Monitoring.Queries;
 
 /// <summary>The statistics that PromQL has both as aggregation operators and as <c>*_over_time</c> functions.</summary>
 internal static class Statistics

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Monitoring.Series;
+namespace Simulation.Platform.Monitoring.Series;
 
 /// <summary>
 /// The labels of a series, sorted by name. A label with an empty value is treated as absent.

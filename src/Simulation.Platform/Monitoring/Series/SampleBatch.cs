@@ -1,4 +1,4 @@
-namespace Simulation.Components.Monitoring.Series;
+namespace Simulation.Platform.Monitoring.Series;
 
 /// <summary>The identity of a series: its metric name and labels.</summary>
 internal sealed record SeriesName(string Name, LabelSet Labels);

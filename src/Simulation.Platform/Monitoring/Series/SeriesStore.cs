@@ -1,4 +1,4 @@
-namespace Simulation.Components.Monitoring.Series;
+namespace Simulation.Platform.Monitoring.Series;
 
 /// <summary>A monitoring server's in-memory time series database.</summary>
 internal sealed class SeriesStore

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Monitoring.Series;
+namespace Simulation.Platform.Monitoring.Series;
 
 /// <summary>
 /// The samples of one series, with timestamps in milliseconds. After a staleness marker, the series has no

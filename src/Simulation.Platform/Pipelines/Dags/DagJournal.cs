@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Simulation.Kernel.Storage;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Dags;
+namespace Simulation.Platform.Pipelines.Dags;
 
 /// <summary>The master's durable state: the current run and the progress of each step.</summary>
 internal sealed class DagJournal(Disk disk, IReadOnlyList<StepRun> steps)

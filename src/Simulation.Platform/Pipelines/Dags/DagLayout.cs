@@ -1,12 +1,12 @@
-using Simulation.Components.Clusters;
-using Simulation.Components.Clusters.Nodes;
 using Simulation.Components.Clusters.Objects;
-using Simulation.Components.Metering;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters;
+using Simulation.Platform.Clusters.Nodes;
+using Simulation.Platform.Metering;
 
-namespace Simulation.Components.Pipelines.Dags;
+namespace Simulation.Platform.Pipelines.Dags;
 
 /// <summary>The static configuration shared by all processes of a DAG pipeline.</summary>
 internal sealed class DagLayout(
@@ -65,7 +65,7 @@ internal sealed class DagLayout(
             var template = new Pod($"{name}.{step}-")
             {
                 Deployment = $"{name}.{step}",
-                Version = Clusters.Cluster.FirstVersion,
+                Version = Simulation.Platform.Clusters.Cluster.FirstVersion,
                 Requests = options.Requests?.AsPodRequests ?? cluster.NodeAllocatable,
                 IsSpot = options.Spot,
             };

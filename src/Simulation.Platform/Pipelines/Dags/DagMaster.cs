@@ -1,11 +1,11 @@
-using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.ModelRegistry;
-using Simulation.Components.Producers;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Producers;
+using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.ModelRegistry;
 
-namespace Simulation.Components.Pipelines.Dags;
+namespace Simulation.Platform.Pipelines.Dags;
 
 /// <summary>
 /// Starts each step once its dependencies are done and workers are available. It advances a step's workers in

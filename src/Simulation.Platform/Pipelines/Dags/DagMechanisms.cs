@@ -2,7 +2,7 @@ using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Dags;
+namespace Simulation.Platform.Pipelines.Dags;
 
 /// <summary>Records for the report where the steps of a pipeline lost time. No process reads it.</summary>
 internal sealed class DagMechanisms(World world, string name)

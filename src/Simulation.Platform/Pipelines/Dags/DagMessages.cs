@@ -1,12 +1,10 @@
 using Simulation.Kernel.Time;
-using Simulation.Kernel.Tracing;
 
-namespace Simulation.Components.Pipelines.Dags;
+namespace Simulation.Platform.Pipelines.Dags;
 
 /// <summary>A task for a worker, resent until it is reported done.</summary>
 /// <param name="Number">The sequence number, or 0 for a ping that carries no work.</param>
 /// <param name="Duration">The task's duration on a healthy node.</param>
-[TraceName("Simulation.Components.Pipelines.Dags.DagOrder")]
 internal sealed record DagTask(long Number, SimDuration Duration);
 
 /// <summary>A worker's status. <c>Done</c> is the last completed task, or 0 just after a start.</summary>

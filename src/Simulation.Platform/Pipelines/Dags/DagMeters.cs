@@ -1,7 +1,7 @@
-using Simulation.Components.Metering;
 using Simulation.Kernel.Metrics;
+using Simulation.Platform.Metering;
 
-namespace Simulation.Components.Pipelines.Dags;
+namespace Simulation.Platform.Pipelines.Dags;
 
 /// <summary>The metrics of a DAG pipeline.</summary>
 internal sealed class DagMeters(MeterList meters)

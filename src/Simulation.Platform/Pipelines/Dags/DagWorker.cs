@@ -1,7 +1,7 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Dags;
+namespace Simulation.Platform.Pipelines.Dags;
 
 /// <summary>
 /// Runs tasks for the step that holds its node or pod. If <paramref name="savesOnNotice"/> is set, it writes

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Pipelines.Dags;
+namespace Simulation.Platform.Pipelines.Dags;
 
 /// <summary>Allocates workers, identified by index, to steps.</summary>
 internal interface IWorkerPool

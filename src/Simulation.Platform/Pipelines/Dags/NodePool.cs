@@ -1,4 +1,4 @@
-namespace Simulation.Components.Pipelines.Dags;
+namespace Simulation.Platform.Pipelines.Dags;
 
 /// <summary>Assigns nodes to steps, in the order in which the steps requested them.</summary>
 /// <param name="nodes">The number of nodes.</param>

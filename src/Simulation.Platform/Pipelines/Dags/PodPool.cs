@@ -1,10 +1,12 @@
 using System.Globalization;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
-using Simulation.Components.Clusters.Serving;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.Clusters.Serving;
 
-namespace Simulation.Components.Pipelines.Dags;
+namespace Simulation.Platform.Pipelines.Dags;
 
 /// <summary>The pod template of a step, and the index of the worker whose pod has address 0.</summary>
 internal sealed record StepPods(Pod Template, int FirstWorker);

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Pipelines.Dags;
+namespace Simulation.Platform.Pipelines.Dags;
 
 /// <summary>Indexes the steps of a pipeline, so that handling one step does not require visiting the others.</summary>
 internal sealed class StepBoard

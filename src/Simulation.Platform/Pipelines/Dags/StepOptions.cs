@@ -1,12 +1,12 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Clusters;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters;
 
-namespace Simulation.Components.Pipelines.Dags;
+namespace Simulation.Platform.Pipelines.Dags;
 
 /// <summary>The checkpoint options of a pipeline step.</summary>
-public sealed record StepCheckpointOptions : IValidatedOptions
+internal sealed record StepCheckpointOptions : IValidatedOptions
 {
     [Option(
         "The amount of work between checkpoints. If off, a failure loses all of the step's work.",
@@ -37,7 +37,7 @@ public sealed record StepCheckpointOptions : IValidatedOptions
 /// <remarks>
 /// Source of defaults: Kubeflow Pipelines 2, <c>set_retry</c>. Without it, a failed step is not retried.
 /// </remarks>
-public sealed record StepRetryOptions
+internal sealed record StepRetryOptions
 {
     [Option("The maximum number of retries after losing a worker. If off, there is no limit.", Min = "0")]
     public int? Max { get; init; } = 0;
@@ -47,7 +47,7 @@ public sealed record StepRetryOptions
 }
 
 /// <summary>A step of a pipeline.</summary>
-public sealed record StepOptions : IValidatedOptions
+internal sealed record StepOptions : IValidatedOptions
 {
     [Option("The steps that must complete before this one starts.")]
     public IReadOnlyList<string> After { get; init; } = [];

@@ -1,7 +1,7 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Dags;
+namespace Simulation.Platform.Pipelines.Dags;
 
 /// <summary>The state of a step.</summary>
 internal enum StepState

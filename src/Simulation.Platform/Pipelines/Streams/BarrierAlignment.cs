@@ -1,4 +1,4 @@
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>
 /// Tracks a checkpoint's barriers on the inputs of an operator. With <paramref name="blocksInputs"/>, an input is

@@ -1,13 +1,13 @@
-using Simulation.Components.Consumers;
-using Simulation.Components.Logs;
-using Simulation.Components.Logs.Cluster;
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Consumers;
+using Simulation.Messaging.Logs;
+using Simulation.Messaging.Logs.Cluster;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>Reads a broker's log like a consumer, but tracks its own offsets.</summary>
 internal sealed class BrokerFeed : ISourceFeed

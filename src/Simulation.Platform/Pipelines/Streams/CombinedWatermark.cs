@@ -1,4 +1,4 @@
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>The watermark of an operator with several inputs, which is the minimum over the inputs.</summary>
 internal sealed class CombinedWatermark(int inputs)

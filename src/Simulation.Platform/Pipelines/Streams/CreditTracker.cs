@@ -1,6 +1,6 @@
 using Simulation.Kernel;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>
 /// Credit-based flow control for an operator's inputs. Each input has exclusive buffers, and floating buffers

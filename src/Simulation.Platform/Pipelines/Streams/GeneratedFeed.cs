@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>Reads a pipeline's built-in synthetic log.</summary>
 internal sealed class GeneratedFeed(StreamLayout layout) : ISourceFeed

@@ -2,7 +2,7 @@ using System.Globalization;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>
 /// A partition of a synthetic source log. Records are computed from the seed, so any position can be replayed

@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>A record in the source log.</summary>
 /// <param name="Position">The offset in its partition.</param>

@@ -1,7 +1,7 @@
 using Simulation.Components.Sharding.Partitioning;
 using Simulation.Histories;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>Partitions records by key into a buffer for each downstream worker.</summary>
 internal sealed class KeyPartitioner(OutputChannel[] outputs)

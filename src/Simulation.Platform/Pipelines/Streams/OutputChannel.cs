@@ -1,6 +1,6 @@
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>
 /// A channel to another worker. It sends record buffers as credit allows, in order with barriers and

@@ -1,7 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>A batch of records for an operator, in the order in which they were read.</summary>
 /// <param name="times">The event times, in nanoseconds.</param>

@@ -1,6 +1,6 @@
 using Simulation.Histories;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>
 /// Tracks the broker records that a stream has finished with: they will not be replayed and their windows are

@@ -1,9 +1,8 @@
 using Simulation.Histories;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
-using Simulation.Kernel.Tracing;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>
 /// Identifies the sink transaction that holds a worker's results before a checkpoint, in one job attempt.
@@ -30,7 +29,6 @@ internal abstract record SinkRequest(long Number, int Worker) : ISized
     public virtual long PayloadBytes => 0;
 
     /// <summary>Makes results visible immediately.</summary>
-    [TraceName("Simulation.Components.Pipelines.Streams.SinkOrder+Show")]
     internal sealed record Publish(long Number, int Worker, WindowResult[] Results, long Watermark)
         : SinkRequest(Number, Worker)
     {
@@ -42,7 +40,6 @@ internal abstract record SinkRequest(long Number, int Worker) : ISized
     /// Pre-commits results, which stay invisible until the transaction commits. They are lost if that is after
     /// <c>ExpiresAt</c>, which is null for a transaction without results.
     /// </summary>
-    [TraceName("Simulation.Components.Pipelines.Streams.SinkOrder+Prepare")]
     internal sealed record Prepare(
         long Number,
         int Worker,
@@ -57,7 +54,6 @@ internal abstract record SinkRequest(long Number, int Worker) : ISized
     }
 
     /// <summary>Makes the results of prepared transactions visible.</summary>
-    [TraceName("Simulation.Components.Pipelines.Streams.SinkOrder+Commit")]
     internal sealed record Commit(long Number, int Worker, IReadOnlyList<SinkTransaction> Transactions)
         : SinkRequest(Number, Worker);
 
@@ -65,7 +61,6 @@ internal abstract record SinkRequest(long Number, int Worker) : ISized
     /// Commits the transactions of a restored checkpoint, and aborts the worker's others from earlier
     /// attempts.
     /// </summary>
-    [TraceName("Simulation.Components.Pipelines.Streams.SinkOrder+Recover")]
     internal sealed record Recover(
         long Number,
         int Worker,
@@ -75,5 +70,4 @@ internal abstract record SinkRequest(long Number, int Worker) : ISized
 }
 
 /// <summary>Acknowledges that the sink has durably applied a request.</summary>
-[TraceName("Simulation.Components.Pipelines.Streams.SinkDone")]
 internal sealed record SinkAck(long Number);

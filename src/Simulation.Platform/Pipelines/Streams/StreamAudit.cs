@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>
 /// Compares the sink's results with the ground truth: the same log processed without failures or delays.

@@ -3,7 +3,7 @@ using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>Records a stream's effects and settled offsets in the broker's history.</summary>
 internal sealed class StreamHistory

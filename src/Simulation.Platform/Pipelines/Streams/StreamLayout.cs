@@ -1,14 +1,15 @@
 using System.Globalization;
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Logs;
-using Simulation.Components.Metering;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Logs;
+using Simulation.Platform.Metering;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>The resolved options of a stream.</summary>
 internal sealed record StreamSetting

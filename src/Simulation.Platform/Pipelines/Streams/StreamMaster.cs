@@ -1,10 +1,10 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Producers;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Messaging.Producers;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>
 /// The job manager. It starts all workers together, coordinates checkpoints, and restarts the job from the

@@ -2,7 +2,7 @@ using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>Records for the report why a stream dropped, delayed or repeated records. No process reads it.</summary>
 internal sealed class StreamMechanisms(World world, string name, StreamSetting setting)

@@ -1,12 +1,10 @@
 using Simulation.Kernel.Networking;
-using Simulation.Kernel.Tracing;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>
 /// The first message on a connection between workers. It identifies the attempt and the sender.
 /// </summary>
-[TraceName("Simulation.Components.Pipelines.Streams.ChannelBegun")]
 internal sealed record ChannelOpened(long Attempt, int Source);
 
 /// <summary>
@@ -40,7 +38,6 @@ internal readonly record struct CheckpointId(long Attempt, long Number);
 /// <param name="IsRunning">Whether all workers are ready, so that records may flow.</param>
 /// <param name="Checkpoint">The checkpoint to take, or 0 for none.</param>
 /// <param name="Complete">The last completed checkpoint.</param>
-[TraceName("Simulation.Components.Pipelines.Streams.StreamOrders")]
 internal sealed record JobCommand(
     long Attempt,
     CheckpointId From,

@@ -1,7 +1,7 @@
-using Simulation.Components.Metering;
 using Simulation.Kernel.Metrics;
+using Simulation.Platform.Metering;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>The metrics of a stream.</summary>
 internal sealed class StreamMeters(MeterList meters)

@@ -3,10 +3,10 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>A stream's processing guarantee across failures.</summary>
-public enum DeliveryGuarantee
+internal enum DeliveryGuarantee
 {
     /// <summary>Each record affects the state exactly once. Barriers are aligned.</summary>
     ExactlyOnce,
@@ -16,7 +16,7 @@ public enum DeliveryGuarantee
 }
 
 /// <summary>How a sink handles results that are replayed after a failure.</summary>
-public enum SinkRule
+internal enum SinkRule
 {
     /// <summary>Publishes results only when the next checkpoint completes.</summary>
     Transactional,
@@ -29,7 +29,7 @@ public enum SinkRule
 }
 
 /// <summary>A bug planted in a stream, to show that a checker detects it.</summary>
-public enum PlantedStreamBug
+internal enum PlantedStreamBug
 {
     /// <summary>No planted bug.</summary>
     None,
@@ -44,7 +44,7 @@ public enum PlantedStreamBug
 /// <summary>
 /// The options of a stream's built-in source, a synthetic log that can be replayed from any position.
 /// </summary>
-public sealed record SourceOptions
+internal sealed record SourceOptions
 {
     [Option("The mean record rate over all partitions. Arrivals are a Poisson process.", Max = "50000000/s")]
     public Rate Rate { get; init; } = new(1_000, 1.Seconds);
@@ -63,7 +63,7 @@ public sealed record SourceOptions
 }
 
 /// <summary>The options for generating watermarks.</summary>
-public sealed record WatermarkOptions
+internal sealed record WatermarkOptions
 {
     [Option("The maximum out-of-orderness: how far the watermark trails a partition's highest event time.")]
     public SimDuration Bound { get; init; } = 5.Seconds;
@@ -77,7 +77,7 @@ public sealed record WatermarkOptions
 }
 
 /// <summary>The options of event-time windows.</summary>
-public sealed record WindowOptions
+internal sealed record WindowOptions
 {
     [Option("The size of the tumbling event-time windows.", Min = "1ms")]
     public required SimDuration Tumbling { get; init; }
@@ -85,7 +85,7 @@ public sealed record WindowOptions
 
 /// <summary>The options of the network buffers between operators.</summary>
 /// <remarks>Source: Apache Flink documentation, "Network Buffer Tuning".</remarks>
-public sealed record BufferOptions
+internal sealed record BufferOptions
 {
     [Option(
         "The number of exclusive buffers per channel. Each holds up to 1,024 records.",
@@ -103,7 +103,7 @@ public sealed record BufferOptions
 }
 
 /// <summary>The checkpoint options of a stream.</summary>
-public sealed record CheckpointOptions : IValidatedOptions
+internal sealed record CheckpointOptions : IValidatedOptions
 {
     [Option("The kv-store that holds the snapshots.", Names = NameKind.Component)]
     public string? Into { get; init; }

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>Generates a partition's watermark, assuming bounded out-of-orderness.</summary>
 /// <remarks>

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>The record count for a key in a window.</summary>
 /// <param name="Window">The window's start in nanoseconds, or 0 if there are no windows.</param>

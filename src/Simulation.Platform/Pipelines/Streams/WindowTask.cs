@@ -3,7 +3,7 @@ using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Pipelines.Streams;
+namespace Simulation.Platform.Pipelines.Streams;
 
 /// <summary>
 /// A worker's window operator. It holds the state for a subset of the keys, processes their records from all

@@ -1,12 +1,12 @@
 using System.Globalization;
 using System.Security;
 using System.Text;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
 
 namespace Simulation.Reports.Html.Parts;
 
 /// <summary>Builds HTML. Text is escaped, and markup is appended unchanged.</summary>
-public sealed class HtmlText
+internal sealed class HtmlText
 {
     private const int ShortHeadingMax = 16;
     private const int ShortRowNameMax = 22;
@@ -157,7 +157,7 @@ public sealed class HtmlText
 /// <summary>A table cell.</summary>
 /// <param name="Text">The unescaped content.</param>
 /// <param name="Style">The CSS classes, or an empty string.</param>
-public readonly record struct HtmlCell(string Text, string Style = "")
+internal readonly record struct HtmlCell(string Text, string Style = "")
 {
     /// <summary>The small text below the content, or an empty string.</summary>
     public string Note { get; init; } = "";

@@ -2,6 +2,7 @@ using Simulation.Checkers;
 using Simulation.Histories;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Html.Parts;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Html.Sections;

@@ -5,12 +5,8 @@ using Simulation.Reports.Rendering;
 namespace Simulation.Reports.Html.Sections;
 
 /// <summary>Renders the parts of a comparison as HTML, for pages that arrange them themselves.</summary>
-public static class ComparisonSection
+internal static class ComparisonSection
 {
-    /// <summary>Writes all parts of a comparison.</summary>
-    public static void Write(HtmlText html, Comparison comparison) =>
-        HtmlRenderer.Write(html, ComparisonDocument.Content(comparison));
-
     /// <summary>Writes whether the load and faults were the same, with their fingerprints.</summary>
     public static void Conditions(HtmlText html, Comparison comparison) =>
         HtmlRenderer.Write(html, ComparisonDocument.Conditions(comparison));

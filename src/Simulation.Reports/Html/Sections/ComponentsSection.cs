@@ -1,6 +1,6 @@
 using Simulation.Reports.Designs;
 using Simulation.Reports.Html.Parts;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Html.Sections;
 

@@ -2,7 +2,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Html.Parts;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Html.Sections;
 

@@ -1,5 +1,6 @@
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Html.Sections;

@@ -2,7 +2,7 @@ using Simulation.Reports.Designs;
 using Simulation.Reports.Html.Parts;
 using Simulation.Reports.Playbacks;
 using Simulation.Reports.Topologies;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Html.Sections;
 

@@ -4,8 +4,7 @@ using Simulation.Reports.Html.Parts;
 using Simulation.Reports.Rendering;
 using Simulation.Reports.Runs.Blocks;
 using Simulation.Reports.Setup;
-using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Html.Sections;
 

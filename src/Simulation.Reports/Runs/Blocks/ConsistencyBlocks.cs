@@ -1,6 +1,5 @@
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
 
 namespace Simulation.Reports.Runs.Blocks;
 

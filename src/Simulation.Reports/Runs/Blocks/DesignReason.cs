@@ -1,5 +1,6 @@
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Runs.Blocks;

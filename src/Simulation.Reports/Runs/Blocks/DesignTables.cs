@@ -1,8 +1,7 @@
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Recovery;
-using Simulation.Scenarios.Slo;
+using Simulation.Results.Recovery;
+using Simulation.Results.Slo;
 
 namespace Simulation.Reports.Runs.Blocks;
 

@@ -1,8 +1,7 @@
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
 using Simulation.Reports.Traces;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Runs.Blocks;
 

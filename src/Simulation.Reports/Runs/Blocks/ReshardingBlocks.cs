@@ -1,7 +1,7 @@
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Runs.Blocks;

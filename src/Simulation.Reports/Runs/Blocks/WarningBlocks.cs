@@ -1,8 +1,8 @@
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Problems;
+using Simulation.Results.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Runs.Blocks;

@@ -2,8 +2,7 @@ using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Html.Parts;
-using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Runs.Blocks;
 

@@ -1,6 +1,6 @@
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
-using Simulation.Reports.Terminal;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Runs.Blocks;

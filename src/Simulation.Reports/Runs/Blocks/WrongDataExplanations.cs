@@ -1,6 +1,7 @@
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
-using Simulation.Scenarios.Recovery;
+using Simulation.Results.Recovery;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Runs.Blocks;

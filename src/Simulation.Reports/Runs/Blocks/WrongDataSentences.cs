@@ -2,6 +2,7 @@ using Simulation.Checkers;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
 using Simulation.Reports.Designs;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Runs.Blocks;

@@ -1,7 +1,8 @@
+using Simulation.Components;
 using Simulation.Components.Services.Balancing;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Services.Mesh.Sidecars;
+namespace Simulation.Services.Mesh.Sidecars;
 
 /// <summary>Reports the tries that Istio's receiving sidecar would have refused, as it counts all callers.</summary>
 internal sealed class InboundLimitWatch : ProxyRuleWatch

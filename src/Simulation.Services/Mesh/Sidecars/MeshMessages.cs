@@ -2,7 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Mesh.Sidecars;
+namespace Simulation.Services.Mesh.Sidecars;
 
 /// <summary>The configuration that the control plane pushes to callers.</summary>
 /// <param name="Number">The push count of the control plane replica.</param>

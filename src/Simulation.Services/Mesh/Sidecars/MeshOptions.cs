@@ -1,10 +1,11 @@
+using Simulation.Components;
 using Simulation.Components.Services.Balancing;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Mesh.Sidecars;
+namespace Simulation.Services.Mesh.Sidecars;
 
 /// <summary>Options for a component of kind <c>mesh</c>.</summary>
 /// <remarks>
@@ -12,7 +13,7 @@ namespace Simulation.Components.Services.Mesh.Sidecars;
 /// (PILOT_DEBOUNCE_AFTER, PILOT_DEBOUNCE_MAX); Linkerd 2, "Retries" and "Circuit Breaking"; and Envoy's v3
 /// API, "Circuit breakers", "Outlier detection" and "Router".
 /// </remarks>
-public sealed record MeshOptions : IValidatedOptions, IConditionalOptions
+internal sealed record MeshOptions : IValidatedOptions, IConditionalOptions
 {
     private static readonly SimDuration DefaultHop = 660.Microseconds;
 
@@ -302,7 +303,7 @@ public sealed record MeshOptions : IValidatedOptions, IConditionalOptions
 }
 
 /// <summary>Options for the <c>breaker:</c> of a mesh.</summary>
-public sealed record MeshBreakerOptions
+internal sealed record MeshBreakerOptions
 {
     [Option("The number of consecutive failures after which a caller ejects a replica.", Min = "1")]
     public int Failures { get; init; } = 7;
@@ -329,7 +330,7 @@ public sealed record MeshBreakerOptions
 }
 
 /// <summary>Options for the <c>certificates:</c> of a mesh.</summary>
-public sealed record CertificateOptions
+internal sealed record CertificateOptions
 {
     [Option("The lifetime of a certificate.", Min = "1s")]
     public SimDuration Life { get; init; } = (24 * 60).Minutes;
@@ -343,7 +344,7 @@ public sealed record CertificateOptions
 }
 
 /// <summary>Options for the <c>push:</c> of a mesh.</summary>
-public sealed record PushOptions
+internal sealed record PushOptions
 {
     [Option("How long the configuration must be unchanged before the control plane pushes it.", Min = "1ms")]
     public SimDuration Settle { get; init; } = 100.Milliseconds;
@@ -353,7 +354,7 @@ public sealed record PushOptions
 }
 
 /// <summary>How sidecars are modelled.</summary>
-public enum SidecarMode
+internal enum SidecarMode
 {
     /// <summary>Each caller applies the rules itself.</summary>
     Rules,
@@ -363,7 +364,7 @@ public enum SidecarMode
 }
 
 /// <summary>The product whose defaults a mesh uses.</summary>
-public enum MeshProduct
+internal enum MeshProduct
 {
     /// <summary>Istio.</summary>
     Istio,
@@ -376,7 +377,7 @@ public enum MeshProduct
 }
 
 /// <summary>A deliberate bug in a mesh, used to show that a checker detects it.</summary>
-public enum PlantedMeshBug
+internal enum PlantedMeshBug
 {
     /// <summary>No bug.</summary>
     None,

@@ -2,10 +2,10 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Mesh.Sidecars;
+namespace Simulation.Services.Mesh.Sidecars;
 
 /// <summary>Options for the <c>retries:</c> of a mesh.</summary>
-public sealed record MeshRetryOptions : IValidatedOptions
+internal sealed record MeshRetryOptions : IValidatedOptions
 {
     [Option(
         "The maximum number of retries per call.",

@@ -2,7 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 
-namespace Simulation.Components.Services.Mesh.Sidecars;
+namespace Simulation.Services.Mesh.Sidecars;
 
 /// <summary>
 /// Routes a process to a member's replicas using the last configuration from the control plane.

@@ -1,4 +1,4 @@
-namespace Simulation.Components.Services.Mesh.Sidecars;
+namespace Simulation.Services.Mesh.Sidecars;
 
 /// <summary>Reports when a rule of a real proxy would have acted on one caller's tries. It only observes.</summary>
 internal abstract class ProxyRuleWatch

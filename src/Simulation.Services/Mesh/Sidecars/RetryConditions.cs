@@ -1,7 +1,7 @@
 using System.Globalization;
 using Simulation.Components.Stores;
 
-namespace Simulation.Components.Services.Mesh.Sidecars;
+namespace Simulation.Services.Mesh.Sidecars;
 
 /// <summary>
 /// The failures that a mesh or a policy retries, parsed from a list such as the <c>retryOn</c> of Istio.

@@ -2,7 +2,7 @@ using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Mesh.Sidecars;
+namespace Simulation.Services.Mesh.Sidecars;
 
 /// <summary>A call from a replica to another member, sent to the replica's sidecar.</summary>
 /// <param name="Number">A globally unique ID, which a <see cref="Cancel"/> and the reply carry.</param>

@@ -5,7 +5,7 @@ using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Mesh.Sidecars;
+namespace Simulation.Services.Mesh.Sidecars;
 
 /// <summary>
 /// Hosts one replica's sidecar. It starts the proxy whenever it can run, and carries messages between the two

@@ -1,8 +1,9 @@
+using Simulation.Components;
 using Simulation.Components.Services.Balancing;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Services.Mesh.Sidecars;
+namespace Simulation.Services.Mesh.Sidecars;
 
 /// <summary>Reports the replicas that Envoy would have ejected for their success rate.</summary>
 /// <remarks>Source: Envoy, the defaults of <c>success_rate_*</c> in <c>outlier_detection.proto</c>.</remarks>

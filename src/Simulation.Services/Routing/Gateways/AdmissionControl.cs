@@ -2,7 +2,7 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Routing.Gateways;
+namespace Simulation.Services.Routing.Gateways;
 
 /// <summary>Rejects requests at random, with a probability that grows with the recent failure rate.</summary>
 /// <remarks>

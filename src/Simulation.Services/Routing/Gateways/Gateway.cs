@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
@@ -5,13 +6,13 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Components.Routing.Gateways;
+namespace Simulation.Services.Routing.Gateways;
 
 /// <summary>
 /// An API gateway that routes by key, validates tokens, limits rates, coalesces reads, sheds load and
 /// aggregates responses.
 /// </summary>
-public static class Gateway
+internal static class Gateway
 {
     /// <summary>The catalogue entry.</summary>
     public static ComponentKind Kind { get; } = new GatewayDefinition().ToKind();

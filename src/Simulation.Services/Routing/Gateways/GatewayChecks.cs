@@ -1,12 +1,13 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Services;
-using Simulation.Components.Services.Jobs;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Jobs;
 
-namespace Simulation.Components.Routing.Gateways;
+namespace Simulation.Services.Routing.Gateways;
 
 /// <summary>
 /// Authenticates and rate-limits requests before they are routed. Signing keys are fetched on demand and

@@ -5,14 +5,14 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Routing.Gateways;
+namespace Simulation.Services.Routing.Gateways;
 
 /// <summary>Options for a component of kind <c>gateway</c>.</summary>
 /// <remarks>
 /// The defaults are from Envoy's v3 API: "Router" (timeout), "JWT authentication", "Rate limit" and
 /// "Admission control".
 /// </remarks>
-public sealed record GatewayOptions : IValidatedOptions, IReplicaLimits, IHasBackends
+internal sealed record GatewayOptions : IValidatedOptions, IReplicaLimits, IHasBackends
 {
     [Option(
         "The nodes, zones, regions or clouds that host the replicas, with one replica per node.",
@@ -90,7 +90,7 @@ public sealed record GatewayOptions : IValidatedOptions, IReplicaLimits, IHasBac
 }
 
 /// <summary>A route from matching keys to a backend.</summary>
-public sealed record GatewayRoute : IValidatedOptions
+internal sealed record GatewayRoute : IValidatedOptions
 {
     [Option("The key to match, or a prefix followed by a star, such as k1*.")]
     public string Keys { get; init; } = "*";
@@ -132,7 +132,7 @@ public sealed record GatewayRoute : IValidatedOptions
 }
 
 /// <summary>Options for <c>auth:</c>.</summary>
-public sealed record GatewayAuth
+internal sealed record GatewayAuth
 {
     [Option("The component that serves the keys used to validate tokens.", Names = NameKind.Component)]
     public required string KeysFrom { get; init; }
@@ -159,7 +159,7 @@ public sealed record GatewayAuth
 }
 
 /// <summary>Options for <c>limit:</c>.</summary>
-public sealed record GatewayLimit : IValidatedOptions
+internal sealed record GatewayLimit : IValidatedOptions
 {
     private readonly int? _burst;
     private readonly WithoutCount? _without;
@@ -240,7 +240,7 @@ public sealed record GatewayLimit : IValidatedOptions
 }
 
 /// <summary>The scope of a rate limit.</summary>
-public enum LimitedBy
+internal enum LimitedBy
 {
     /// <summary>One limit per client.</summary>
     Client,
@@ -253,7 +253,7 @@ public enum LimitedBy
 }
 
 /// <summary>The behaviour of a rate limit while its shared counter is unavailable.</summary>
-public enum WithoutCount
+internal enum WithoutCount
 {
     /// <summary>Requests are allowed (fail open).</summary>
     Allow,
@@ -263,7 +263,7 @@ public enum WithoutCount
 }
 
 /// <summary>Options for <c>shed:</c>.</summary>
-public sealed record GatewayShed : IValidatedOptions
+internal sealed record GatewayShed : IValidatedOptions
 {
     private static readonly Ratio DefaultBelow = new(950_000);
     private static readonly Ratio DefaultMost = new(800_000);

@@ -1,14 +1,16 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
-using Simulation.Components.Services;
-using Simulation.Components.Services.Jobs;
-using Simulation.Components.Services.Mesh.Sidecars;
 using Simulation.Components.Spans;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
+using Simulation.Services.Dependencies;
+using Simulation.Services.Jobs;
+using Simulation.Services.Mesh.Sidecars;
+using Simulation.Services.Options;
 
-namespace Simulation.Components.Routing.Gateways;
+namespace Simulation.Services.Routing.Gateways;
 
 /// <summary>
 /// A gateway replica, which checks each request, calls its backends and combines their responses.

@@ -1,8 +1,8 @@
-using Simulation.Components.Services.Jobs;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
+using Simulation.Services.Jobs;
 
-namespace Simulation.Components.Routing.Gateways;
+namespace Simulation.Services.Routing.Gateways;
 
 /// <summary>A request and the gateway route that it matched.</summary>
 /// <param name="job">The request.</param>

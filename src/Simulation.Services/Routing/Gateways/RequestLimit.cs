@@ -5,7 +5,7 @@ using Simulation.Kernel.Events;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Routing.Gateways;
+namespace Simulation.Services.Routing.Gateways;
 
 /// <summary>
 /// One gateway replica's rate limiter, with a token bucket per client, per key or for all requests.

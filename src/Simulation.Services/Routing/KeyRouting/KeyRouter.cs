@@ -1,15 +1,16 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 
-namespace Simulation.Components.Routing.KeyRouting;
+namespace Simulation.Services.Routing.KeyRouting;
 
 /// <summary>
 /// A logical store that assigns each key to one of several stores, as application-level sharding does. It has no
 /// process, because the caller's client library makes the choice.
 /// </summary>
-public static class KeyRouter
+internal static class KeyRouter
 {
     /// <summary>The catalogue entry.</summary>
     public static ComponentKind Kind { get; } = new KeyRouterDefinition().ToKind();

@@ -1,9 +1,10 @@
+using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Components.Routing.KeyRouting;
+namespace Simulation.Services.Routing.KeyRouting;
 
 /// <summary>
 /// Passes each call to the client of its key's store. A key-value store still gets the caller's session, so it

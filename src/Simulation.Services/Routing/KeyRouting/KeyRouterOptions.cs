@@ -3,10 +3,10 @@ using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Options;
 
-namespace Simulation.Components.Routing.KeyRouting;
+namespace Simulation.Services.Routing.KeyRouting;
 
 /// <summary>Options for a component of kind <c>key-router</c>.</summary>
-public sealed record KeyRouterOptions : IValidatedOptions, IKeyRoutes
+internal sealed record KeyRouterOptions : IValidatedOptions, IKeyRoutes
 {
     /// <summary>Makes the choice of a store independent of the choice of a shard or cache node.</summary>
     private const ulong HashSeed = 0x726F757465;
@@ -81,7 +81,7 @@ public sealed record KeyRouterOptions : IValidatedOptions, IKeyRoutes
 }
 
 /// <summary>A route from matching keys to one or more stores.</summary>
-public sealed record KeyRoute : IValidatedOptions
+internal sealed record KeyRoute : IValidatedOptions
 {
     [Option(
         "The key to match, or a prefix followed by a star, such as acme*. The keys of prefix t1 are t1:*."

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Metrics;
 
-namespace Simulation.Components.Routing.KeyRouting;
+namespace Simulation.Services.Routing.KeyRouting;
 
 /// <summary>The metrics of the calls to one store of a key router, which all its callers share.</summary>
 internal sealed class StoreMeters(MetricRegistry metrics, string router, string store)

@@ -1,4 +1,3 @@
-using Simulation.Checkers.Specials;
 using Simulation.Testing;
 
 namespace Simulation.Checkers.Tests.Specials.Logs;
@@ -185,9 +184,9 @@ public sealed class LogCheckTests
             histories.Select(text =>
                 $"{text}\n"
                 + string.Concat(
-                    LogCheck
-                        .Measure(LogLanguage.Parse(text))
-                        .Anomalies.Select(one =>
+                    LogAnomalies
+                        .Of(LogLanguage.Parse(text))
+                        .Select(one =>
                             $"  {one.Name} ({string.Join(' ', one.Operations.Select(shown => shown.Index))}): "
                             + $"{one.Because}\n"
                         )

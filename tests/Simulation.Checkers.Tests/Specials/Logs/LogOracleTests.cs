@@ -33,15 +33,13 @@ public sealed class LogOracleTests
                     .Select(one => (LogAnomalyFormatter.NameOf(one.Fault), one.Count)),
             ];
 
-            LogResult result = LogCheck.Measure(history);
+            LogAnomaly[] anomalies = LogAnomalies.Of(history);
+            var result = LogAnalysis.Of(history, Value.Nil).Counts;
 
             Assert.True(
-                expected.SequenceEqual(result.Anomalies.Select(one => (one.Name, one.Count))),
+                expected.SequenceEqual(anomalies.Select(one => (one.Name, one.Count))),
                 $"{text}\nexpected {string.Join(' ', expected)}\n"
-                    + string.Join(
-                        '\n',
-                        result.Anomalies.Select(one => $"{one.Name} {one.Count}: {one.Because}")
-                    )
+                    + string.Join('\n', anomalies.Select(one => $"{one.Name} {one.Count}: {one.Because}"))
             );
             Assert.True(
                 naive.Unread == result.Unread,

@@ -1,4 +1,5 @@
 using Simulation.Components.Stores.Raft;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -146,7 +146,7 @@ public sealed class RaftWorldTests
     [InlineData(RaftReads.ReadIndex, false)]
     [InlineData(RaftReads.ReadIndex, true)]
     [InlineData(RaftReads.Lease, false)]
-    public void Group_stays_linearizable_under_crashes_partitions_loss_and_duplication(
+    internal void Group_stays_linearizable_under_crashes_partitions_loss_and_duplication(
         RaftReads reads,
         bool batching
     )

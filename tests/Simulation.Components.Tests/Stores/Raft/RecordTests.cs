@@ -1,7 +1,7 @@
-using Simulation.Components.Sharding;
-using Simulation.Components.Sharding.Indexing;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
+using Simulation.DataTier.Sharding;
+using Simulation.DataTier.Sharding.Indexing;
 using Simulation.Histories;
 
 namespace Simulation.Components.Tests.Stores.Raft;

@@ -1,5 +1,5 @@
-using Simulation.Components.Pipelines.Dags;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Pipelines.Dags;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -1,7 +1,7 @@
 using CsCheck;
-using Simulation.Components.Pipelines.Streams;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Pipelines.Streams;
 
 namespace Simulation.Platform.Tests.Pipelines.Streams;
 

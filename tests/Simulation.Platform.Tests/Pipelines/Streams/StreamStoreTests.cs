@@ -1,6 +1,7 @@
+using Simulation.Catalogue;
 using Simulation.Components;
-using Simulation.Components.Pipelines;
 using Simulation.Histories;
+using Simulation.Platform.Pipelines;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

@@ -1,7 +1,7 @@
-using Simulation.Components.Routing.Gateways;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Running;
+using Simulation.Services.Routing.Gateways;
 using Simulation.Testing;
 
 namespace Simulation.Services.Tests.Routing.Gateways;

@@ -1,9 +1,11 @@
 using Simulation.Checkers;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Reference;
-using Simulation.Scenarios.Expectations;
-using Simulation.Scenarios.Measuring;
-using Simulation.Scenarios.Options;
+using Simulation.Experiments.Lab;
+using Simulation.Experiments.Reference;
+using Simulation.Language.Options;
+using Simulation.Measurement.Expectations;
+using Simulation.Measurement.Measuring;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Cli.Reference;

@@ -1,7 +1,8 @@
-using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Randomness;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
+using Simulation.Stores;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Composition.Laws;

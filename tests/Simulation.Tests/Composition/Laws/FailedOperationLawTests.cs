@@ -1,6 +1,6 @@
 using Simulation.Histories;
 using Simulation.Kernel.Randomness;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -1,8 +1,8 @@
+using Simulation.Catalogue;
 using Simulation.Checkers;
-using Simulation.Components;
 using Simulation.Histories;
 using Simulation.Kernel.Faults;
-using Simulation.Scenarios.Options;
+using Simulation.Language.Options;
 using Simulation.Scenarios.Running;
 using Simulation.Tests.Scenarios.FaultEffects;
 

@@ -1,3 +1,4 @@
+using Simulation.Catalogue;
 using Simulation.Components;
 using Simulation.Kernel.Randomness;
 using Simulation.Scenarios.Loading;

@@ -1,4 +1,5 @@
 using Simulation.Histories.Writing;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Tests.Composition.Laws;
 

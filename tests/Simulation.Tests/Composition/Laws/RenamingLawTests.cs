@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

@@ -1,6 +1,7 @@
 using Simulation.Experiments.Availability;
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Time;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

@@ -1,9 +1,10 @@
+using Simulation.Catalogue;
 using Simulation.Checkers;
-using Simulation.Components;
 using Simulation.Histories;
 using Simulation.Histories.Reading;
 using Simulation.Histories.Writing;
 using Simulation.Kernel.Randomness;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Composition.Laws;

@@ -1,11 +1,11 @@
 using System.Text.RegularExpressions;
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Components.Products;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Yaml;
 using Simulation.Testing;
 using Simulation.Tests.Scenarios.FaultEffects;
 

@@ -1,11 +1,12 @@
-using Simulation.Cli.Lab;
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Experiments.Comparisons;
+using Simulation.Experiments.Lab;
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
 using Simulation.Reports.Comparisons;
 using Simulation.Reports.Surveys;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

@@ -2,6 +2,7 @@ using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Charts;
 using Simulation.Reports.Designs;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Reports.Charts;

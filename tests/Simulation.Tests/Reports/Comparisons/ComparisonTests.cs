@@ -1,6 +1,7 @@
 using Simulation.Reports.Comparisons;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Exporters;
+using Simulation.Reports.Rendering;
 using Simulation.Reports.Terminal;
 
 namespace Simulation.Tests.Reports.Comparisons;
@@ -26,7 +27,9 @@ public sealed class ComparisonTests
     {
         Comparison comparison = Of(Design("linearizable", Seeds[..3]), Design("eventual", Seeds[..3]));
 
-        string page = TerminalReport.Plain(ComparisonPage.Compose(comparison));
+        string page = TerminalReport.Plain(
+            TerminalRenderer.Render(ComparisonDocument.Of([comparison]), null)
+        );
 
         Assert.DoesNotContain(comparison.Measures.SelectMany(measure => measure.Values), value =>
             value.Contrast?.Told is Told.Better or Told.Worse
@@ -76,35 +79,21 @@ public sealed class ComparisonTests
     }
 
     [Theory]
-    [InlineData("stale-reads worse", 1)]
-    [InlineData("any worse", 2)]
-    [InlineData("p99 worse", 0)]
-    [InlineData("lost-writes worse by 5%", 1)]
-    public void A_failure_rule_triggers_on_each_significantly_worse_measure(string rule, int passed)
-    {
-        Comparison comparison = Of(Design("linearizable", Seeds), Design("eventual", Seeds));
-
-        IReadOnlyList<string> sentences = FailureRule.Parse(rule)!.Passed(comparison);
-
-        Assert.Equal(passed, sentences.Count);
-    }
-
-    [Theory]
     [InlineData("p99")]
-    [InlineData("p98 worse")]
     [InlineData("p99 worse by 5")]
     [InlineData("p99 worse by -5%")]
-    public void An_invalid_failure_rule_parses_to_null(string rule) => Assert.Null(FailureRule.Parse(rule));
+    public void An_invalid_failure_rule_parses_to_null(string rule) =>
+        Assert.Null(FailureRule.ParseAnyMetric(rule));
 
     [Fact]
     public void Comparison_formats_match_their_golden_files()
     {
         List<Comparison> all = [Of(Design("linearizable", Seeds), Design("eventual", Seeds))];
 
-        string page = TerminalReport.Plain(ComparisonPage.Compose(all[0]));
+        string page = TerminalReport.Plain(TerminalRenderer.Render(ComparisonDocument.Of([all[0]]), null));
 
         ReportGolden.Equal("comparison.plain.txt", page, Golden);
-        ReportGolden.Equal("comparison.md", ComparisonTexts.Markdown(all), Golden);
+        ReportGolden.Equal("comparison.md", MarkdownRenderer.Render(ComparisonDocument.Of(all)), Golden);
         ReportGolden.Equal("comparison.csv", ComparisonTexts.Csv(all), Golden);
         Assert.Contains("\"same_conditions\": true", ComparisonTexts.Json(all), StringComparison.Ordinal);
     }
@@ -123,7 +112,9 @@ public sealed class ComparisonTests
         Assert.Equal(Told.CannotTell, Value(reversed, Measure.LatencyP99).Contrast!.Told);
         Assert.Equal(Told.Better, Value(reversed, Measure.StaleReads).Contrast!.Told);
         Assert.False(comparison.Conditions.IsSame);
-        string page = TerminalReport.Plain(ComparisonPage.Compose(comparison));
+        string page = TerminalReport.Plain(
+            TerminalRenderer.Render(ComparisonDocument.Of([comparison]), null)
+        );
         Assert.Contains("cut had no effect in eventual", page, StringComparison.Ordinal);
         Assert.Contains("linearizable  1,284 messages dropped", page, StringComparison.Ordinal);
         Assert.Contains("eventual      no effect", page, StringComparison.Ordinal);

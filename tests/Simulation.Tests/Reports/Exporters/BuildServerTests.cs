@@ -3,7 +3,7 @@ using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Exporters;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Tests.Reports.Exporters;
 

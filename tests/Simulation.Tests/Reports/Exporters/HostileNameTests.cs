@@ -7,6 +7,7 @@ using Simulation.Reports.Exporters;
 using Simulation.Reports.Files;
 using Simulation.Reports.Html;
 using Simulation.Reports.Terminal;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Reports.Exporters;

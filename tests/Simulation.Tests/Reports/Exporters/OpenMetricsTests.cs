@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Simulation.Reports.Files;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 
 namespace Simulation.Tests.Reports.Exporters;
 

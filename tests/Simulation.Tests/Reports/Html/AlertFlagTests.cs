@@ -4,8 +4,8 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Html;
+using Simulation.Results.Slo;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Slo;
 
 namespace Simulation.Tests.Reports.Html;
 

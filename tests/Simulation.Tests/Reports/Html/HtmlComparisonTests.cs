@@ -1,6 +1,6 @@
 using Simulation.Reports.Comparisons;
 using Simulation.Reports.Designs;
-using Simulation.Reports.Html;
+using Simulation.Reports.Rendering;
 
 namespace Simulation.Tests.Reports.Html;
 
@@ -75,9 +75,11 @@ public sealed class HtmlComparisonTests
                 ]
             );
 
-        string page = HtmlComparison.Write(
-            [new Comparison("sample", [Losing("old", before), Losing("new", after)], 0)],
-            "simlab compare"
+        string page = HtmlRenderer.Render(
+            ComparisonDocument.Of(
+                [new Comparison("sample", [Losing("old", before), Losing("new", after)], 0)],
+                "simlab compare"
+            )
         );
 
         Assert.Contains(expected, page);
@@ -93,7 +95,9 @@ public sealed class HtmlComparisonTests
             Runs = [other.Runs[0] with { LoadFingerprint = "0bad" }, .. other.Runs.Skip(1)],
         };
 
-        string page = HtmlComparison.Write([new Comparison("sample", [first, changed], 0)], "simlab compare");
+        string page = HtmlRenderer.Render(
+            ComparisonDocument.Of([new Comparison("sample", [first, changed], 0)], "simlab compare")
+        );
 
         Assert.Contains($"<td class=\"mono\">{first.Runs[0].LoadFingerprint}</td>", page);
         Assert.Contains("<td class=\"mono bad\">0bad</td>", page);
@@ -105,22 +109,24 @@ public sealed class HtmlComparisonTests
     {
         const string Hostile = "<img src=x onerror=alert(1)>";
 
-        string page = HtmlComparison.Write(
-            [
-                new Comparison(
-                    "sample",
-                    [Design("session", Seeds), Design("eventual", Seeds) with { Label = Hostile }],
-                    0
-                ),
-            ],
-            "simlab compare"
+        string page = HtmlRenderer.Render(
+            ComparisonDocument.Of(
+                [
+                    new Comparison(
+                        "sample",
+                        [Design("session", Seeds), Design("eventual", Seeds) with { Label = Hostile }],
+                        0
+                    ),
+                ],
+                "simlab compare"
+            )
         );
 
         Assert.DoesNotContain("<img", page);
     }
 
     private static string Page(ulong[] seeds) =>
-        HtmlComparison.Write([Compared(seeds)], "simlab compare x.yaml --by \"level\"");
+        HtmlRenderer.Render(ComparisonDocument.Of([Compared(seeds)], "simlab compare x.yaml --by \"level\""));
 
     private static Comparison Compared(ulong[] seeds) =>
         new("sample", [Design("linearizable", seeds), Design("eventual", seeds)], 0);

@@ -1,5 +1,5 @@
-using Simulation.Components.Caches;
-using Simulation.Components.Transactions.Deployment;
+using Simulation.DataTier.Caches;
+using Simulation.DataTier.Transactions.Deployment;
 using Simulation.Kernel.Metrics;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Html;

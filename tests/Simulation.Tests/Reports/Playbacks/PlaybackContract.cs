@@ -1,6 +1,7 @@
 using System.Text;
 using System.Xml.Linq;
 using Simulation.Reports.Playbacks;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Reports.Playbacks;

@@ -2,12 +2,13 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Jint.Runtime;
+using Simulation.Catalogue;
 using Simulation.Cli.Runs;
-using Simulation.Components;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Playbacks;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

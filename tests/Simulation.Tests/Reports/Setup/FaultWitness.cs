@@ -1,6 +1,7 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

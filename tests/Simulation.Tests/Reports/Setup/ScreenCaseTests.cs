@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Reports.Designs;
 using Simulation.Testing;
 

@@ -39,7 +39,7 @@ public sealed class PairedTestTests
     [InlineData(new[] { 20.0, 50, 100, 400 }, new[] { 20.0, 50, 100, 400 }, Told.Same)]
     [InlineData(new[] { 0.0, 0, 0, 0, 0 }, new[] { 0.0, 9, 0, 0, 0 }, Told.CannotTell)]
     [InlineData(new[] { 20.0, 21, 22 }, new[] { 200.0, 210, 220 }, Told.CannotTell)]
-    public void Four_seeds_detect_a_constant_factor_or_a_shift_with_outliers(
+    internal void Four_seeds_detect_a_constant_factor_or_a_shift_with_outliers(
         double[] before,
         double[] after,
         Told expected

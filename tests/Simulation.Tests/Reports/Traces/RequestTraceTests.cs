@@ -2,6 +2,7 @@ using System.Text.Json;
 using Simulation.Reports.Exporters;
 using Simulation.Reports.Files;
 using Simulation.Reports.Traces;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -1,3 +1,4 @@
+using Simulation.Catalogue;
 using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;

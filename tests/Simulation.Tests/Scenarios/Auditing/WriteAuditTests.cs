@@ -1,5 +1,6 @@
 using Simulation.Reports.Designs;
 using Simulation.Reports.Terminal;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -1,8 +1,9 @@
 using System.Text.Json.Nodes;
+using Simulation.Catalogue;
 using Simulation.Components;
+using Simulation.Language.Options;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Yaml;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Scenarios.Bounds;

@@ -4,8 +4,8 @@ using Simulation.Components.Calls;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Language.Options;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Options;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 

@@ -1,14 +1,14 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Simulation.Components;
-using Simulation.Components.Services.Mesh.Sidecars;
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.Failover;
+using Simulation.Catalogue;
 using Simulation.Components.Stores.Levels;
-using Simulation.Components.Transactions.Deployment;
+using Simulation.DataTier.Transactions.Deployment;
 using Simulation.Kernel.Options;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
+using Simulation.Services.Mesh.Sidecars;
+using Simulation.Stores;
+using Simulation.Stores.Failover;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Components.Workloads;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Options;
+using Simulation.Language.Format;
+using Simulation.Language.Options;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 

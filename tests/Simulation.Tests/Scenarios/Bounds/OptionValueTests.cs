@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Simulation.Components.Services.Policies;
 using Simulation.Kernel.Options;
+using Simulation.Services.Policies;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Scenarios.Bounds;

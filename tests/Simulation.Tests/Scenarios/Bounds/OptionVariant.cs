@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 

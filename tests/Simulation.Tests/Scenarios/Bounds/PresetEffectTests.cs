@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.Failover;
-using Simulation.Components.Transactions;
+using Simulation.DataTier.Transactions;
+using Simulation.Language.Options;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Options;
+using Simulation.Stores;
+using Simulation.Stores.Failover;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 

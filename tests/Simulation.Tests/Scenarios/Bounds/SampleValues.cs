@@ -1,12 +1,12 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Simulation.Components.Calls;
-using Simulation.Components.Services.Scaling;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Options;
+using Simulation.Language.Format;
+using Simulation.Language.Options;
+using Simulation.Services.Scaling;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 

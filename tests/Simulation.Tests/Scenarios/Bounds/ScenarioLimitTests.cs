@@ -1,7 +1,7 @@
 using System.Globalization;
-using Simulation.Scenarios.Format;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Format;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Scenarios.Bounds;

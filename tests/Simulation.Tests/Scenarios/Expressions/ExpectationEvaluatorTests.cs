@@ -1,15 +1,15 @@
 using CsCheck;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expectations;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Running;
+using Simulation.Measurement.Expectations;
+using Simulation.Measurement.Expressions;
+using Simulation.Results.Running;
 
 namespace Simulation.Tests.Scenarios.Expressions;
 
 public sealed class ExpectationEvaluatorTests
 {
     private static readonly Window TenSeconds = new(new SimTime(20_000_000_000), new SimTime(30_000_000_000));
-    private static readonly Measurement Latencies = new Measurement.Samples([
+    private static readonly MetricReading Latencies = new MetricReading.Samples([
         .. Enumerable.Range(1, 1_000).Reverse().Select(i => i * 1_000_000L),
     ]);
 
@@ -37,7 +37,10 @@ public sealed class ExpectationEvaluatorTests
     [InlineData("availability == 33.3333%", Judgement.Failed)]
     public void A_ratio_is_compared_without_rounding(string text, Judgement judgement)
     {
-        Evaluation evaluation = Evaluate(text, new FakeMeasurements { Value = new Measurement.Share(1, 3) });
+        Evaluation evaluation = Evaluate(
+            text,
+            new FakeMeasurements { Value = new MetricReading.Share(1, 3) }
+        );
 
         Assert.Equal((judgement, "33.3333%"), (evaluation.Judgement, evaluation.Was));
     }
@@ -54,7 +57,10 @@ public sealed class ExpectationEvaluatorTests
         string was
     )
     {
-        Evaluation evaluation = Evaluate(text, new FakeMeasurements { Value = new Measurement.Total(total) });
+        Evaluation evaluation = Evaluate(
+            text,
+            new FakeMeasurements { Value = new MetricReading.Total(total) }
+        );
 
         Assert.Equal((judgement, was), (evaluation.Judgement, evaluation.Was));
     }
@@ -64,7 +70,7 @@ public sealed class ExpectationEvaluatorTests
     {
         Evaluation evaluation = Evaluate(
             "availability(region=us) >= 99%",
-            new FakeMeasurements { Value = new Measurement.Share(3, 1_000) }
+            new FakeMeasurements { Value = new MetricReading.Share(3, 1_000) }
         );
 
         Assert.Equal(
@@ -82,9 +88,9 @@ public sealed class ExpectationEvaluatorTests
     [InlineData("converged within 1h")]
     public void An_expectation_without_measurements_is_unknown(string text)
     {
-        Measurement empty = text.StartsWith("availability", StringComparison.Ordinal)
-            ? new Measurement.Share(0, 0)
-            : new Measurement.Samples([]);
+        MetricReading empty = text.StartsWith("availability", StringComparison.Ordinal)
+            ? new MetricReading.Share(0, 0)
+            : new MetricReading.Samples([]);
 
         Evaluation missing = Evaluate(text, new FakeMeasurements());
         Evaluation none = Evaluate(text, new FakeMeasurements { Value = empty });
@@ -178,7 +184,7 @@ public sealed class ExpectationEvaluatorTests
                 {
                     Evaluation evaluation = Evaluate(
                         "p99(latency) < 1h",
-                        new FakeMeasurements { Value = new Measurement.Samples(values) }
+                        new FakeMeasurements { Value = new MetricReading.Samples(values) }
                     );
 
                     long p99 = Assert.Single(values.Distinct(), value =>
@@ -201,9 +207,9 @@ public sealed class ExpectationEvaluatorTests
         string was
     )
     {
-        Measurement value = text.Contains("latency", StringComparison.Ordinal)
+        MetricReading value = text.Contains("latency", StringComparison.Ordinal)
             ? Latencies
-            : new Measurement.Total(7);
+            : new MetricReading.Total(7);
 
         Evaluation evaluation = Evaluate(text, new FakeMeasurements { Value = value });
 
@@ -215,7 +221,7 @@ public sealed class ExpectationEvaluatorTests
     {
         Evaluation evaluation = Evaluate(
             "lost / operations <= 1",
-            new FakeMeasurements { Value = new Measurement.Total(0) }
+            new FakeMeasurements { Value = new MetricReading.Total(0) }
         );
 
         Assert.Equal(Judgement.Unknown, evaluation.Judgement);
@@ -226,7 +232,7 @@ public sealed class ExpectationEvaluatorTests
 
     private sealed class FakeMeasurements : IMeasurements
     {
-        public Measurement? Value { get; init; }
+        public MetricReading? Value { get; init; }
 
         public Convergence Agreement { get; init; } = new Convergence.Unmeasured();
 
@@ -236,7 +242,7 @@ public sealed class ExpectationEvaluatorTests
 
         public string? StoppedBecause { get; init; }
 
-        public Measurement? Measure(
+        public MetricReading? Measure(
             string metric,
             IReadOnlyList<(string Key, string Value)> filters,
             Window window

@@ -1,5 +1,5 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Expressions;
+using Simulation.Measurement.Expressions;
 
 namespace Simulation.Tests.Scenarios.Expressions;
 

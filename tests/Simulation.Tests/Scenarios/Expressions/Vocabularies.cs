@@ -1,6 +1,6 @@
-using Simulation.Scenarios.Expectations;
-using Simulation.Scenarios.Expressions;
-using Simulation.Scenarios.Measuring;
+using Simulation.Measurement.Expectations;
+using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Measuring;
 
 namespace Simulation.Tests.Scenarios.Expressions;
 

@@ -1,4 +1,4 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Kernel.Faults;
 using Simulation.Scenarios.Running;
 using Simulation.Tests.Applications;

@@ -1,8 +1,9 @@
+using Simulation.Catalogue;
 using Simulation.Cli.Lab;
-using Simulation.Components;
-using Simulation.Components.Clusters;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel.Faults;
-using Simulation.Scenarios.Options;
+using Simulation.Language.Options;
+using Simulation.Platform.Clusters;
 using Simulation.Testing;
 using Simulation.Tests.Applications;
 

@@ -1,9 +1,10 @@
-using Simulation.Cli.Lab;
-using Simulation.Components;
+using Simulation.Catalogue;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
+using Simulation.Language.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Tests.Applications;
 

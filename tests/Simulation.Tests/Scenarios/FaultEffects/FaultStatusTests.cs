@@ -1,5 +1,5 @@
 using Simulation.Real.Faults;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Simulation.Testing;
 using Simulation.Tests.Applications;
 

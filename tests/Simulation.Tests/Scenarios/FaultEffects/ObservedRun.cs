@@ -1,4 +1,4 @@
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
 using Simulation.Scenarios.Running;

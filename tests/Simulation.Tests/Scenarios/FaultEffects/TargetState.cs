@@ -1,6 +1,6 @@
 using System.Collections;
 using System.Reflection;
-using Simulation.Cli.Lab;
+using Simulation.Experiments.Lab;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Networking;

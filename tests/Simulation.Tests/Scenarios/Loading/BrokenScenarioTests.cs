@@ -1,5 +1,5 @@
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Scenarios.Loading;

@@ -1,3 +1,4 @@
+using Simulation.Catalogue;
 using Simulation.Components;
 using Simulation.Scenarios.Loading;
 using Simulation.Testing;

@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Time;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using Simulation.Tests.Scenarios.Bounds;

@@ -1,4 +1,4 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Tests.Scenarios.Loading;

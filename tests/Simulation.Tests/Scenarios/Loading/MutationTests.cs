@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using CsCheck;
-using Simulation.Scenarios.Expectations;
+using Simulation.Measurement.Expectations;
 using Simulation.Scenarios.Loading;
 using Simulation.Tests.Scenarios.Expressions;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Scenarios.Loading;
 using Simulation.Testing;
 

@@ -1,10 +1,10 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Components.Workloads.Generators;
 using Simulation.Kernel.Randomness;
+using Simulation.Language.Options;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Options;
 using Simulation.Tests.Cli;
 
 namespace Simulation.Tests.Scenarios.Loading;

@@ -1,6 +1,6 @@
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Matrix;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Tests.Scenarios.Matrix;
 
@@ -96,7 +96,7 @@ public sealed class MatrixExpanderTests
     {
         var root = (YamlMap)YamlReader.Read("a.yaml", Parameters + "matrix: {" + matrix + "}\n", _problems)!;
         IReadOnlyList<Parameter> parameters = Parameter.Declared(root, _problems);
-        parameters = ParameterOverrides.Apply(parameters, sets, _problems);
+        parameters = ParameterOverrides.Apply(parameters, sets, _problems, scenario: null);
         return
         [
             .. new MatrixExpander(parameters, _problems)

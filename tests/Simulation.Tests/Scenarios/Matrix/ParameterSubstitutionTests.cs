@@ -1,6 +1,6 @@
-using Simulation.Scenarios.Matrix;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Matrix;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Tests.Scenarios.Matrix;
 
@@ -39,7 +39,7 @@ public sealed class ParameterSubstitutionTests
         var root = (YamlMap)YamlReader.Read("a.yaml", text, _problems)!;
         var substitution = new ParameterSubstitution(Parameter.Declared(root, _problems), _problems);
         YamlMap map = substitution.ApplyToMap(root.Without("params"));
-        substitution.ReportUnused();
+        substitution.ReportUnusedTo(_problems);
         return map;
     }
 }

@@ -1,6 +1,6 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Recovery;
+using Simulation.Results.Recovery;
 
 namespace Simulation.Tests.Scenarios.Metamorphic;
 

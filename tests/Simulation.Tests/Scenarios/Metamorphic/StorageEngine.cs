@@ -1,5 +1,5 @@
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.Failover;
+using Simulation.Stores;
+using Simulation.Stores.Failover;
 
 namespace Simulation.Tests.Scenarios.Metamorphic;
 

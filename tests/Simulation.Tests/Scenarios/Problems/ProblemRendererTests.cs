@@ -1,5 +1,5 @@
 using System.Reflection;
-using Simulation.Scenarios.Problems;
+using Simulation.Language.Problems;
 
 namespace Simulation.Tests.Scenarios.Problems;
 

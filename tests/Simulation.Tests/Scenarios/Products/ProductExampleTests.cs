@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Components.Products;
+using Simulation.Language.Options;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Options;
 using Simulation.Testing;
 using Simulation.Tests.Scenarios.Bounds;
 

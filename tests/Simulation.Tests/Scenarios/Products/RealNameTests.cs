@@ -1,11 +1,11 @@
+using Simulation.Catalogue;
 using Simulation.Cli.Explaining;
-using Simulation.Components;
 using Simulation.Components.Workloads;
+using Simulation.Language.Options;
+using Simulation.Language.Problems;
+using Simulation.Language.Products;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Options;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Products;
-using Simulation.Scenarios.Yaml;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Scenarios.Products;

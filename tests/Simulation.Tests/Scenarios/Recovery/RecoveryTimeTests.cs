@@ -1,10 +1,11 @@
 using Simulation.Components;
-using Simulation.Components.Stores.PrimaryBackup;
 using Simulation.Components.Stores.Raft;
 using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Recovery;
+using Simulation.Measurement.Recovery;
+using Simulation.Results.Recovery;
+using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.Tests.Scenarios.Recovery;
 

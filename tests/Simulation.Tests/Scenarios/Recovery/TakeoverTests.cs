@@ -1,7 +1,7 @@
 using Simulation.Components;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Recovery;
+using Simulation.Measurement.Recovery;
 
 namespace Simulation.Tests.Scenarios.Recovery;
 

@@ -2,7 +2,7 @@ using Simulation.Checkers;
 using Simulation.Histories;
 using Simulation.Histories.Reading;
 using Simulation.Histories.Writing;
-using Simulation.Scenarios.Running;
+using Simulation.Results.Running;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Scenarios.Running;

@@ -1,7 +1,8 @@
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Scenarios.Running;

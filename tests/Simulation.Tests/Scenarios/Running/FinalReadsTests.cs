@@ -1,6 +1,6 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Facts;
+using Simulation.Measurement.Facts;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Scenarios.Running;

@@ -1,6 +1,7 @@
 using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Reports;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

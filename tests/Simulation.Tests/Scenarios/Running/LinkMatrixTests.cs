@@ -1,5 +1,5 @@
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Format;
+using Simulation.Language.Format;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -1,3 +1,4 @@
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -1,10 +1,11 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
+using Simulation.Measurement.Facts;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Json;
 using Simulation.Reports.Terminal;
-using Simulation.Scenarios.Facts;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;

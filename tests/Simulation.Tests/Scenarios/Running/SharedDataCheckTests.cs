@@ -2,6 +2,7 @@ using Simulation.Checkers;
 using Simulation.Checkers.Staleness;
 using Simulation.Histories;
 using Simulation.Reports.Exporters;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

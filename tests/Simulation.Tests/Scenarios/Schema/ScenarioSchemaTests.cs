@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using NJsonSchema;
-using Simulation.Components;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Catalogue;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Testing;
 using Simulation.Tests.Scenarios.Loading;
 using Laboratory = Simulation.Cli.Lab.Laboratory;

@@ -1,4 +1,4 @@
-using Simulation.Components;
+using Simulation.Catalogue;
 using Simulation.Components.Products;
 using Simulation.Testing;
 using Simulation.Tests.Cli;

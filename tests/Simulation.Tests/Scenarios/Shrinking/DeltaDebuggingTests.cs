@@ -1,5 +1,5 @@
 using CsCheck;
-using Simulation.Scenarios.Shrinking;
+using Simulation.Language.Shrinking;
 
 namespace Simulation.Tests.Scenarios.Shrinking;
 

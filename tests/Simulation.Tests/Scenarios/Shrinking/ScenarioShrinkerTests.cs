@@ -1,4 +1,4 @@
-using Simulation.Scenarios.Shrinking;
+using Simulation.Language.Shrinking;
 
 namespace Simulation.Tests.Scenarios.Shrinking;
 

@@ -1,7 +1,7 @@
 using CsCheck;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Scenarios.Slo;
+using Simulation.Language.Slo;
 
 namespace Simulation.Tests.Scenarios.Slo;
 

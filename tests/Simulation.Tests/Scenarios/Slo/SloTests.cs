@@ -1,8 +1,9 @@
-using Simulation.Components;
+using Simulation.Catalogue;
+using Simulation.Language.Problems;
+using Simulation.Results.Running;
+using Simulation.Results.Slo;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
-using Simulation.Scenarios.Slo;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Scenarios.Slo;

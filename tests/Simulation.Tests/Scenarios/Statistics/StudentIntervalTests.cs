@@ -1,5 +1,5 @@
 using Simulation.Kernel.Randomness;
-using Simulation.Scenarios.Statistics;
+using Simulation.Results.Statistics;
 
 namespace Simulation.Tests.Scenarios.Statistics;
 

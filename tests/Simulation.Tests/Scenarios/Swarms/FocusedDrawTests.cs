@@ -1,12 +1,12 @@
 using System.Security.Cryptography;
 using System.Text;
-using Simulation.Components;
-using Simulation.Components.Stores;
+using Simulation.Catalogue;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
+using Simulation.Stores;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Scenarios.Swarms;

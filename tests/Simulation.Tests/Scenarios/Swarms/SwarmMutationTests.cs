@@ -1,6 +1,6 @@
-using Simulation.Components;
+using Simulation.Catalogue;
+using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 

@@ -3,6 +3,7 @@ using Simulation.Experiments.Comparisons;
 using Simulation.Reports;
 using Simulation.Reports.Comparisons;
 using Simulation.Reports.Json;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;

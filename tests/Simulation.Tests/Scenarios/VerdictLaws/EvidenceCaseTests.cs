@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Simulation.Reports;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using Simulation.Tests.Cli;

@@ -1,5 +1,6 @@
 using Simulation.Kernel.Metrics;
-using Simulation.Scenarios.Measuring;
+using Simulation.Measurement.Measuring;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
 namespace Simulation.Tests.Scenarios.VerdictLaws;

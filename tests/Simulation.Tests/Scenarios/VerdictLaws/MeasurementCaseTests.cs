@@ -1,6 +1,7 @@
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
-using static Simulation.Scenarios.Running.Judgement;
+using static Simulation.Results.Running.Judgement;
 
 namespace Simulation.Tests.Scenarios.VerdictLaws;
 

@@ -1,6 +1,6 @@
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
 using Simulation.Tests.Cli;
 
 namespace Simulation.Tests.Scenarios.Yaml;

@@ -1,5 +1,5 @@
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Tests.Scenarios.Yaml;
 

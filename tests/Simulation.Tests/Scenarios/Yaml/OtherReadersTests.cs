@@ -1,5 +1,5 @@
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 using Simulation.Tests.Scenarios.Loading;
 using YamlDotNet.RepresentationModel;
 
@@ -50,7 +50,7 @@ public sealed class OtherReadersTests
             _ => $"'{node}'",
         };
 
-    private static string Format(Simulation.Scenarios.Yaml.YamlNode node) =>
+    private static string Format(Simulation.Language.Yaml.YamlNode node) =>
         node switch
         {
             YamlMap map => "{"

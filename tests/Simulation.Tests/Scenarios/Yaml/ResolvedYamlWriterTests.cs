@@ -1,6 +1,6 @@
 using CsCheck;
-using Simulation.Scenarios.Problems;
-using Simulation.Scenarios.Yaml;
+using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
 
 namespace Simulation.Tests.Scenarios.Yaml;
 

@@ -1,5 +1,5 @@
-using Simulation.Components.Stores;
-using Simulation.Components.Stores.Products;
+using Simulation.Stores;
+using Simulation.Stores.Products;
 
 namespace Simulation.Tests.Composition.Laws.Physics;
 

@@ -1,5 +1,6 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Time;
+using Simulation.Platform.Clusters.Objects;
 
 namespace Simulation.Components.Clusters.Reconciling;
 
