@@ -113,7 +113,7 @@ internal sealed partial class TestBody : ITestBody
     private static KindCatalog CreateKinds()
     {
         KindCatalog kinds = ApplicationKinds.AddTo(LabCatalog.Kinds);
-        return kinds with { Components = [.. kinds.Components, new Definition().ToKind()] };
+        return kinds with { Components = [.. kinds.Components, new Definition()] };
     }
 
     private static Component Deploy(ComponentDeployment deployment, TestBodyOptions options)

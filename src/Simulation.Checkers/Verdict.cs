@@ -3,7 +3,7 @@ using Simulation.Histories;
 namespace Simulation.Checkers;
 
 /// <summary>The result of checking a history against a model.</summary>
-public abstract record Verdict
+public closed record Verdict
 {
     private Verdict() { }
 

@@ -1,13 +1,10 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Placement;
-using Simulation.Components.Products;
-using Simulation.Components.Scrapes;
 using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
-using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
 
@@ -18,83 +15,10 @@ namespace Simulation.Components;
 /// public static property. All runs share one definition, so it must not have mutable state.
 /// </summary>
 /// <typeparam name="TOptions">The record that the scenario's keys are read into.</typeparam>
-public abstract class ComponentDefinition<TOptions>
+public abstract class ComponentDefinition<TOptions> : ComponentKind
     where TOptions : class
 {
-    /// <summary>The value of <c>kind:</c>, in kebab-case.</summary>
-    public abstract string Name { get; }
-
-    /// <summary>A one-sentence description.</summary>
-    public abstract string Summary { get; }
-
-    /// <summary>The names of the events that the component's processes emit.</summary>
-    public virtual IReadOnlyList<string> Events => [];
-
-    /// <summary>The events that mark the end of each recovery phase.</summary>
-    public virtual RecoveryMarks RecoveryEvents => new();
-
-    /// <summary>The roles that the component's processes can have. Faults can target these roles.</summary>
-    public virtual IReadOnlyList<string> Roles => [];
-
-    /// <summary>The protocols that the options can select.</summary>
-    public virtual IReadOnlyList<ComponentProtocol> Protocols => [];
-
-    /// <summary>Every result that <see cref="ExposedApi"/> can have.</summary>
-    public virtual IReadOnlyList<ClientLanguage> PossibleApis => [ClientLanguage.Keys];
-
-    /// <summary>Whether the component stores client data or a copy of it, as opposed to only forwarding it.</summary>
-    public virtual bool HoldsData => true;
-
-    /// <inheritdoc cref="ComponentKind.SyncsOwnState"/>
-    internal virtual bool SyncsOwnState => false;
-
-    /// <inheritdoc cref="ComponentKind.NeedsCaller"/>
-    internal virtual bool NeedsCaller => false;
-
-    /// <summary>Whether the component accepts only single-key transactions.</summary>
-    public virtual bool IsSingleKeyOnly => false;
-
-    /// <summary>Whether the component has an <c>alerts</c> option and emits <see cref="AlertEvents"/>.</summary>
-    public virtual bool RaisesAlerts => false;
-
-    /// <summary>
-    /// The component's function in a scenario, which lets other options refer to it implicitly. It is a
-    /// <see cref="ComponentPart"/> constant or a custom name. Null if the component must always be named.
-    /// </summary>
-    public virtual string? Part => null;
-
-    /// <summary>The option whose keys name the <see cref="Subcomponents"/>, or null if there are none.</summary>
-    public virtual string? SubcomponentsKey => null;
-
-    /// <summary>Default option values that apply if the nodes are created for this component.</summary>
-    public virtual IReadOnlyList<KeyValuePair<string, string>> DefaultsOnOwnNodes => [];
-
-    /// <summary>The series and labels that queries can use, for <c>explain</c> and the reference.</summary>
-    public virtual IReadOnlyList<QueryTerm> QueryTerms => [];
-
-    /// <summary>The metrics that the component records, which expectations can use.</summary>
-    public virtual IReadOnlyList<ComponentMetric> Metrics => [];
-
-    /// <summary>The values and charts that reports show first for the component, most important first.</summary>
-    public virtual IReadOnlyList<Headline> Headlines => [];
-
-    /// <summary>The builders of the component's report tables. A builder returns null to omit its table.</summary>
-    public virtual IReadOnlyList<Func<ComponentNumbers, ComponentTable?>> Tables => [];
-
-    /// <inheritdoc cref="ComponentKind.BalancesCallsOfUsed"/>
-    internal virtual bool BalancesCallsOfUsed => false;
-
-    /// <inheritdoc cref="ComponentKind.Programs"/>
-    public virtual ProgramOptions? Programs => null;
-
-    /// <inheritdoc cref="ComponentKind.Models"/>
-    internal virtual IEnumerable<ProductModel> Products => [];
-
-    /// <inheritdoc cref="ComponentKind.Gaps"/>
-    internal virtual IReadOnlyList<GapCondition> Gaps => [];
-
-    /// <inheritdoc cref="ComponentKind.ProtocolKey"/>
-    internal virtual string ProtocolKey => "protocol";
+    internal sealed override Type OptionsType => typeof(TOptions);
 
     /// <summary>Deploys the component's processes. The options have been validated.</summary>
     public abstract Component Deploy(ComponentDeployment deployment, TOptions options);
@@ -122,9 +46,6 @@ public abstract class ComponentDefinition<TOptions>
     /// <summary>Returns whether the component supports queries and scans.</summary>
     public virtual bool SupportsQueries(TOptions options) => false;
 
-    /// <summary>Describes the options that enable some operations, such as <c>by protocol raft</c>, or null.</summary>
-    public virtual string? DescribeSupport(IReadOnlyList<KvFunction> functions) => null;
-
     /// <summary>Returns the consistency or isolation level that the options select, or an empty string.</summary>
     public virtual string Guarantee(TOptions options) => "";
 
@@ -137,7 +58,7 @@ public abstract class ComponentDefinition<TOptions>
     /// <summary>Returns the kind of request that the component sends to a dependency.</summary>
     public virtual ClientLanguage RequiredApi(TOptions options, string dependency) => ClientLanguage.Keys;
 
-    /// <summary>Returns the kinds of request that can replace <see cref="RequiredApi"/>.</summary>
+    /// <summary>Returns the kinds of request that can replace <see cref="RequiredApi(TOptions, string)"/>.</summary>
     public virtual IReadOnlyList<ClientLanguage> AlternativeApis(TOptions options, string dependency) => [];
 
     /// <summary>
@@ -153,10 +74,10 @@ public abstract class ComponentDefinition<TOptions>
     /// </summary>
     public virtual IReadOnlyList<WriteFlow> WriteFlows(TOptions options, string name) => [];
 
-    /// <summary>Returns the events that the options define, in addition to <see cref="Events"/>.</summary>
+    /// <summary>Returns the events that the options define, in addition to <see cref="ComponentKind.Events"/>.</summary>
     public virtual IEnumerable<string> CustomEvents(TOptions options) => [];
 
-    /// <summary>Returns the subcomponents that the option <see cref="SubcomponentsKey"/> defines.</summary>
+    /// <summary>Returns the subcomponents that the option <see cref="ComponentKind.SubcomponentsKey"/> defines.</summary>
     public virtual IReadOnlyList<ComponentPiece> Subcomponents(TOptions options) => [];
 
     /// <summary>Returns the part that a fault with <c>service</c> affects, or null for the whole component.</summary>
@@ -179,19 +100,9 @@ public abstract class ComponentDefinition<TOptions>
 
     /// <summary>
     /// Returns the component's contributions to the scenario's limited totals, given the number of nodes in its
-    /// <c>runs-on</c>. The replicas in <see cref="Placements"/> are already counted.
+    /// <c>runs-on</c>. The replicas in <see cref="Placements(TOptions)"/> are already counted.
     /// </summary>
     public virtual IReadOnlyList<ComponentCount> ResourceCounts(TOptions options, int nodes) => [];
-
-    /// <summary>Returns the number of nodes to create if the scenario has no topology.</summary>
-    public virtual int DefaultNodeCount(WrittenOptions written) =>
-        written.Count("replication.factor") ?? ComponentKind.CopiesUsual;
-
-    /// <summary>Returns default option values that apply if a workload writes values of the given size.</summary>
-    public virtual IReadOnlyList<KeyValuePair<string, string>> DefaultsForValueSize(
-        WrittenOptions written,
-        string size
-    ) => [];
 
     /// <summary>Returns an error message if the options of a dependency are incompatible, or null.</summary>
     public virtual string? CheckDependency(TOptions options, string dependency, object dependencyOptions) =>
@@ -215,117 +126,157 @@ public abstract class ComponentDefinition<TOptions>
     /// <summary>Checks the queries in the options against the rest of the scenario, and returns the errors.</summary>
     public virtual IEnumerable<TextMistake> CheckQueries(TOptions options, ScenarioOutline outline) => [];
 
-    /// <inheritdoc cref="ComponentKind.EndpointsOf"/>
+    /// <summary>
+    /// Returns the component's endpoints, given its options. The first one serves requests that name none. A
+    /// component with endpoints can be deployed before the components that it calls, unless it forwards to a store.
+    /// </summary>
     internal virtual IReadOnlyList<EndpointOutline> EndpointOutlines(TOptions options) => [];
 
-    /// <inheritdoc cref="ComponentKind.AbsentNamesOf"/>
+    /// <summary>Returns the <see cref="ComponentKind.Roles"/> and <see cref="ComponentKind.Events"/> that the options rule out.</summary>
     internal virtual IEnumerable<string> AbsentNames(TOptions options) => [];
 
-    /// <inheritdoc cref="ComponentKind.AbilitiesOf"/>
+    /// <summary>Returns what a component can do with the given options, or null if its kind does not say.</summary>
     internal virtual StoreAbilities? Abilities(TOptions options) => null;
 
-    /// <inheritdoc cref="ComponentKind.ShardsOf"/>
+    /// <summary>Returns the initial shards, given the options and all servers. Null if they cannot change.</summary>
     internal virtual ShardRoster? Shards(TOptions options, IReadOnlyList<NodeSite> nodes) => null;
 
-    /// <inheritdoc cref="ComponentKind.ReshardingRefusalOf"/>
+    /// <summary>Returns why the component's product cannot be resharded, or null if no reason is known.</summary>
     internal virtual FaultShortfall? ReshardingRefusal(TOptions options) => null;
 
-    /// <inheritdoc cref="ComponentKind.PromotionRefusalOf"/>
+    /// <summary>Returns the product's reason for a component whose replicas cannot be promoted, or null.</summary>
     internal virtual FaultShortfall? PromotionRefusal(TOptions options) => null;
 
-    /// <inheritdoc cref="ComponentKind.IgnoredOptionsOf"/>
+    /// <summary>Returns the values that a component accepts but does not honour.</summary>
     internal virtual IEnumerable<IgnoredOption> IgnoredOptions(TOptions options) => [];
 
-    /// <inheritdoc cref="ComponentKind.OfferOf"/>
+    /// <summary>
+    /// Returns the consistency that callers may request, given the options and the topology's servers.
+    /// </summary>
     internal virtual ConsistencyOffer Offer(TOptions options, IReadOnlyList<NodeSite> nodes) =>
         ConsistencyOffer.None;
 
-    /// <inheritdoc cref="ComponentKind.FactsOf"/>
+    /// <summary>Returns the size, replication and limits that the options select, for the setup of reports.</summary>
     internal virtual IEnumerable<SetupFact> Facts(TOptions options) => [];
 
-    /// <inheritdoc cref="ComponentKind.AssuranceOf"/>
+    /// <summary>Returns what the options guarantee to a caller that requests a consistency. Null if unknown.</summary>
     internal virtual Assurance? Assures(TOptions options, RequestConsistency? requested) => null;
 
-    /// <inheritdoc cref="ComponentKind.SizingOf"/>
+    /// <summary>Returns how a search may size a component, or null if <see cref="ComponentKind.HoldsData"/> decides that.</summary>
     internal virtual ComponentSizing? Sizing(TOptions options) => null;
 
     /// <summary>Returns the catalogue entry.</summary>
-    public ComponentKind ToKind() => WithInternalFunctions(CreateKind());
+    public ComponentKind ToKind() => this;
 
-    private ComponentKind CreateKind() =>
-        new(Name, Summary, typeof(TOptions), (deployment, own) => Deploy(deployment, Typed(own)), Events)
-        {
-            Recovery = RecoveryEvents,
-            Roles = Roles,
-            Protocols = Protocols,
-            Languages = PossibleApis,
-            HoldsData = HoldsData,
-            SyncsOwnState = SyncsOwnState,
-            NeedsCaller = NeedsCaller,
-            TakesOneKey = IsSingleKeyOnly,
-            RaisesAlerts = RaisesAlerts,
-            Part = Part,
-            Parts = SubcomponentsKey is { } key ? new(key, own => Subcomponents(Typed(own))) : null,
-            OptionsOnOwnNodes = DefaultsOnOwnNodes,
-            QueryTerms = QueryTerms,
-            Metrics = Metrics,
-            Headlines = Headlines,
-            Tables = Tables,
-            Programs = Programs,
-            BalancesCallsOfUsed = BalancesCallsOfUsed,
-            Models = Products,
-            Gaps = Gaps,
-            ProtocolKey = ProtocolKey,
-            LanguageOf = own => ExposedApi(Typed(own)),
-            AcceptsCalls = own => AcceptedCalls(Typed(own)),
-            Serves = (own, function, supports) => Supports(Typed(own), function, supports),
-            AnswersQueries = own => SupportsQueries(Typed(own)),
-            OptionsServing = DescribeSupport,
-            PromiseOf = own => Guarantee(Typed(own)),
-            UsesOf = own => Dependencies(Typed(own)),
-            CallsOf = own => CallsPerRequest(Typed(own)),
-            SpeaksTo = (own, name) => RequiredApi(Typed(own), name),
-            SpeaksAlso = (own, name) => AlternativeApis(Typed(own), name),
-            UsesClientFor = (own, name) => UsesClient(Typed(own), name),
-            Flows = (name, own) => own is TOptions typed ? WriteFlows(typed, name) : [],
-            EventsOf = own => CustomEvents(Typed(own)),
-            FaultScopeOf = own => FaultScope(Typed(own)),
-            IsolationOf = own => RequiredIsolation(Typed(own)),
-            CopiesOf = own => Replicas(Typed(own)),
-            NodesNeeded = own => own is TOptions typed ? MinimumNodes(typed) : null,
-            PlacementsOf = own => own is TOptions typed ? Placements(typed) : [],
-            CountsOf = (own, nodes) => own is TOptions typed ? ResourceCounts(typed, nodes) : [],
-            NodesWanted = DefaultNodeCount,
-            OptionsByValueSize = DefaultsForValueSize,
-            MisfitOf = (own, name, other) => CheckDependency(Typed(own), name, other),
-            ConnectionProblemOf = (own, target) => CheckConnection(Typed(own), target),
-            MisfitBeside = (own, other) => CheckConflict(Typed(own), Typed(other)),
-            ProducerMisfitsOf = (own, producer) => CheckProducer(Typed(own), producer),
-            TopologyProblemOf = (own, nodes) => CheckTopology(Typed(own), nodes),
-            QueryMistakesOf = (own, outline) => CheckQueries(Typed(own), outline),
-        };
+    internal sealed override Component Deploy(ComponentDeployment deployment, object options) =>
+        Deploy(deployment, (TOptions)options);
 
-    /// <summary>Returns a catalogue entry with the functions that only simlab's own kinds can override.</summary>
-    private ComponentKind WithInternalFunctions(ComponentKind kind) =>
-        kind with
-        {
-            EndpointsOf = own => own is TOptions typed ? EndpointOutlines(typed) : [],
-            AbsentNamesOf = own => own is TOptions typed ? AbsentNames(typed) : [],
-            AbilitiesOf = own => own is TOptions typed ? Abilities(typed) : null,
-            ShardsOf = (own, nodes) => own is TOptions typed ? Shards(typed, nodes) : null,
-            ReshardingRefusalOf = own => ReshardingRefusal(Typed(own)),
-            PromotionRefusalOf = own => PromotionRefusal(Typed(own)),
-            IgnoredOptionsOf = own => IgnoredOptions(Typed(own)),
-            FactsOf = own => own is TOptions typed ? Facts(typed) : [],
-            AssuranceOf = (own, requested) => own is TOptions typed ? Assures(typed, requested) : null,
-            SizingOf = own => own is TOptions typed ? Sizing(typed) : null,
-            OfferOf = (own, nodes) => Offer(Typed(own), nodes),
-        };
+    internal sealed override ClientLanguage ExposedApi(object options) => ExposedApi((TOptions)options);
 
-    /// <summary>
-    /// Casts the options. A kind that an extension derives with <c>with</c> may have another options record. The
-    /// members that it inherits then see default options, and declare no flows, placements or resources.
-    /// </summary>
-    private static TOptions Typed(object options) =>
-        options as TOptions ?? Activator.CreateInstance<TOptions>();
+    internal sealed override CallKinds AcceptedCalls(object options) => AcceptedCalls((TOptions)options);
+
+    internal sealed override bool Supports(
+        object options,
+        KvFunction function,
+        Func<string, KvFunction, bool> dependencySupports
+    ) => Supports((TOptions)options, function, dependencySupports);
+
+    internal sealed override bool SupportsQueries(object options) => SupportsQueries((TOptions)options);
+
+    internal sealed override string Guarantee(object options) => Guarantee((TOptions)options);
+
+    internal sealed override IReadOnlyList<string> Dependencies(object options) =>
+        Dependencies((TOptions)options);
+
+    internal sealed override IReadOnlyList<string> CallsPerRequest(object options) =>
+        CallsPerRequest((TOptions)options);
+
+    internal sealed override ClientLanguage RequiredApi(object options, string dependency) =>
+        RequiredApi((TOptions)options, dependency);
+
+    internal sealed override IReadOnlyList<ClientLanguage> AlternativeApis(
+        object options,
+        string dependency
+    ) => AlternativeApis((TOptions)options, dependency);
+
+    internal sealed override bool UsesClient(object options, string dependency) =>
+        UsesClient((TOptions)options, dependency);
+
+    internal sealed override IReadOnlyList<WriteFlow> WriteFlows(object options, string name) =>
+        WriteFlows((TOptions)options, name);
+
+    internal sealed override IEnumerable<string> CustomEvents(object options) =>
+        CustomEvents((TOptions)options);
+
+    internal sealed override IReadOnlyList<ComponentPiece> Subcomponents(object options) =>
+        Subcomponents((TOptions)options);
+
+    internal sealed override string? FaultScope(object options) => FaultScope((TOptions)options);
+
+    internal sealed override Isolation RequiredIsolation(object options) =>
+        RequiredIsolation((TOptions)options);
+
+    internal sealed override (IReadOnlyList<string> Places, int? Count) Replicas(object options) =>
+        Replicas((TOptions)options);
+
+    internal sealed override NodeNeed? MinimumNodes(object options) => MinimumNodes((TOptions)options);
+
+    internal sealed override IReadOnlyList<PlacementNeed> Placements(object options) =>
+        Placements((TOptions)options);
+
+    internal sealed override IReadOnlyList<ComponentCount> ResourceCounts(object options, int nodes) =>
+        ResourceCounts((TOptions)options, nodes);
+
+    internal sealed override string? CheckDependency(
+        object options,
+        string dependency,
+        object dependencyOptions
+    ) => CheckDependency((TOptions)options, dependency, dependencyOptions);
+
+    internal sealed override ConnectionProblem? CheckConnection(object options, CalledComponent target) =>
+        CheckConnection((TOptions)options, target);
+
+    internal sealed override string? CheckConflict(object options, object other) =>
+        CheckConflict((TOptions)options, (TOptions)other);
+
+    internal sealed override IReadOnlyList<(string Key, string Message)> CheckProducer(
+        object options,
+        ProducerOptions producer
+    ) => CheckProducer((TOptions)options, producer);
+
+    internal sealed override TopologyProblem? CheckTopology(object options, IReadOnlyList<NodeSite> nodes) =>
+        CheckTopology((TOptions)options, nodes);
+
+    internal sealed override IEnumerable<TextMistake> CheckQueries(object options, ScenarioOutline outline) =>
+        CheckQueries((TOptions)options, outline);
+
+    internal sealed override IReadOnlyList<EndpointOutline> EndpointOutlines(object options) =>
+        EndpointOutlines((TOptions)options);
+
+    internal sealed override IEnumerable<string> AbsentNames(object options) =>
+        AbsentNames((TOptions)options);
+
+    internal sealed override StoreAbilities? Abilities(object options) => Abilities((TOptions)options);
+
+    internal sealed override ShardRoster? Shards(object options, IReadOnlyList<NodeSite> nodes) =>
+        Shards((TOptions)options, nodes);
+
+    internal sealed override FaultShortfall? ReshardingRefusal(object options) =>
+        ReshardingRefusal((TOptions)options);
+
+    internal sealed override FaultShortfall? PromotionRefusal(object options) =>
+        PromotionRefusal((TOptions)options);
+
+    internal sealed override IEnumerable<IgnoredOption> IgnoredOptions(object options) =>
+        IgnoredOptions((TOptions)options);
+
+    internal sealed override ConsistencyOffer Offer(object options, IReadOnlyList<NodeSite> nodes) =>
+        Offer((TOptions)options, nodes);
+
+    internal sealed override IEnumerable<SetupFact> Facts(object options) => Facts((TOptions)options);
+
+    internal sealed override Assurance? Assures(object options, RequestConsistency? requested) =>
+        Assures((TOptions)options, requested);
+
+    internal sealed override ComponentSizing? Sizing(object options) => Sizing((TOptions)options);
 }

@@ -2,16 +2,6 @@ using Simulation.Components.Stores.Levels;
 
 namespace Simulation.Components;
 
-/// <content>The endpoints of a component.</content>
-public sealed partial record ComponentKind
-{
-    /// <summary>
-    /// Returns the component's endpoints, given its options. The first one serves requests that name none. A
-    /// component with endpoints can be deployed before the components that it calls, unless it forwards to a store.
-    /// </summary>
-    internal Func<object, IReadOnlyList<EndpointOutline>> EndpointsOf { get; init; } = _ => [];
-}
-
 /// <summary>The options of a component that can name the endpoint that it calls, under <c>endpoint</c>.</summary>
 internal interface IEndpointCaller
 {

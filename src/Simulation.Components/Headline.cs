@@ -24,7 +24,7 @@ public sealed record Headline
     /// <summary>The divisor of a quotient, or the target of a shortfall. Null for other statistics.</summary>
     public string? SecondMetric { get; private init; }
 
-    /// <summary>The names of the events, from <see cref="ComponentKind.Happenings"/>. Empty for a metric.</summary>
+    /// <summary>The names of the events, from <see cref="ComponentKind.Events"/>. Empty for a metric.</summary>
     public IReadOnlyList<string> EventNames { get; private init; } = [];
 
     /// <summary>The title of the chart over time, or null if there is no chart.</summary>

@@ -49,7 +49,7 @@ public sealed record KindCatalog
         ];
 
     /// <summary>The values of <c>product:</c>, in display order.</summary>
-    internal IEnumerable<ProductModel> Models => Components.SelectMany(kind => kind.Models);
+    internal IEnumerable<ProductModel> Models => Components.SelectMany(kind => kind.Products);
 
     /// <summary>Returns the product that a value of <c>product:</c> names, or null.</summary>
     internal ProductModel? FindModel(string name) => Models.FirstOrDefault(model => model.Name == name);

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Simulation.Kernel;
 using Simulation.Kernel.Archives;
 
 namespace Simulation.Histories;
@@ -126,7 +125,6 @@ internal sealed class PackedValues
             Shape.Text => Value.Of(NameOf((int)rest, ref reader)!),
             Shape.List => ReadList((int)rest, ref reader, lists),
             Shape.Large => _largeValues[(int)rest],
-            _ => throw new InvariantViolation("every value type is handled"),
         };
     }
 

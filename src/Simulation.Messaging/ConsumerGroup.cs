@@ -19,11 +19,11 @@ namespace Simulation.Messaging;
 internal static class ConsumerGroup
 {
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new ConsumerGroupDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new ConsumerGroupDefinition();
 }
 
 /// <summary>Defines <c>kind: consumers</c>.</summary>
-internal sealed class ConsumerGroupDefinition : ComponentDefinition<ConsumersOptions>
+internal sealed class ConsumerGroupDefinition : ModelDefinition<ConsumersOptions>
 {
     public override string Name => "consumers";
 

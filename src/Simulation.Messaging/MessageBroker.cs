@@ -25,11 +25,11 @@ namespace Simulation.Messaging;
 internal static class MessageBroker
 {
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new MessageBrokerDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new MessageBrokerDefinition();
 }
 
 /// <summary>Defines <c>kind: message-broker</c>.</summary>
-internal sealed class MessageBrokerDefinition : ComponentDefinition<MessageBrokerOptions>
+internal sealed class MessageBrokerDefinition : ModelDefinition<MessageBrokerOptions>
 {
     private static readonly string[] LogEvents =
     [

@@ -24,7 +24,6 @@ internal static class OperationWords
             Outcome.Refused => operation.Error is { Length: > 0 } error
                 ? $"{what}, refused: {error}"
                 : $"{what}, refused",
-            _ => throw new ArgumentOutOfRangeException(nameof(operation), "unknown outcome"),
         };
     }
 

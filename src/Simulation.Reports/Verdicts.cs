@@ -87,7 +87,6 @@ public static class Verdicts
             ExitCode.LabBug => "internal error in simlab.",
             ExitCode.CannotWrite => "cannot write results.",
             ExitCode.Interrupted => "interrupted.",
-            _ => throw new ArgumentOutOfRangeException(nameof(exit), exit, "unknown exit code"),
         };
 
     /// <summary>

@@ -47,11 +47,11 @@ internal static class Service
     public const string Replaced = Autoscaler.ReplacedEvent;
 
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new ServiceDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new ServiceDefinition();
 }
 
 /// <summary>Defines <c>kind: service</c>.</summary>
-internal sealed class ServiceDefinition : ComponentDefinition<ServiceOptions>
+internal class ServiceDefinition : ModelDefinition<ServiceOptions>
 {
     public override string Name => "service";
 

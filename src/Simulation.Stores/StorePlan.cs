@@ -1,12 +1,15 @@
 using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Components.Stores;
+using Simulation.Components.Stores.FollowerReads;
 using Simulation.Components.Stores.Levels;
+using Simulation.Components.Stores.Raft;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
+using Simulation.Stores.Causal;
 using Simulation.Stores.Failover;
 using Simulation.Stores.PrimaryBackup;
 using Simulation.Stores.Products;
@@ -80,8 +83,7 @@ internal sealed record StorePlan(
                 ?? options.Raft with
                 {
                     DiskDependence =
-                        options.Product?.ProtocolRules as Simulation.Components.Stores.Raft.DiskDependence
-                        ?? options.Raft.DiskDependence,
+                        options.Product?.ProtocolRules as DiskDependence ?? options.Raft.DiskDependence,
                     Preset = product ?? options.Raft.Preset,
                     AnnouncesCommits =
                         options.Product?.Model?.Order is not null || options.Raft.AnnouncesCommits,
@@ -124,9 +126,9 @@ internal sealed record StorePlan(
     public Assurance? Assures(RequestConsistency? requested) =>
         Settings
             is {
-                Raft.Planted: Simulation.Components.Stores.Raft.PlantedRaftBug.None,
-                Causal.Planted: Simulation.Stores.Causal.PlantedCausalBug.None,
-                BoundedStaleness.Planted: Simulation.Components.Stores.FollowerReads.PlantedStalenessBug.None,
+                Raft.Planted: PlantedRaftBug.None,
+                Causal.Planted: PlantedCausalBug.None,
+                BoundedStaleness.Planted: PlantedStalenessBug.None,
             }
             ? Protocol.AssuranceOf(Settings, requested)
             : null;

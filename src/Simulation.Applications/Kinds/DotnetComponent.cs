@@ -42,7 +42,7 @@ internal sealed class DotnetComponent
     }
 
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new DotnetDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new DotnetDefinition();
 
     public string Name { get; }
 

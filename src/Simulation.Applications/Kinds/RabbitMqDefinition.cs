@@ -12,7 +12,7 @@ namespace Simulation.Applications.Kinds;
 internal sealed class RabbitMqDefinition : ComponentDefinition<RabbitMqOptions>
 {
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new RabbitMqDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new RabbitMqDefinition();
 
     public override string Name => "rabbitmq";
 

@@ -60,7 +60,7 @@ internal sealed record SqliteOptions : IValidatedOptions
 internal sealed record SqliteComponent(string Name, SqliteDatabase Database, SqliteServer? Server)
 {
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new SqliteDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new SqliteDefinition();
 }
 
 /// <summary>Defines <c>kind: sqlite</c>.</summary>

@@ -7,7 +7,7 @@ using Simulation.Scenarios.Running;
 namespace Simulation.Applications.Workers;
 
 /// <summary>A request to a worker process, or its reply.</summary>
-internal abstract record WorkerMessage;
+internal closed record WorkerMessage;
 
 /// <summary>
 /// Asks a worker to run one cell. It replies with any number of <see cref="ProgressReply"/>, and then with a

@@ -49,6 +49,5 @@ internal static class Handshake
             PeerRole.Member => 'm',
             PeerRole.Worker => 'w',
             PeerRole.Asking => '?',
-            _ => throw new ArgumentOutOfRangeException(nameof(role)),
         };
 }

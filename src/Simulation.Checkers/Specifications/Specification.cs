@@ -80,7 +80,6 @@ public abstract class Specification
             EffectKind.Acts or EffectKind.Observes => Act(state, effect.Written) is { } next
                 ? (true, next)
                 : (false, state),
-            _ => throw new InvariantViolation("an effect is of a known kind"),
         };
 
     /// <summary>

@@ -122,7 +122,7 @@ internal sealed class Catalogues(KindCatalog kinds)
     private IEnumerable<CatalogueEntry> EventEntries() =>
         kinds
             .Protocols.SelectMany(protocol => protocol.Happenings)
-            .Concat(kinds.Components.SelectMany(component => component.Happenings))
+            .Concat(kinds.Components.SelectMany(component => component.Events))
             .Distinct()
             .Select(eventName => new CatalogueEntry(
                 "events",
@@ -137,7 +137,7 @@ internal sealed class Catalogues(KindCatalog kinds)
             .Select(protocol => protocol.Name)
             .Concat(
                 kinds
-                    .Components.Where(component => component.Happenings.Contains(eventName))
+                    .Components.Where(component => component.Events.Contains(eventName))
                     .Select(component => component.Name)
             );
 

@@ -29,7 +29,7 @@ internal static class WorkloadTargets
     /// <summary>Returns whether a kind supports the workload's default mix with at least some options.</summary>
     private static bool CanServe(ComponentKind kind, WorkloadKind workload, bool hasServingDependency)
     {
-        if (!kind.Languages.Contains(workload.Language) || kind.Programs?.Server is not null)
+        if (!kind.PossibleApis.Contains(workload.Language) || kind.Programs?.Server is not null)
         {
             return false;
         }
@@ -43,7 +43,7 @@ internal static class WorkloadTargets
         bool isExtension = !kind.IsBuiltIn && kind.OptionsType.Assembly != typeof(ApplicationKinds).Assembly;
         if (workload.Language != ClientLanguage.Keys || isExtension)
         {
-            return !kind.TakesOneKey
+            return !kind.IsSingleKeyOnly
                 || workload.AsksOneKey
                 || workload.Takes.Contains("max-txn-length", StringComparer.Ordinal);
         }
@@ -52,17 +52,17 @@ internal static class WorkloadTargets
         object defaults = Activator.CreateInstance(kind.OptionsType)!;
         if (functions.Any(KvFunctions.IsOfManyKeys))
         {
-            return kind.AnswersQueries(defaults);
+            return kind.SupportsQueries(defaults);
         }
 
-        return kind.OptionsServing(functions) is not null
+        return kind.DescribeSupport(functions) is not null
             || (
                 kind.Part == ComponentPart.Front || defaults is IKeyRoutes
                     ? hasServingDependency
                     : defaults is not IServesOnlyApplications
-                        && kind.AcceptsCalls(defaults) != CallKinds.None
+                        && kind.AcceptedCalls(defaults) != CallKinds.None
                         && functions.All(function =>
-                            kind.Serves(defaults, function, (_, _) => hasServingDependency)
+                            kind.Supports(defaults, function, (_, _) => hasServingDependency)
                         )
             );
     }

@@ -50,7 +50,6 @@ internal static class VerdictJson
                 .With("edges", violated.Edges.Select(EdgeJson))
                 .With("operations", violated.Operations.Select(operation => (object?)operation.Index))
                 .With("verdict", "violated"),
-            _ => throw new ArgumentOutOfRangeException(nameof(found), found.Verdict, "no such verdict"),
         };
     }
 

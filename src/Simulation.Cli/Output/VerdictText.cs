@@ -95,7 +95,6 @@ internal static class VerdictText
             Verdict.Holds => "holds",
             Verdict.Violated violated => "violated  " + violated.Anomaly,
             Verdict.Undecided undecided => "unknown   " + undecided.Reason,
-            _ => throw new ArgumentOutOfRangeException(nameof(verdict), verdict, "no such verdict"),
         };
 
     private static void AppendViolation(StringBuilder text, Verdict.Violated violated, bool hasTimes)

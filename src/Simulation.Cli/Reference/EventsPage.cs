@@ -12,7 +12,7 @@ internal static class EventsPage
         MarkdownTable table = new("component or protocol", "events");
         foreach (ComponentKind component in kinds.Components)
         {
-            table.Row(MarkdownTable.Code(component.Name), MarkdownTable.Codes(component.Happenings));
+            table.Row(MarkdownTable.Code(component.Name), MarkdownTable.Codes(component.Events));
         }
 
         foreach (ComponentProtocol protocol in kinds.Protocols)

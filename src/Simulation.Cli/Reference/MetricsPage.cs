@@ -53,6 +53,5 @@ internal static class MetricsPage
             MetricUnit.Rate => "per second",
             MetricUnit.Bytes => "bytes",
             MetricUnit.Money => "dollars",
-            _ => throw new ArgumentOutOfRangeException(nameof(unit)),
         };
 }

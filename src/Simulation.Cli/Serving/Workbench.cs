@@ -70,12 +70,9 @@ internal sealed partial class Workbench(
     public string Schema => laboratory.Schema;
 
     /// <inheritdoc/>
-    public IReadOnlyList<ScenarioProblem> Check(string text) => Check(laboratory, text);
-
-    /// <inheritdoc/>
     public async Task<IReadOnlyList<ScenarioProblem>> CheckAsync(string text, CancellationToken cancel) =>
         validator is null
-            ? Check(text)
+            ? Check(laboratory, text)
             : (
                 await validator.SendAsync(new ValidatorRequest(text, null), cancel).ConfigureAwait(false)
             ).Problems;
@@ -147,7 +144,7 @@ internal sealed partial class Workbench(
     }
 
     /// <inheritdoc/>
-    async Task<Rerun> IWorkbench.AnswerAsync(
+    public async Task<Rerun> RerunAsync(
         RerunRequest request,
         Action<int> onProgress,
         CancellationToken cancel

@@ -96,6 +96,8 @@ internal sealed class EndpointList(int version, SimTime since, IReadOnlyList<Pro
 
     /// <summary>The next version, or null if this is the latest.</summary>
     public EndpointList? Next { get; set; }
+
+    public override string ToString() => $"version {version} with {(IsEmpty ? 0 : serving.Count)} ready";
 }
 
 /// <summary>Two non-empty groups of endpoints, and the fraction of calls that goes to the first.</summary>

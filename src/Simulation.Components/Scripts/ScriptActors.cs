@@ -11,11 +11,11 @@ namespace Simulation.Components.Scripts;
 internal static class ScriptActors
 {
     /// <summary>The catalogue entry of <c>kind: actors</c>.</summary>
-    public static ComponentKind Kind { get; } = new ActorDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new ActorDefinition();
 }
 
 /// <summary>Defines <c>kind: actors</c>.</summary>
-internal sealed class ActorDefinition : ComponentDefinition<ActorOptions>
+internal sealed class ActorDefinition : ModelDefinition<ActorOptions>
 {
     private const int ReplicasMax = 100;
 

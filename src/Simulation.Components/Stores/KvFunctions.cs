@@ -26,7 +26,6 @@ internal static class KvFunctions
             KvFunction.GuardedWrite => Functions.GuardedWrite,
             KvFunction.Query => Functions.Query,
             KvFunction.Scan => Functions.Scan,
-            _ => throw new InvariantViolation("every function has a name"),
         };
 
     /// <summary>Whether the operation is read-only.</summary>

@@ -33,7 +33,7 @@ internal enum MoveAction
 }
 
 /// <summary>A message for a replica's <see cref="MoveEndpoint"/>.</summary>
-internal abstract record MoveMessage;
+internal closed record MoveMessage;
 
 /// <summary>A record in a shard's log that moves keys. A shard ignores one that is not newer than its last.</summary>
 /// <param name="Epoch">The epoch of the shard map. Each attempt to move a batch has its own.</param>

@@ -106,7 +106,6 @@ internal abstract class LoadSource
         {
             Arrival.Open open => new OpenLoad(plan, open, root),
             Arrival.Closed closed => new ClosedLoad(plan, closed, root),
-            _ => throw new InvalidOperationException("An arrival is open or closed."),
         };
 
     /// <summary>Returns a client's next arrival, or null if it has no more at the current rate.</summary>

@@ -107,6 +107,5 @@ internal sealed class TransactionState(WrittenSize? written, ListSlab lists)
             or TransactionFunction.SelectForUpdate => Functions.StepRead,
             TransactionFunction.Write or TransactionFunction.Insert => Functions.StepWrite,
             TransactionFunction.Append => Functions.StepAppend,
-            _ => throw new InvalidOperationException("A step reads, writes or appends."),
         };
 }

@@ -270,7 +270,7 @@ internal sealed record RetryPlan
 
 /// <summary>The arrival model of a workload, which is either open-loop or closed-loop.</summary>
 /// <remarks>Source: Schroeder, Wierman, Harchol-Balter, "Open Versus Closed: A Cautionary Tale", NSDI 2006.</remarks>
-internal abstract record Arrival
+internal closed record Arrival
 {
     private Arrival() { }
 

@@ -33,11 +33,11 @@ internal static class Cache
     public const string StaleSetRefused = "stale-set-refused";
 
     /// <summary>The catalogue entry for this component.</summary>
-    public static ComponentKind Kind { get; } = new CacheDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new CacheDefinition();
 }
 
 /// <summary>Defines <c>kind: cache</c>.</summary>
-internal sealed class CacheDefinition : ComponentDefinition<CacheOptions>
+internal sealed class CacheDefinition : ModelDefinition<CacheOptions>
 {
     /// <summary>An entry limit high enough that only the memory limit applies.</summary>
     private const string EntriesMax = "10000000";

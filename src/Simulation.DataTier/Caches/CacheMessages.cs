@@ -9,7 +9,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.DataTier.Caches;
 
 /// <summary>The messages between applications and cache nodes.</summary>
-internal abstract record CacheMessage
+internal closed record CacheMessage
 {
     private CacheMessage() { }
 

@@ -17,11 +17,11 @@ namespace Simulation.DataTier.Derived;
 internal static class DerivedStore
 {
     /// <summary>The catalogue entry for this component.</summary>
-    public static ComponentKind Kind { get; } = new DerivedStoreDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new DerivedStoreDefinition();
 }
 
 /// <summary>Defines <c>kind: derived-store</c>.</summary>
-internal sealed class DerivedStoreDefinition : ComponentDefinition<DerivedStoreOptions>
+internal sealed class DerivedStoreDefinition : ModelDefinition<DerivedStoreOptions>
 {
     public override string Name => "derived-store";
 

@@ -3,6 +3,7 @@ using Simulation.Components.Placement;
 using Simulation.Components.Products;
 using Simulation.Components.Sharding;
 using Simulation.Components.Stores;
+using Simulation.DataTier.StorageEngines;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
@@ -307,10 +308,7 @@ internal sealed class Resharder(
 
     private void ResizeTables()
     {
-        if (
-            Simulation.DataTier.StorageEngines.DatabaseStorage.Of(deployment.World, deployment.Name)
-            is not { } storage
-        )
+        if (DatabaseStorage.Of(deployment.World, deployment.Name) is not { } storage)
         {
             return;
         }

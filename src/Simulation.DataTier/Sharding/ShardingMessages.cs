@@ -5,7 +5,7 @@ using Simulation.Kernel.Quantities;
 namespace Simulation.DataTier.Sharding;
 
 /// <summary>The messages between shard servers and the map controller.</summary>
-internal abstract record ShardingMessage : IControlMessage
+internal closed record ShardingMessage : IControlMessage
 {
     private ShardingMessage() { }
 

@@ -129,7 +129,7 @@ internal static class DatabaseConditions
             ),
             new(
                 options.Features.Moves is not { MovesKeyByKey: true }
-                    || options.Partition.Slots != new Simulation.DataTier.Sharding.PartitionOptions().Slots,
+                    || options.Partition.Slots != new Sharding.PartitionOptions().Slots,
                 ["partition.slots"],
                 "at its default, with which Redis Cluster moves its 16,384 slots one at a time",
                 "set another number"

@@ -15,7 +15,7 @@ internal static class DatabaseResharding
     public static FaultShortfall? FindRefusal(
         DatabaseOptions options,
         DatabaseShape shape,
-        Simulation.Stores.StorePlan store
+        Stores.StorePlan store
     ) =>
         options.Features.ReshardingRefusal
         ?? shape switch
@@ -68,7 +68,7 @@ internal static class DatabaseResharding
     /// <summary>
     /// Returns the effective partitioning. Products and transactions have equal shards instead of the default ring.
     /// </summary>
-    public static Simulation.DataTier.Sharding.PartitionOptions PartitionOf(DatabaseOptions options)
+    public static Sharding.PartitionOptions PartitionOf(DatabaseOptions options)
     {
         bool isEven =
             (options.Features.Moves is not null || options.Isolation is not null)

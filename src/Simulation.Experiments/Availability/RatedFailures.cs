@@ -1,6 +1,5 @@
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Surveys;
-using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
 using Simulation.Language.Format;
@@ -181,7 +180,7 @@ internal sealed class RatedFailures
             new(
                 fault,
                 entry.Key,
-                entry.Value.Rate.PerYear.ToStoredDouble(),
+                (double)entry.Value.Rate.PerYear,
                 entry.Value.Repair.GetValueOrDefault(),
                 InjectedFor(fault)
             )

@@ -1,6 +1,5 @@
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
-using Simulation.Kernel.Quantities;
 using Simulation.Language.Format;
 using Simulation.Reports.Surveys;
 using Simulation.Scenarios.Loading;
@@ -67,7 +66,7 @@ internal sealed class YearlySurveyor(DerivedRuns runs, FaultFilter filter)
             [
                 .. options.Failures.Select(one => new YearlyAssumption(
                     one.Key,
-                    one.Value.Rate.PerYear.ToStoredDouble(),
+                    (double)one.Value.Rate.PerYear,
                     one.Value.Repair,
                     rated?.Counts.GetValueOrDefault(one.Key) ?? 0
                 )),

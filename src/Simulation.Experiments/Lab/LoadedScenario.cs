@@ -1,4 +1,5 @@
 using Simulation.Components;
+using Simulation.Kernel;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
 using Simulation.Language.Problems;
@@ -93,7 +94,7 @@ internal sealed record RunWishes
     internal bool RecordsStates { get; init; }
 
     /// <inheritdoc cref="RunOptions.OnWorldCreated"/>
-    internal Action<Simulation.Kernel.World>? OnWorldCreated { get; init; }
+    internal Action<World>? OnWorldCreated { get; init; }
 
     /// <summary>The simulated time at which to stop, or null to run to the end.</summary>
     public SimTime? Until { get; init; }

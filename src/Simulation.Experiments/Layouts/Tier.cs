@@ -89,7 +89,7 @@ internal sealed class Tier
         {
             null => ComponentSizing.WithoutServers,
             _ when HasOneNode(component) => new(IsScalable: true) { IsFixed = true },
-            _ => component.Kind.SizingOf(component.Options) ?? new(IsScalable: !component.Kind.HoldsData),
+            _ => component.Kind.Sizing(component.Options) ?? new(IsScalable: !component.Kind.HoldsData),
         };
 
     /// <summary>Returns whether a component's <c>runs-on</c> takes one node instead of a list.</summary>

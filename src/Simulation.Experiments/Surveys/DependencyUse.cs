@@ -52,7 +52,7 @@ internal static class DependencyUse
                 one.Kind.Programs is not null
                 && one.Kind.OptionsType.Assembly == component.Kind.OptionsType.Assembly
             )
-        where cell.Workloads.Count > 0 || component.Kind.AcceptsCalls(component.Options) == CallKinds.None
+        where cell.Workloads.Count > 0 || component.Kind.AcceptedCalls(component.Options) == CallKinds.None
         where !cell.Workloads.Any(workload => WorkloadReach.Includes(cell, workload, component.Name))
         select component.Name;
 }

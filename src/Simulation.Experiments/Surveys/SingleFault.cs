@@ -97,7 +97,7 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
                 census.Of(component.Name) is { } replicas
                     ? OfWhole(component.Name, slow)
                         .Concat(OfReplicas(component.Name, replicas, nodes))
-                        .Select(fault => fault.LimitedTo(component.Kind.FaultScopeOf(component.Options)))
+                        .Select(fault => fault.LimitedTo(component.Kind.FaultScope(component.Options)))
                         .Select(fault =>
                             fault.IsSlow
                                 ? fault

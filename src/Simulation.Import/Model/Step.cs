@@ -1,7 +1,7 @@
 namespace Simulation.Import.Model;
 
 /// <summary>A part of an endpoint's work.</summary>
-internal abstract record Step
+internal closed record Step
 {
     /// <summary>The probability that the step is taken.</summary>
     public double Probability { get; init; } = 1;

@@ -206,6 +206,5 @@ public sealed class PacketFilter
             Direction.Both => from || to,
             Direction.To => to,
             Direction.From => from,
-            _ => throw new InvariantViolation("unhandled direction"),
         };
 }

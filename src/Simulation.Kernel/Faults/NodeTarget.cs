@@ -138,7 +138,6 @@ public abstract record NodeTarget : IValidatedOptions
             TargetMode.Fixed => Math.Min(Value, matching.Count),
             TargetMode.FixedPercent => PercentOf(matching.Count),
             TargetMode.RandomMaxPercent => random.NextBelow(PercentOf(matching.Count) + 1),
-            _ => throw new InvariantViolation("unhandled target mode"),
         };
         var selected = new List<T>(matching);
         while (selected.Count > count)

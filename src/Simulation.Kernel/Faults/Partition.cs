@@ -268,7 +268,6 @@ internal sealed class Partition(PartitionOptions options) : Fault
             Direction.Both => true,
             Direction.To => (target & 1) != 0,
             Direction.From => (source & 1) != 0,
-            _ => throw new InvariantViolation("unhandled direction"),
         };
 
     private void DivideByGroups(World world, ulong[] sides)

@@ -39,7 +39,7 @@ public sealed record TablePiece(string Name, long Part, long Whole, bool IsMost)
 public sealed record TableCell(string Heading, TableValue Value, bool IsBad = false);
 
 /// <summary>The typed value of a table cell. The report decides how to format it.</summary>
-public abstract record TableValue
+public closed record TableValue
 {
     private TableValue() { }
 

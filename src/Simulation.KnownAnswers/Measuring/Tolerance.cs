@@ -1,10 +1,9 @@
 using System.Globalization;
-using Simulation.Kernel;
 
 namespace Simulation.KnownAnswers.Measuring;
 
 /// <summary>The allowed difference between a simulated value and the published one.</summary>
-internal abstract record Tolerance
+internal closed record Tolerance
 {
     private Tolerance() { }
 
@@ -61,7 +60,6 @@ internal abstract record Tolerance
             LowerBound => simulated.Value >= published,
             Relative(var share) => distance <= share * published,
             Absolute(var limit) => distance <= limit,
-            _ => throw new InvariantViolation("every tolerance has a case"),
         };
     }
 
@@ -81,7 +79,6 @@ internal abstract record Tolerance
             LowerBound => "at least",
             Relative(var share) => string.Create(CultureInfo.InvariantCulture, $"{share * 100:0.##}%"),
             Absolute(var limit) => string.Create(CultureInfo.InvariantCulture, $"{limit:G3}"),
-            _ => throw new InvariantViolation("every tolerance has a case"),
         };
 
     /// <summary>Returns the value in the confidence interval that is closest to the published one.</summary>

@@ -1,5 +1,6 @@
 using Simulation.Checkers.Durability;
 using Simulation.Kernel;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.KnownAnswers.Measuring;
 
@@ -56,7 +57,7 @@ internal static class TruncatedRecords
     private static void KillNext(World world)
     {
         bool isElected = world.Happenings.All.Any(one => one is { Node: "n2", Detail: "p0 epoch 1" });
-        if (isElected && world.Topology.Find("n2")!.State == Simulation.Kernel.Nodes.NodeState.Up)
+        if (isElected && world.Topology.Find("n2")!.State == NodeState.Up)
         {
             world.Topology.Find("n2")!.Crash();
         }

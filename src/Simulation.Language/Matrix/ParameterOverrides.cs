@@ -120,6 +120,5 @@ internal static class ParameterOverrides
             ValueKind.Number => "a number",
             ValueKind.Quantity => "a number with a unit",
             ValueKind.Text => "a string",
-            _ => throw new Simulation.Kernel.InvariantViolation("every value kind has a name"),
         };
 }

@@ -27,7 +27,6 @@ internal sealed class ParameterSubstitution(IReadOnlyList<Parameter> parameters,
             YamlScalar scalar => Replace(scalar),
             YamlList list => list with { Items = [.. list.Items.Select(Apply)] },
             YamlMap map => ApplyToMap(map),
-            _ => throw new Simulation.Kernel.InvariantViolation("every node has a shape"),
         };
 
     /// <summary>The map with all substitutions made in its values.</summary>

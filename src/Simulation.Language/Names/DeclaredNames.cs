@@ -112,7 +112,6 @@ internal sealed class DeclaredNames(YamlMap root, KindCatalog kinds)
             NameKind.Component => Components,
             NameKind.Role => kinds.Roles,
             NameKind.None => [],
-            _ => throw new Simulation.Kernel.InvariantViolation("every kind of name has a case"),
         };
 
     /// <summary>
@@ -142,8 +141,8 @@ internal sealed class DeclaredNames(YamlMap root, KindCatalog kinds)
 
     private IEnumerable<string> PartsOf(YamlEntry entry) =>
         entry.Value is YamlMap component
-        && component.KindIn(kinds)?.Parts is { } parts
-        && component[parts.Key] is YamlMap named
+        && component.KindIn(kinds)?.SubcomponentsKey is { } key
+        && component[key] is YamlMap named
             ? named.Keys.Select(name => $"{entry.Key.Text}.{name}")
             : [];
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Simulation.Components.Calls;
 using Simulation.Components.Workloads;
+using Simulation.Kernel;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
@@ -164,7 +165,7 @@ internal static class OptionSchema
                 DurationPattern + "|(constant|linear|exponential)\\(.+\\)"
             ),
             _ when type == typeof(Distribution) => OfDistribution(),
-            _ => throw new Simulation.Kernel.InvariantViolation($"the type {type.Name} has a schema"),
+            _ => throw new InvariantViolation($"the type {type.Name} has a schema"),
         };
         return AnyOf(schema, PatternSchema(".*\\$\\{.+\\}.*"));
     }

@@ -1,3 +1,5 @@
+using Simulation.Kernel;
+
 namespace Simulation.Language.Problems;
 
 /// <summary>Collects the problems of a scenario so that they can all be reported together.</summary>
@@ -77,7 +79,7 @@ internal sealed class ProblemList
     /// <summary>Adds a problem. Duplicates are listed once.</summary>
     public void Add(Problem problem)
     {
-        Simulation.Kernel.Invariant.That(ProblemCatalog.Find(problem.Code) is not null);
+        Invariant.That(ProblemCatalog.Find(problem.Code) is not null);
         ErrorCount += problem.Severity == ProblemSeverity.Error ? 1 : 0;
         if (!_suppressedSpans.Exists(value => value.Holds(problem.Where)) && _seenProblems.Add(problem))
         {

@@ -129,7 +129,6 @@ internal static class ResolvedYamlWriter
             YamlScalar => true,
             YamlMap map => map.Entries.Count == 0,
             YamlList list => list.Items.All(item => item is YamlScalar),
-            _ => throw new Simulation.Kernel.InvariantViolation("every node has a shape"),
         };
 
     private static string FormatInline(YamlNode node) =>
@@ -138,7 +137,6 @@ internal static class ResolvedYamlWriter
             YamlScalar scalar => QuoteIfNeeded(scalar),
             YamlMap => "{}",
             YamlList list => "[" + string.Join(", ", list.Items.Select(FormatInline)) + "]",
-            _ => throw new Simulation.Kernel.InvariantViolation("every node has a shape"),
         };
 
     /// <summary>Keeps the quotes of a key such as <c>"n"</c>, which the reader refuses without them.</summary>

@@ -4,7 +4,7 @@ using Simulation.Language.Problems;
 namespace Simulation.Language.Yaml;
 
 /// <summary>A map, list or scalar of a scenario file, with its source position.</summary>
-public abstract record YamlNode
+public closed record YamlNode
 {
     private protected YamlNode(SourceSpan span) => Span = span;
 
@@ -29,7 +29,6 @@ public abstract record YamlNode
             YamlList => "a list",
             YamlScalar { IsNull: true } => "an empty value",
             YamlScalar => "a single value",
-            _ => throw new Simulation.Kernel.InvariantViolation("every node has a shape"),
         };
 }
 

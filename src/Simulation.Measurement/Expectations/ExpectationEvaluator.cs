@@ -49,7 +49,6 @@ internal static class ExpectationEvaluator
                 measurements.FirstFired(assertion.Alert, window)
             ),
             Expectation.RunStopped => EvaluateStopped(measurements.StoppedBecause),
-            _ => throw new InvalidOperationException($"expectation {expectation.GetType().Name}"),
         };
 
     private static Evaluation EvaluateComparison(
@@ -153,7 +152,6 @@ internal static class ExpectationEvaluator
             Comparison.GreaterOrEqual => order >= 0,
             Comparison.Equal => order == 0,
             Comparison.NotEqual => order != 0,
-            _ => throw new InvalidOperationException($"comparison {comparison}"),
         };
 
     private static string? UnknownReason(MetricReading? measurement) =>
@@ -295,7 +293,6 @@ internal static class ExpectationEvaluator
                 "The replicas had not converged by the end of the run."
             ),
             Convergence.Unmeasured unmeasured => new Evaluation(Judgement.Unknown, "", unmeasured.Because),
-            _ => throw new InvalidOperationException($"convergence {convergence.GetType().Name}"),
         };
 
     /// <summary>

@@ -1,5 +1,6 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
+using Simulation.Language.Problems;
 using Simulation.Measurement.Expressions;
 using Simulation.Measurement.Measuring;
 
@@ -69,7 +70,7 @@ public sealed record StopCondition(Expectation.Compare Claim, SimDuration For)
         {
             cursor.ReportExpected(
                 "the end of the expression",
-                Simulation.Language.Problems.Suggestion.DidYouMean(cursor.Next.Text, Keywords)
+                Suggestion.DidYouMean(cursor.Next.Text, Keywords)
             );
         }
 

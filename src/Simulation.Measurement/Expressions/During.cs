@@ -3,7 +3,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Measurement.Expressions;
 
 /// <summary>The part of a run that an expectation covers.</summary>
-public abstract record During
+public closed record During
 {
     private During() { }
 

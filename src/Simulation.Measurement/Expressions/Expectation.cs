@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Measurement.Expressions;
 
 /// <summary>A parsed expression under <c>expect:</c>. All its names exist and are canonical.</summary>
-public abstract record Expectation
+public closed record Expectation
 {
     private Expectation() { }
 

@@ -139,7 +139,6 @@ internal static class ExpressionQuantity
             MetricUnit.Rate => $"{number}/s, {number}/m or {number}/h",
             MetricUnit.Bytes => $"{number}B, {number}KiB or {number}MiB",
             MetricUnit.Money => $"${number}",
-            _ => throw new InvalidOperationException($"unit {unit}"),
         };
 
     private static string DescribeUnit(MetricUnit unit) =>
@@ -151,6 +150,5 @@ internal static class ExpressionQuantity
             MetricUnit.Rate => "a rate",
             MetricUnit.Bytes => "a size",
             MetricUnit.Money => "an amount of money",
-            _ => throw new InvalidOperationException($"unit {unit}"),
         };
 }

@@ -94,7 +94,7 @@ internal interface IMeasurements
 }
 
 /// <summary>The measured data of one metric.</summary>
-internal abstract record MetricReading
+internal closed record MetricReading
 {
     private MetricReading() { }
 
@@ -146,7 +146,7 @@ internal abstract record MetricReading
 }
 
 /// <summary>Whether and when the replicas converged.</summary>
-internal abstract record Convergence
+internal closed record Convergence
 {
     private Convergence() { }
 

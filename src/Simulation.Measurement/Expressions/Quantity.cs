@@ -1,5 +1,5 @@
+using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
-using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Results.Running;
 
@@ -19,14 +19,14 @@ public sealed record Quantity(MetricUnit Unit, decimal Numerator, decimal Denomi
     /// <summary>Compares two quantities exactly, with the sign convention of <c>CompareTo</c>.</summary>
     public int Against(Quantity other)
     {
-        Simulation.Kernel.Invariant.That(Unit == other.Unit);
+        Invariant.That(Unit == other.Unit);
         return (Numerator * other.Denominator).CompareTo(other.Numerator * Denominator);
     }
 
     /// <summary>Returns the quotient as a plain number or a ratio, or null if the divisor is zero.</summary>
     public Quantity? DividedBy(Quantity other, MetricUnit unit)
     {
-        Simulation.Kernel.Invariant.That(Unit == other.Unit);
+        Invariant.That(Unit == other.Unit);
         return other.Numerator == 0
             ? null
             : new Quantity(unit, Numerator * other.Denominator, Denominator * other.Numerator);
@@ -35,7 +35,7 @@ public sealed record Quantity(MetricUnit Unit, decimal Numerator, decimal Denomi
     /// <summary>Converts a duration quantity, rounding to whole nanoseconds.</summary>
     public SimDuration ToDuration()
     {
-        Simulation.Kernel.Invariant.That(Unit == MetricUnit.Duration);
+        Invariant.That(Unit == MetricUnit.Duration);
         return new SimDuration(decimal.ToInt64(decimal.Round(Numerator / Denominator)));
     }
 
@@ -44,7 +44,7 @@ public sealed record Quantity(MetricUnit Unit, decimal Numerator, decimal Denomi
     /// </summary>
     public override string ToString() => ToObserved().ToString();
 
-    internal double ToDouble() => (Numerator / Denominator).ToStoredDouble();
+    internal double ToDouble() => (double)(Numerator / Denominator);
 
     internal ObservedValue ToObserved() => new(Unit, Numerator / Denominator);
 }

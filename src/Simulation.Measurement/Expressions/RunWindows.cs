@@ -26,7 +26,6 @@ internal sealed record RunWindows(SimTime WarmupEnd, SimTime RunEnd, IReadOnlyLi
                 ? new Window(span.Start, span.End ?? RunEnd)
                 : null,
             During.Between between => new Window(between.Start, between.End),
-            _ => throw new InvalidOperationException($"during {during.GetType().Name}"),
         };
         SimTime? begin =
             afterFaultId is null ? WarmupEnd

@@ -1,6 +1,7 @@
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Measurement.Expressions;
+using Simulation.Measurement.Recovery;
 using Simulation.Results.Running;
 using Simulation.Results.Slo;
 
@@ -71,7 +72,6 @@ internal sealed class MetricEvidence(RunEvidence run, MetricQuery query)
             {
                 WhyNone = ReachesEnd() || run.Count(query).Sent > 0 ? null : NoRequest,
             },
-            _ => throw new ArgumentOutOfRangeException(nameof(basis), basis, "unknown basis"),
         };
 
     /// <summary>Returns what keeps the requests of the window from showing how well they were served.</summary>
@@ -198,7 +198,7 @@ internal sealed class MetricEvidence(RunEvidence run, MetricQuery query)
 
     private bool HasFaultIn(SimTime start) =>
         run
-            .Facts.Faults.SelectMany(Simulation.Measurement.Recovery.FaultTimeline.ActivationsOf)
+            .Facts.Faults.SelectMany(FaultTimeline.ActivationsOf)
             .Any(one => one.Start >= start && one.Start < Window.End);
 
     /// <summary>Counts the requests behind a script's calls. Returns null if the query says which it means.</summary>

@@ -36,7 +36,7 @@ internal readonly record struct NewEvent(EventId Id, EventKind Kind, Value Paylo
 /// <summary>A request from an application to a replica.</summary>
 /// <param name="Call">The call number, echoed in the reply.</param>
 /// <param name="Stream">The stream name.</param>
-internal abstract record EventRequest(int Call, string Stream);
+internal closed record EventRequest(int Call, string Stream);
 
 /// <summary>Requests a stream's events.</summary>
 /// <param name="Call">The call number, echoed in the reply.</param>
@@ -60,7 +60,7 @@ internal sealed record AppendEvents(int Call, string Stream, int? Expected, NewE
 }
 
 /// <summary>A replica's reply to the request with the same call number.</summary>
-internal abstract record EventReply(int Call)
+internal closed record EventReply(int Call)
 {
     /// <summary>Rejects a request that needs the leader, and names the leader if it is known.</summary>
     internal sealed record NotLeading(int Call, ProcessRef? Leader) : EventReply(Call);

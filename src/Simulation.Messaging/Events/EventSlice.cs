@@ -91,4 +91,6 @@ internal readonly struct EventSlice(StoredEvent[] events, Value[] payloads, int 
         int first = Math.Max(last.Begin, from);
         return Value.Of([.. known, .. payloads.AsSpan(first, end - first)]);
     }
+
+    public override string ToString() => end - from == 1 ? "1 event" : $"{end - from} events";
 }

@@ -17,11 +17,11 @@ namespace Simulation.Messaging.Events;
 internal static class EventStore
 {
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new EventStoreDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new EventStoreDefinition();
 }
 
 /// <summary>Defines <c>kind: event-store</c>.</summary>
-internal sealed class EventStoreDefinition : ComponentDefinition<EventStoreOptions>
+internal sealed class EventStoreDefinition : ModelDefinition<EventStoreOptions>
 {
     public override string Name => "event-store";
 

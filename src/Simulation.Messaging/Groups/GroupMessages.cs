@@ -28,7 +28,7 @@ internal enum GroupError
 }
 
 /// <summary>A request from a member to its coordinator. A restarted member has a new member ID.</summary>
-internal abstract record GroupRequest(string Group, long Member)
+internal closed record GroupRequest(string Group, long Member)
 {
     /// <summary>The number of low bits of a member ID that hold the incarnation.</summary>
     public const int IncarnationBits = 20;

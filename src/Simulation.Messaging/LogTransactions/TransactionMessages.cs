@@ -25,7 +25,7 @@ internal readonly record struct PartitionName(string Component, int Partition);
 
 /// <summary>A request from a producer to its transaction coordinator.</summary>
 /// <param name="Id">The transactional ID, which is stable across restarts.</param>
-internal abstract record TransactionRequest(string Id)
+internal closed record TransactionRequest(string Id)
 {
     /// <summary>Matches the response to this request.</summary>
     public long Number { get; init; }

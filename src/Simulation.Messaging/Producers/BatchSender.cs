@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Simulation.Components.Calls;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
@@ -28,9 +29,9 @@ internal sealed record ProducerContext(
 internal sealed class BatchSender
 {
     /// <summary>Kafka's <c>reconnect.backoff.ms</c> and <c>reconnect.backoff.max.ms</c>.</summary>
-    private static readonly Simulation.Components.Calls.Backoff ReconnectBackoff = new(
+    private static readonly Backoff ReconnectBackoff = new(
         50.Milliseconds,
-        Simulation.Components.Calls.BackoffGrowth.Exponential,
+        BackoffGrowth.Exponential,
         1.Seconds
     );
 

@@ -19,11 +19,11 @@ namespace Simulation.Messaging.Sagas;
 internal static class Saga
 {
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new SagaDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new SagaDefinition();
 }
 
 /// <summary>Defines <c>kind: saga</c>.</summary>
-internal sealed class SagaDefinition : ComponentDefinition<SagaOptions>
+internal sealed class SagaDefinition : ModelDefinition<SagaOptions>
 {
     public override string Name => "saga";
 

@@ -61,7 +61,7 @@ internal sealed record SagaRecord(int Id, string Key, Value Value, SimTime Began
 }
 
 /// <summary>An orchestrator's decision, which is logged before it is acted on.</summary>
-internal abstract record SagaCommand(int Saga, SimTime At) : ISized
+internal closed record SagaCommand(int Saga, SimTime At) : ISized
 {
     /// <inheritdoc/>
     public virtual long PayloadBytes => Payload.Mark;

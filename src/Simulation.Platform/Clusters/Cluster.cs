@@ -1,5 +1,6 @@
 using Simulation.Components;
 using Simulation.Components.Clusters.Objects;
+using Simulation.Components.Clusters.Reconciling;
 using Simulation.Components.Placement;
 using Simulation.Components.Services;
 using Simulation.Components.Stores;
@@ -10,11 +11,8 @@ using Simulation.Kernel.Topologies;
 using Simulation.Platform.Clusters.Controllers;
 using Simulation.Platform.Clusters.Nodes;
 using Simulation.Platform.Clusters.Objects;
-using Simulation.Platform.Clusters.Reconciling;
 using Simulation.Platform.Clusters.Serving;
 using Simulation.Services;
-using Simulation.Services.Handlers;
-using Simulation.Services.Options;
 
 namespace Simulation.Platform.Clusters;
 
@@ -25,9 +23,9 @@ namespace Simulation.Platform.Clusters;
 /// <remarks>
 /// A process that uses the cluster's API is an <see cref="Reconciling.ApiProcess"/> whose
 /// <see cref="Reconciling.ApiClient"/> connects to <see cref="ClusterControl.Servers"/> (see
-/// <see cref="ClusterControl.Find"/>). It watches object kinds into an <see cref="Simulation.Components.Clusters.Reconciling.ObjectView"/> and
+/// <see cref="ClusterControl.Find"/>). It watches object kinds into an <see cref="ObjectView"/> and
 /// queues changed keys on a <see cref="Reconciling.Controller"/>, which calls an
-/// <see cref="Simulation.Components.Clusters.Reconciling.IReconciler"/>. To add an object kind, derive a record from
+/// <see cref="IReconciler"/>. To add an object kind, derive a record from
 /// <see cref="ClusterObject"/>. To roll out a version, update the <see cref="Deployment"/>.
 /// <see cref="ClusterControl.VersionOverrides"/> defines how each version behaves.
 /// </remarks>
@@ -40,48 +38,14 @@ internal static class Cluster
     internal const string PartName = "cluster";
 
     /// <summary>The component kind of a cluster's deployments.</summary>
-    internal static ComponentKind PodsKind { get; } =
-        Service.Kind with
-        {
-            Name = "deployment",
-            Summary = "The pods that run a service in a cluster.",
-            Deploy = (deployment, options) => DeployPods(deployment, (ServiceOptions)options),
-            Part = null,
-            PlacementsOf = _ => [],
-            FactsOf = _ => [],
-            Metrics = [.. Service.Kind.Metrics.Where(metric => metric.Name != "replicas")],
-            Headlines =
-            [
-                .. Service.Kind.Headlines.Where(headline =>
-                    headline.Metric != "replicas" && !headline.IsListed
-                ),
-            ],
-        };
+    internal static ComponentKind PodsKind { get; } = new PodsDefinition();
 
     /// <summary>The catalogue entry for the <c>cluster</c> component.</summary>
-    public static ComponentKind Kind { get; } = new ClusterDefinition().ToKind();
-
-    private static Component DeployPods(ComponentDeployment deployment, ServiceOptions options)
-    {
-        int dot = deployment.Name.LastIndexOf('.');
-        ClusterControl control = ClusterControl.Find(deployment.World, deployment.Name[..dot])!;
-        var called = new CalledComponents(deployment, options);
-        DeployedPods pods = control.AddDeployment(deployment.Name[(dot + 1)..], options, called);
-        return called.CreateService(
-            $"pods of {control.Name}, {options.Workers} workers each",
-            pods.Slots
-        ) with
-        {
-            Endpoints = pods.Endpoints,
-            RouteOf = pods.CreateRoute,
-            BalancesEachCall = true,
-            ShouldBeRunning = pods.IsServing,
-        };
-    }
+    public static ComponentKind Kind { get; } = new ClusterDefinition();
 }
 
 /// <summary>Defines <c>kind: cluster</c>.</summary>
-internal sealed class ClusterDefinition : ComponentDefinition<ClusterOptions>
+internal sealed class ClusterDefinition : ModelDefinition<ClusterOptions>
 {
     public override string Name => "cluster";
 

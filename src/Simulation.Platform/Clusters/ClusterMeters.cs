@@ -131,7 +131,6 @@ internal sealed class ClusterMeters(World world, string cluster, int serverCount
             PodPhase.Pending => "pending",
             PodPhase.Running => "running",
             PodPhase.CrashLoop => "crash-loop",
-            _ => throw new InvariantViolation("every phase has a name"),
         };
 
     private LevelSeries PhaseGaugeOf(Pod pod) =>

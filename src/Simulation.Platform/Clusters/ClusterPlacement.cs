@@ -5,6 +5,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
 using Simulation.Platform.Clusters.Controllers;
 using Simulation.Platform.Clusters.Objects;
+using Simulation.Services;
 
 namespace Simulation.Platform.Clusters;
 
@@ -35,7 +36,7 @@ internal static class ClusterPlacement
             yield return need;
             yield return need with
             {
-                Path = [.. need.Path, Simulation.Services.Service.Kind.Name],
+                Path = [.. need.Path, Service.Kind.Name],
                 Unused = "the scheduler places pods by the deployment's own 'placement'",
             };
         }

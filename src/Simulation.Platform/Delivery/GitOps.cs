@@ -17,7 +17,7 @@ namespace Simulation.Platform.Delivery;
 internal static class GitOps
 {
     /// <summary>The catalogue entry for the <c>gitops</c> component.</summary>
-    public static ComponentKind Kind { get; } = new GitOpsDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new GitOpsDefinition();
 
     /// <summary>Returns the console for manual edits, or null if there is no such component.</summary>
     internal static ProcessRef? FindConsole(World world, string name) =>
@@ -27,7 +27,7 @@ internal static class GitOps
 }
 
 /// <summary>Defines <c>kind: gitops</c>.</summary>
-internal sealed class GitOpsDefinition : ComponentDefinition<GitOpsOptions>
+internal sealed class GitOpsDefinition : ModelDefinition<GitOpsOptions>
 {
     public override string Name => "gitops";
 

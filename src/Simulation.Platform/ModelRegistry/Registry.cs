@@ -44,11 +44,11 @@ internal static class Registry
     public const string VersionFailed = "version-failed";
 
     /// <summary>The catalogue entry for the <c>model-registry</c> component.</summary>
-    public static ComponentKind Kind { get; } = new RegistryDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new RegistryDefinition();
 }
 
 /// <summary>Defines <c>kind: model-registry</c>.</summary>
-internal sealed class RegistryDefinition : ComponentDefinition<RegistryOptions>
+internal sealed class RegistryDefinition : ModelDefinition<RegistryOptions>
 {
     public override string Name => "model-registry";
 

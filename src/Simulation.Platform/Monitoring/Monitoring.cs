@@ -27,7 +27,7 @@ internal static class Monitoring
     internal const string Annotation = "alert-annotation";
 
     /// <summary>The catalogue entry for the <c>monitoring</c> component.</summary>
-    public static ComponentKind Kind { get; } = new MonitoringDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new MonitoringDefinition();
 
     /// <summary>Declares a query that another component will send, so that the server keeps its samples.</summary>
     internal static void AddExternalQuery(World world, string name, string query) =>
@@ -37,7 +37,7 @@ internal static class Monitoring
 }
 
 /// <summary>Defines <c>kind: monitoring</c>.</summary>
-internal sealed class MonitoringDefinition : ComponentDefinition<MonitoringOptions>
+internal sealed class MonitoringDefinition : ModelDefinition<MonitoringOptions>
 {
     public override string Name => "monitoring";
 

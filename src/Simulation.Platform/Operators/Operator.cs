@@ -18,11 +18,11 @@ namespace Simulation.Platform.Operators;
 internal static class Operator
 {
     /// <summary>The catalogue entry for the <c>operator</c> component.</summary>
-    public static ComponentKind Kind { get; } = new OperatorDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new OperatorDefinition();
 }
 
 /// <summary>Defines <c>kind: operator</c>.</summary>
-internal sealed class OperatorDefinition : ComponentDefinition<OperatorOptions>
+internal sealed class OperatorDefinition : ModelDefinition<OperatorOptions>
 {
     public override string Name => "operator";
 

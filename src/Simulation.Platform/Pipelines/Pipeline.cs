@@ -21,7 +21,7 @@ namespace Simulation.Platform.Pipelines;
 internal static class Pipeline
 {
     /// <summary>The catalogue entry for the <c>pipeline</c> component.</summary>
-    public static ComponentKind Kind { get; } = new PipelineDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new PipelineDefinition();
 
     /// <summary>Returns the named stream, or null if the component is not one.</summary>
     internal static StreamLayout? FindStreamLayout(World world, string component) =>
@@ -31,7 +31,7 @@ internal static class Pipeline
 }
 
 /// <summary>Defines <c>kind: pipeline</c>.</summary>
-internal sealed class PipelineDefinition : ComponentDefinition<PipelineOptions>
+internal sealed class PipelineDefinition : ModelDefinition<PipelineOptions>
 {
     public override string Name => "pipeline";
 

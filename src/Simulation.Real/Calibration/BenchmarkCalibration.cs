@@ -130,7 +130,7 @@ internal sealed class BenchmarkCalibration(ScenarioCell cell, ProblemList proble
         (IReadOnlyList<string> places, int? copies) = OptionOf(component, "primary")
             is YamlScalar { IsNull: false, Text: not "off" } primary
             ? ([primary.Text], 1 + ((OptionOf(component, "replicas") as YamlList)?.Items.Count ?? 0))
-            : component.Kind.CopiesOf(component.Options);
+            : component.Kind.Replicas(component.Options);
         int?[] nodes = TopologyBuilder.CoresIn(cell.Options.Topology, places);
         if (
             nodes.Select(cores => threads < cores ? threads : cores ?? threads).Distinct().ToArray()

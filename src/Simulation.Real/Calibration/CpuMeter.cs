@@ -108,7 +108,7 @@ internal static class CpuMeter
         return component.Options is ICpuOptions { Cpu.Threads: not null } ? null
             : system.Options.Speaks == RealLanguage.Redis ? 1
             : TopologyBuilder
-                .CoresIn(cell.Options.Topology, component.Kind.CopiesOf(component.Options).Places)
+                .CoresIn(cell.Options.Topology, component.Kind.Replicas(component.Options).Places)
                 .Contains(null)
                 ? Environment.ProcessorCount
             : null;

@@ -140,7 +140,6 @@ internal abstract class ServerProgram
             RealLanguage.Etcd => new EtcdProgram(),
             RealLanguage.Rabbitmq => new RabbitProgram(),
             RealLanguage.Http or RealLanguage.Custom => new UserProgram(),
-            _ => throw new Kernel.InvariantViolation("the protocol has no server program"),
         };
 
     /// <summary>Returns the full path of a program, or null if it is not installed.</summary>

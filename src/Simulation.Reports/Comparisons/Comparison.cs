@@ -218,7 +218,8 @@ internal sealed class Comparison
             [
                 .. Designs.Select(design =>
                 {
-                    List<(ulong Seed, double Value)> samples = Samples(design, workload, measure);
+                    List<(ulong Seed, double Value)> samples = Samples(design, workload, measure)
+                        .ConvertAll(sample => WithoutRoundingError(sample, baselineSamples));
                     List<double> values = [.. samples.Select(sample => sample.Value)];
                     Contrast? contrast =
                         design.Label != Baseline && values.Count > 0 && baselineSamples.Count > 0
@@ -344,6 +345,18 @@ internal sealed class Comparison
             ? null
             : $"No value in {design.Runs.Count - measured} of {Figures.Some(design.Runs.Count, "run")}. {cause}";
     }
+
+    /// <summary>Returns the baseline's sample if it differs only in its last bits, as on another .NET.</summary>
+    private static (ulong Seed, double Value) WithoutRoundingError(
+        (ulong Seed, double Value) sample,
+        List<(ulong Seed, double Value)> baseline
+    ) =>
+        baseline.FirstOrDefault(
+            other =>
+                other.Seed == sample.Seed
+                && Math.Abs(other.Value - sample.Value) <= 1e-15 * Math.Abs(sample.Value),
+            sample
+        );
 
     private static List<(ulong Seed, double Value)> Samples(
         ComparedDesign design,

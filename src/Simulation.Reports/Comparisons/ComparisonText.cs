@@ -21,7 +21,6 @@ internal static class ComparisonText
             Told.Worse => "worse",
             Told.Higher => "higher",
             Told.Lower => "lower",
-            _ => throw new ArgumentOutOfRangeException(nameof(told), told, "unknown result"),
         };
 
     /// <summary>Returns the display text of a result.</summary>

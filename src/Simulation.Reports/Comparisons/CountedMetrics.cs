@@ -1,4 +1,3 @@
-using Simulation.Kernel.Quantities;
 using Simulation.Results.Recovery;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
@@ -53,9 +52,7 @@ internal sealed class CountedMetrics
 
     /// <summary>Divides as measurements do, so that the same counts give exactly the same value.</summary>
     private static MetricValue Fraction(decimal part, long whole) =>
-        whole > 0
-            ? new((part / whole).ToStoredDouble())
-            : MetricValue.Missing("No request started in the window.");
+        whole > 0 ? new((double)(part / whole)) : MetricValue.Missing("No request started in the window.");
 
     private MetricValue? OfRequests()
     {

@@ -3,7 +3,7 @@ using Simulation.Reports.Html.Parts;
 namespace Simulation.Reports.Documents;
 
 /// <summary>A part of a <see cref="Document"/>.</summary>
-internal abstract record Block
+internal closed record Block
 {
     /// <summary>The formats that show the block.</summary>
     public Formats In { get; init; } = Formats.All;
@@ -18,7 +18,7 @@ internal abstract record Block
 
 /// <summary>A block that consists of other blocks. It is left out if all of them are.</summary>
 /// <param name="Blocks">The content, in reading order.</param>
-internal abstract record Container(IReadOnlyList<Block?> Blocks) : Block
+internal closed record Container(IReadOnlyList<Block?> Blocks) : Block
 {
     /// <inheritdoc/>
     protected override bool HasContent(Formats format) => Visible(Blocks, format).Length > 0;

@@ -92,7 +92,6 @@ internal static class RunJson
             Judgement.Held => "held",
             Judgement.Failed => "failed",
             Judgement.Unknown => "unknown",
-            _ => throw new ArgumentOutOfRangeException(nameof(judgement), judgement, "unknown verdict"),
         };
 
     internal static JsonMap CellJson(RunResult run)

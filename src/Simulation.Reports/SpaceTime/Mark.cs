@@ -13,7 +13,7 @@ internal sealed record Column(string Node, string Group, bool IsClient);
 /// <summary>A diagram element that the reader can step to.</summary>
 /// <param name="Start">The start time.</param>
 /// <param name="End">The end time, which equals the start for an instantaneous event.</param>
-internal abstract record Mark(SimTime Start, SimTime End)
+internal closed record Mark(SimTime Start, SimTime End)
 {
     /// <summary>The element's full description.</summary>
     public abstract string Words { get; }
@@ -40,7 +40,6 @@ internal sealed record Arrow(Flight Flight, int Source, int Target, bool IsFocal
             FlightEnd.Delivered => $"delivered at {Flight.Ended}",
             FlightEnd.Dropped => $"dropped at {Flight.Ended}: {Flight.Reason}",
             FlightEnd.UnderWay => "still in flight",
-            _ => throw new ArgumentOutOfRangeException(nameof(Flight), Flight.End, "unknown outcome"),
         };
 
     /// <summary>The network latency, or null if the message was not delivered.</summary>

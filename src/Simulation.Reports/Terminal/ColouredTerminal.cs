@@ -56,7 +56,6 @@ internal static class ColouredTerminal
             Tone.Good => new Style(Color.Green),
             Tone.Doubtful => new Style(Color.Yellow),
             Tone.Bad => new Style(Color.Red, decoration: Decoration.Bold),
-            _ => throw new ArgumentOutOfRangeException(nameof(tone), tone, "unknown tone"),
         };
 
     /// <summary>

@@ -59,7 +59,6 @@ internal sealed record ObservedValue(MetricUnit Unit, decimal Value)
             MetricUnit.Bytes when Value >= 1 << 10 => Number(Value / (1 << 10), "0.##") + "KiB",
             MetricUnit.Bytes => Number(Value, "0.##") + "B",
             MetricUnit.Money => "$" + (Value / 1_000_000).ToString("#,0.00", CultureInfo.InvariantCulture),
-            _ => throw new InvalidOperationException($"unit {Unit}"),
         };
         return IsLowerBound ? $"at least {text}" : text;
     }

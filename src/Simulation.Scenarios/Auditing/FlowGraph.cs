@@ -35,7 +35,7 @@ internal sealed class FlowGraph
         _nodes.Add(node);
         _nodesByName[node.Name] = node;
         node.Forwards.AddRange(dataSources.Select(name => (_nodesByName[name], dataSources.Count > 1)));
-        foreach (WriteFlow flow in plan.Kind.Flows(plan.Name, plan.Options))
+        foreach (WriteFlow flow in plan.Kind.WriteFlows(plan.Options, plan.Name))
         {
             FlowNode to = flow.To is null ? node : _nodesByName[flow.To];
             if (flow.From is null)

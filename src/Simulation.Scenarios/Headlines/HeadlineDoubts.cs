@@ -1,4 +1,3 @@
-using Simulation.Kernel.Quantities;
 using Simulation.Measurement.Expressions;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
@@ -32,7 +31,7 @@ internal sealed class HeadlineDoubts(ScenarioCell cell, RunResult run)
                 value with
                 {
                     HasFailed = true,
-                    DecidingValue = number.Value.ToStoredDouble(),
+                    DecidingValue = (double)number.Value,
                 },
             { Objection: Objection.None } => value with { HasFailed = true },
             _ => value with { HasFailed = true, IsInDoubt = true, IsDoubtOfFailures = false },

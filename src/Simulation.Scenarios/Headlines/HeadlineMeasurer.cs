@@ -169,8 +169,8 @@ internal sealed class HeadlineMeasurer
 
     /// <summary>Returns whether a component only serves requests, and no workload or component sends it any.</summary>
     private bool IsUnreferenced(PlannedComponent component) =>
-        component.Kind.AcceptsCalls(component.Options) != Components.Calls.CallKinds.None
-        && component.Kind.Serves(component.Options, Components.Stores.KvFunction.Read, (_, _) => true)
+        component.Kind.AcceptedCalls(component.Options) != Components.Calls.CallKinds.None
+        && component.Kind.Supports(component.Options, Components.Stores.KvFunction.Read, (_, _) => true)
         && !_cell.Workloads.Any(workload =>
             workload.Target == component.Name || workload.Guards == component.Name
         )

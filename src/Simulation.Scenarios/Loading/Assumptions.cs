@@ -203,9 +203,12 @@ internal static class Assumptions
     {
         string path = ComponentsPrefix + component.Name;
         yield return (component.Name, path);
-        foreach (ComponentPiece part in component.Kind.Parts?.Of(component.Options) ?? [])
+        foreach (ComponentPiece part in component.Kind.Subcomponents(component.Options))
         {
-            yield return ($"{component.Name}.{part.Name}", $"{path}.{component.Kind.Parts!.Key}.{part.Name}");
+            yield return (
+                $"{component.Name}.{part.Name}",
+                $"{path}.{component.Kind.SubcomponentsKey}.{part.Name}"
+            );
         }
     }
 

@@ -2,7 +2,6 @@ using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Products;
 using Simulation.Components.Workloads;
-using Simulation.Kernel;
 using Simulation.Language.Format;
 using Simulation.Language.Names;
 using Simulation.Language.Options;
@@ -54,7 +53,7 @@ internal sealed class ComponentBinder(BindContext context)
             // Connections are not checked yet, so the cause of an unusable service would be missing from an error.
             Misconnected.UnionWith(
                 components
-                    .Where(one => one.Kind.CallsOf(one.Options).Count > 0)
+                    .Where(one => one.Kind.CallsPerRequest(one.Options).Count > 0)
                     .Select(one => one.Name)
                     .Where(new WorkloadSupport(components, context.Kinds).SupportsNothing)
             );
@@ -78,7 +77,8 @@ internal sealed class ComponentBinder(BindContext context)
 
     /// <summary>Returns a component followed by its subcomponents.</summary>
     private static IEnumerable<PlannedComponent> WithParts(PlannedComponent whole) =>
-        (whole.Kind.Parts?.Of(whole.Options) ?? [])
+        whole
+            .Kind.Subcomponents(whole.Options)
             .Select(part => new PlannedComponent($"{whole.Name}.{part.Name}", part.Kind, part.Options)
             {
                 Parent = whole.Name,
@@ -111,7 +111,7 @@ internal sealed class ComponentBinder(BindContext context)
         foreach (PlannedComponent owner in components)
         {
             IEnumerable<string> strangers = owner
-                .Kind.Flows(owner.Name, owner.Options)
+                .Kind.WriteFlows(owner.Options, owner.Name)
                 .SelectMany(flow => new[] { flow.From == owner.Name ? null : flow.From, flow.To })
                 .OfType<string>()
                 .Except(owner.Uses, StringComparer.Ordinal);
@@ -140,7 +140,7 @@ internal sealed class ComponentBinder(BindContext context)
         {
             foreach (PlannedComponent callee in caller.Uses.Distinct().SelectMany(name => byName[name]))
             {
-                ClientLanguage language = caller.Kind.SpeaksTo(caller.Options, callee.Name);
+                ClientLanguage language = caller.Kind.RequiredApi(caller.Options, callee.Name);
                 if (callee.Language != language && !HasOtherProtocolFor(caller, callee))
                 {
                     _problems.Error(
@@ -173,7 +173,7 @@ internal sealed class ComponentBinder(BindContext context)
                                 other.Language != ClientLanguage.Keys || other.Options is IKeyRoutes
                             ),
                 };
-                if (caller.Kind.ConnectionProblemOf(caller.Options, called) is { } problem)
+                if (caller.Kind.CheckConnection(caller.Options, called) is { } problem)
                 {
                     found.Add((caller.Name, callee.Name, problem));
                 }
@@ -184,16 +184,16 @@ internal sealed class ComponentBinder(BindContext context)
     }
 
     private static string? FindMisfit(PlannedComponent caller, PlannedComponent callee) =>
-        callee.Options is IKeyRoutes && !caller.Kind.UsesClientFor(caller.Options, callee.Name)
+        callee.Options is IKeyRoutes && !caller.Kind.UsesClient(caller.Options, callee.Name)
             ? $"{caller.Kind.Called} cannot use '{callee.Name}' here, because it has no process: name one of its "
                 + $"stores, or a service with 'calls: [{callee.Name}]'"
-            : caller.Kind.MisfitOf(caller.Options, callee.Name, callee.Options);
+            : caller.Kind.CheckDependency(caller.Options, callee.Name, callee.Options);
 
     private static bool HasOtherProtocolFor(PlannedComponent caller, PlannedComponent callee) =>
         (
-            caller.Kind.UsesClientFor(caller.Options, callee.Name)
-            && callee.Kind.AcceptsCalls(callee.Options) != CallKinds.None
-        ) || caller.Kind.SpeaksAlso(caller.Options, callee.Name).Contains(callee.Language);
+            caller.Kind.UsesClient(caller.Options, callee.Name)
+            && callee.Kind.AcceptedCalls(callee.Options) != CallKinds.None
+        ) || caller.Kind.AlternativeApis(caller.Options, callee.Name).Contains(callee.Language);
 
     /// <summary>Reports connection problems, except those that follow from an error in the callee.</summary>
     private void ReportRootCauses(
@@ -240,7 +240,7 @@ internal sealed class ComponentBinder(BindContext context)
                 string? error = null;
                 for (int index = 0; index < earlier.Count && error is null; index++)
                 {
-                    error = later.Kind.MisfitBeside(earlier[index], later.Options);
+                    error = later.Kind.CheckConflict(earlier[index], later.Options);
                 }
 
                 if (error is not null)
@@ -258,7 +258,7 @@ internal sealed class ComponentBinder(BindContext context)
         {
             ClientLanguage.Transactions => "name a database with 'isolation'",
             ClientLanguage.Messages => "name a message broker",
-            _ when callee.Kind.AcceptsCalls(callee.Options) == CallKinds.None =>
+            _ when callee.Kind.AcceptedCalls(callee.Options) == CallKinds.None =>
                 "name a key-value store or a service",
             _ => $"name a key-value store, or a service with 'calls: [{callee.Name}]'",
         };
@@ -269,7 +269,6 @@ internal sealed class ComponentBinder(BindContext context)
             ClientLanguage.Keys => "operations on single keys",
             ClientLanguage.Transactions => "transactions",
             ClientLanguage.Messages => "messages",
-            _ => throw new InvariantViolation("every language has a name"),
         };
 
     /// <summary>Sorts components after their dependencies, and otherwise keeps the file order.</summary>

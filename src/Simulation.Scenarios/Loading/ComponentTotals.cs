@@ -1,6 +1,5 @@
 using Simulation.Components;
 using Simulation.Components.Placement;
-using Simulation.Kernel;
 using Simulation.Language.Format;
 using Simulation.Language.Names;
 using Simulation.Language.Problems;
@@ -35,7 +34,6 @@ internal sealed class ComponentTotals(TopologyOptions topology, YamlMap block, P
             CountedResource.StreamChannels => ScenarioLimits.StreamChannels,
             CountedResource.VirtualNodes => ScenarioLimits.VirtualNodes,
             CountedResource.MembershipEntries => ScenarioLimits.MembershipEntries,
-            _ => throw new InvariantViolation("every counted resource has a limit"),
         };
 
     /// <summary>Returns the position of a nested key, or of its innermost parent if the key is omitted.</summary>
@@ -60,7 +58,7 @@ internal sealed class ComponentTotals(TopologyOptions topology, YamlMap block, P
             );
         }
         else if (
-            component.Kind.NodesNeeded(component.Options) is { } need
+            component.Kind.MinimumNodes(component.Options) is { } need
             && NodesIn(need.Places) is var available
             && available < need.Count
         )
@@ -73,7 +71,7 @@ internal sealed class ComponentTotals(TopologyOptions topology, YamlMap block, P
             );
         }
 
-        (IReadOnlyList<string> places, int? factor) = component.Kind.CopiesOf(component.Options);
+        (IReadOnlyList<string> places, int? factor) = component.Kind.Replicas(component.Options);
         int copies = Math.Min(factor ?? int.MaxValue, NodesIn(places));
         return _totals.Fits(
                 ScenarioLimits.Replicas,
@@ -87,14 +85,14 @@ internal sealed class ComponentTotals(TopologyOptions topology, YamlMap block, P
 
     private IEnumerable<ComponentCount> CountsOf(PlannedComponent component, int nodes)
     {
-        IReadOnlyList<PlacementNeed> needs = component.Kind.PlacementsOf(component.Options);
+        IReadOnlyList<PlacementNeed> needs = component.Kind.Placements(component.Options);
 
         // A component without a replica count is assumed to have a process on each of its nodes.
         IEnumerable<ComponentCount> processes =
             needs.Count == 0
                 ? [new(CountedResource.Processes, "runs-on", nodes)]
                 : needs.Where(need => need.Unused is null).Select(ProcessesOf);
-        return processes.Concat(component.Kind.CountsOf(component.Options, nodes));
+        return processes.Concat(component.Kind.ResourceCounts(component.Options, nodes));
     }
 
     private ComponentCount ProcessesOf(PlacementNeed need)

@@ -84,7 +84,7 @@ internal static class DefaultPartitioning
             var expanded = (YamlMap)
                 products.Expand(products.SetAsideSettings(alone), nodes: [])["components"]!;
             return new ComponentBinder(silent).BindUnconnected(expanded) is [var bound, ..]
-                ? bound.Kind.ReshardingRefusalOf(bound.Options) is not null
+                ? bound.Kind.ReshardingRefusal(bound.Options) is not null
                 : null;
         }
     }

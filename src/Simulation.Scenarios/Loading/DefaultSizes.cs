@@ -39,7 +39,7 @@ internal static class DefaultSizes
 
         IReadOnlyList<KeyValuePair<string, string>> options = component
             .KindIn(kinds)
-            ?.OptionsByValueSize(component.Options(), value.Text)
+            ?.DefaultsForValueSize(component.Options(), value.Text)
             ?? [];
         return root.With(all.Key, components.With(one.Key, component.WithDefaults(options)));
     }

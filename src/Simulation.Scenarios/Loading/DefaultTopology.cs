@@ -117,8 +117,8 @@ internal static class DefaultTopology
         if (NamedProduct.Of(component, kinds) is not { Entry.Key.Text: NamedProduct.Key } product)
         {
             ComponentKind? kind = component.KindIn(kinds);
-            int wanted = kind?.NodesWanted(written) ?? ComponentKind.CopiesUsual;
-            return (Math.Max(wanted, NodesFor(ComponentKind.CopiesUsual)), kind?.OptionsOnOwnNodes ?? []);
+            int wanted = kind?.DefaultNodeCount(written) ?? ComponentKind.CopiesUsual;
+            return (Math.Max(wanted, NodesFor(ComponentKind.CopiesUsual)), kind?.DefaultsOnOwnNodes ?? []);
         }
 
         ProductExpansion expansion = product.ExpansionOf(component);

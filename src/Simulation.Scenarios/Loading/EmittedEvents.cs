@@ -38,7 +38,7 @@ internal static class EmittedEvents
         return
         [
             .. EventSynonyms
-                .AddTo(emitters.SelectMany(kind => kind.Happenings))
+                .AddTo(emitters.SelectMany(kind => kind.Events))
                 .Union(WithSynonyms(components, workloads), StringComparer.Ordinal),
         ];
     }

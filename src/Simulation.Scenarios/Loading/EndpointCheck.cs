@@ -382,7 +382,7 @@ internal sealed class EndpointCheck(
     )
     {
         string parent = part.Parent!;
-        string key = ComponentGraph.Find(components, parent)!.Kind.Parts!.Key;
+        string key = ComponentGraph.Find(components, parent)!.Kind.SubcomponentsKey!;
         var written =
             ((block[parent] as YamlMap)?[key] as YamlMap)?[part.Name[(parent.Length + 1)..]] as YamlMap;
         return written

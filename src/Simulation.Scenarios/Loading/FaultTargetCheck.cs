@@ -58,7 +58,7 @@ internal sealed class FaultTargetCheck(
 
     /// <summary>Returns whether a component can perform a fault.</summary>
     public static bool Fits(FaultKind kind, PlannedComponent target) =>
-        kind.Requires != StoreAbilities.None && target.Kind.AbilitiesOf(target.Options) is { } abilities
+        kind.Requires != StoreAbilities.None && target.Kind.Abilities(target.Options) is { } abilities
             ? abilities.HasFlag(kind.Requires)
             : kind.Requires != StoreAbilities.OperatorPromotion
                 && (kind.ComponentKind is null || kind.ComponentKind == target.Kind.Name);
@@ -66,8 +66,8 @@ internal sealed class FaultTargetCheck(
     private static FaultShortfall? RefusalOf(FaultKind kind, PlannedComponent target) =>
         kind.Requires switch
         {
-            StoreAbilities.Resharding => target.Kind.ReshardingRefusalOf(target.Options),
-            StoreAbilities.OperatorPromotion => target.Kind.PromotionRefusalOf(target.Options),
+            StoreAbilities.Resharding => target.Kind.ReshardingRefusal(target.Options),
+            StoreAbilities.OperatorPromotion => target.Kind.PromotionRefusal(target.Options),
             _ => null,
         };
 

@@ -183,7 +183,7 @@ internal sealed class IdleFaultCheck(ScenarioCell cell, YamlMap root, ProblemLis
     /// <summary>Returns the nodes on which a component may run.</summary>
     private IEnumerable<NodeSite> NodesOf(PlannedComponent component)
     {
-        IReadOnlyList<string> places = component.Kind.CopiesOf(component.Options).Places;
+        IReadOnlyList<string> places = component.Kind.Replicas(component.Options).Places;
         return Nodes.Where(node => places.Count == 0 || places.Any(node.IsIn));
     }
 
@@ -228,13 +228,13 @@ internal sealed class IdleFaultCheck(ScenarioCell cell, YamlMap root, ProblemLis
             fault.Kind.Requires != StoreAbilities.ReplicaMoves
             || entry["component"] is not YamlScalar name
             || ComponentGraph.Find(cell.Components, name.Text) is not { } store
-            || store.Kind.AbilitiesOf(store.Options)?.HasFlag(StoreAbilities.ReplicaMoves) != true
+            || store.Kind.Abilities(store.Options)?.HasFlag(StoreAbilities.ReplicaMoves) != true
         )
         {
             return null;
         }
 
-        return store.Kind.CopiesOf(store.Options).Count < NodesOf(store).Count()
+        return store.Kind.Replicas(store.Options).Count < NodesOf(store).Count()
             ? null
             : new(
                 name,

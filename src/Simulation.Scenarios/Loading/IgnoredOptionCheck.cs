@@ -33,7 +33,7 @@ internal static class IgnoredOptionCheck
     {
         foreach (PlannedComponent component in components)
         {
-            foreach (IgnoredOption option in component.Kind.IgnoredOptionsOf(component.Options))
+            foreach (IgnoredOption option in component.Kind.IgnoredOptions(component.Options))
             {
                 if (
                     (root?["components"] as YamlMap)?[component.Name] is YamlMap written

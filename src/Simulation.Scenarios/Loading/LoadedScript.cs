@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Simulation.Components.Scripts;
+using Simulation.Language.Format;
 using Simulation.Language.Matrix;
 using Simulation.Language.Options;
 using Simulation.Language.Problems;
@@ -64,7 +65,7 @@ internal sealed record LoadedScript(
     public IEnumerable<ScriptUse> UsesOf(params IEnumerable<string> functions) =>
         Compiled.ReachableFrom(functions).SelectMany(one => one.Uses);
 
-    /// <summary>Returns a scenario with the script in the form of <see cref="Simulation.Language.Format.StoredScriptOptions"/>.</summary>
+    /// <summary>Returns a scenario with the script in the form of <see cref="StoredScriptOptions"/>.</summary>
     public YamlMap AddTo(YamlMap scenario)
     {
         ScriptText source = Compiled.Source;

@@ -99,7 +99,7 @@ internal sealed class LockCheck(ScenarioCell cell, YamlMap root, ProblemList pro
 
     private bool Serves(string name, KvFunction function) =>
         ComponentGraph.Find(cell.Components, name) is { Options: IFencingOptions } store
-        && store.Kind.Serves(store.Options, function, (_, _) => false);
+        && store.Kind.Supports(store.Options, function, (_, _) => false);
 
     private YamlMap NodeOf(string component) => (YamlMap)((YamlMap)root["components"]!)[component]!;
 

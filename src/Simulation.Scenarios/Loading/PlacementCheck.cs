@@ -25,7 +25,7 @@ internal sealed class PlacementCheck(TopologyOptions topology, ProblemList probl
         foreach (PlannedComponent component in components)
         {
             if (
-                component.Kind.TopologyProblemOf(component.Options, servers) is { } problem
+                component.Kind.CheckTopology(component.Options, servers) is { } problem
                 && problem
                     .Path.Prepend(component.Name)
                     .Aggregate(block, (node, key) => (node as YamlMap)?[key] ?? node)
@@ -36,7 +36,7 @@ internal sealed class PlacementCheck(TopologyOptions topology, ProblemList probl
             }
 
             CheckCores(component, (block as YamlMap)?[component.Name] as YamlMap);
-            foreach (PlacementNeed need in component.Kind.PlacementsOf(component.Options))
+            foreach (PlacementNeed need in component.Kind.Placements(component.Options))
             {
                 YamlNode? owner = need
                     .Path.Prepend(component.Name)

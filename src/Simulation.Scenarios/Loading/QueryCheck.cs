@@ -41,7 +41,7 @@ internal sealed class QueryCheck(ScenarioOptions options, ProblemList problems)
         problems.PerCell.BeginCell();
         foreach (PlannedComponent component in components)
         {
-            foreach (TextMistake mistake in component.Kind.QueryMistakesOf(component.Options, outline))
+            foreach (TextMistake mistake in component.Kind.CheckQueries(component.Options, outline))
             {
                 TextMistakes.Report(
                     problems,

@@ -29,7 +29,7 @@ internal sealed class ReshardingCheck(ScenarioCell cell, YamlMap root, ProblemLi
                     .NodesOf(cell.Options.Topology)
                     .Select(node => new NodeSite(node.Name, node.Place)),
             ];
-            if (component.Kind.ShardsOf(component.Options, servers) is { } roster)
+            if (component.Kind.Shards(component.Options, servers) is { } roster)
             {
                 Follow(roster, [.. changes[component.Name]]);
                 WarnAboutLimits(roster, component.Name, [.. changes[component.Name]]);

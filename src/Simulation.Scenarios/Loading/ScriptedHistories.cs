@@ -165,7 +165,10 @@ internal static class ScriptedHistories
     /// <summary>Returns some stores and the components to which relays such as consumers pass their writes.</summary>
     private static List<string> WithRelays(ScenarioCell cell, IEnumerable<string> stores)
     {
-        WriteFlow[] flows = [.. cell.Components.SelectMany(one => one.Kind.Flows(one.Name, one.Options))];
+        WriteFlow[] flows =
+        [
+            .. cell.Components.SelectMany(one => one.Kind.WriteFlows(one.Options, one.Name)),
+        ];
         List<string> reached = [.. stores];
         for (int index = 0; index < reached.Count; index++)
         {

@@ -35,7 +35,7 @@ internal sealed record StoreOffer(
             product?.Model.Title ?? store.Kind.Name,
             product?.Model.Name ?? "request-consistency",
             product?.Model.Offer(product.ValuesOf(map!)),
-            store.Kind.OfferOf(store.Options, servers)
+            store.Kind.Offer(store.Options, servers)
         );
     }
 

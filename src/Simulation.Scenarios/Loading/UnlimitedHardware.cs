@@ -144,7 +144,7 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
                 (root["components"] as YamlMap)?[store.Name] is YamlMap keys
                 && keys.EntryOf(ServiceTime) is { } entry
                 && keys.EntryOf("workers") is null
-                && store.Kind.FactsOf(store.Options).Any(one => one is { Path: ServiceTime, Value: not null })
+                && store.Kind.Facts(store.Options).Any(one => one is { Path: ServiceTime, Value: not null })
                 && !HasLimit(store)
                 && !cell.Options.Assumptions.Any(one =>
                     one.Path?.Split('.') is ["components", var name, ..] && name == store.Name
@@ -242,7 +242,7 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
                 $"set 'cpu' on {component.Name}, such as 'cpu: {{read: 140us, write: 260us, threads: 8}}'",
             { HoldsData: true } or { Programs: not null } => UnlimitedComponent.SetMessageCost,
             _ when component is { Endpoints: [], Uses: [] }
-                    && component.Kind.FactsOf(component.Options).Any(fact => fact.Path == ServiceTime) =>
+                    && component.Kind.Facts(component.Options).Any(fact => fact.Path == ServiceTime) =>
                 $"set the 'service-time' of {component.Name} above zero",
             _ => null,
         };
@@ -250,7 +250,7 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
 
     private bool HasLimit(PlannedComponent component)
     {
-        SetupFact[] facts = [.. component.Kind.FactsOf(component.Options)];
+        SetupFact[] facts = [.. component.Kind.Facts(component.Options)];
         string? ValueOf(string path) => Array.Find(facts, fact => fact.Path == path)?.Value;
         if (facts is [])
         {
@@ -269,7 +269,7 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
                     cell.Options.Topology,
                     ValueOf("primary") is { } primary
                         ? [primary]
-                        : component.Kind.CopiesOf(component.Options).Places
+                        : component.Kind.Replicas(component.Options).Places
                 )
                 .Contains(null);
         return (ValueOf("cpu") ?? ValueOf("capacity")) is not null

@@ -247,7 +247,7 @@ internal sealed class WorkloadBinder(
             ReportNoQueries(asked, kind, where.Span);
         }
         else if (
-            FindComponent(options.Target) is { Kind.TakesOneKey: true } one
+            FindComponent(options.Target) is { Kind.IsSingleKeyOnly: true } one
             && !IsSingleKey(options, kind)
         )
         {
@@ -282,8 +282,8 @@ internal sealed class WorkloadBinder(
         target.Language == kind.Language
         || (
             (target.Language, kind.Language) == (ClientLanguage.Transactions, ClientLanguage.Keys)
-            && target.Kind.Languages.Contains(ClientLanguage.Keys)
-            && target.Kind.Languages.Contains(ClientLanguage.Transactions)
+            && target.Kind.PossibleApis.Contains(ClientLanguage.Keys)
+            && target.Kind.PossibleApis.Contains(ClientLanguage.Transactions)
         );
 
     private static bool IsSingleKey(WorkloadOptions options, WorkloadKind kind) =>
@@ -401,7 +401,7 @@ internal sealed class WorkloadBinder(
             return;
         }
 
-        foreach ((string key, string message) in target.Kind.ProducerMisfitsOf(target.Options, producer))
+        foreach ((string key, string message) in target.Kind.CheckProducer(target.Options, producer))
         {
             if (written.EntryOf(key) is { } entry)
             {
@@ -426,8 +426,8 @@ internal sealed class WorkloadBinder(
     }
 
     private static bool AnswersQueries(PlannedComponent target) =>
-        target.Kind.AnswersQueries(target.Options)
-        && target.Kind.AbilitiesOf(target.Options)?.HasFlag(StoreAbilities.Queries) != false;
+        target.Kind.SupportsQueries(target.Options)
+        && target.Kind.Abilities(target.Options)?.HasFlag(StoreAbilities.Queries) != false;
 
     /// <summary>Reports an error, or a warning if the target accepts the workload and then fails its queries.</summary>
     private void ReportNoQueries(PlannedComponent target, WorkloadKind kind, SourceSpan span) =>
@@ -435,7 +435,7 @@ internal sealed class WorkloadBinder(
             new Problem(
                 span,
                 ProblemCode.DoesNotFit,
-                target.Kind.AnswersQueries(target.Options) ? ProblemSeverity.Warning : ProblemSeverity.Error,
+                target.Kind.SupportsQueries(target.Options) ? ProblemSeverity.Warning : ProblemSeverity.Error,
                 $"'{target.Name}' does not support queries, which a workload of kind '{kind.Name}' needs",
                 "target a database that has an 'index'"
             )

@@ -171,7 +171,6 @@ internal static class WorkloadPlanner
             {
                 ArrivalPattern.Poisson => new Exponential(gap.Nanoseconds),
                 ArrivalPattern.Constant => Distribution.Constant(gap.Nanoseconds),
-                _ => throw new InvariantViolation("every pattern has a case"),
             }
         )
         {

@@ -153,7 +153,7 @@ internal static class WorkloadReach
             return own.Forwarded is { } call ? [call] : [];
         }
 
-        IReadOnlyList<WriteFlow> flows = component.Kind.Flows(component.Name, component.Options);
+        IReadOnlyList<WriteFlow> flows = component.Kind.WriteFlows(component.Options, component.Name);
         IEnumerable<EndpointCall> calls = ComponentGraph.PassOn(component, endpoint);
         return flows.Count == 0
             ? calls.TakeLast(1)

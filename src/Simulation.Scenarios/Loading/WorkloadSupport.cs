@@ -39,7 +39,7 @@ internal sealed class WorkloadSupport(IReadOnlyList<PlannedComponent> components
         IReadOnlyList<KvFunction> requested = kind.FunctionsOf(kind.Mix);
         IEnumerable<string> others =
             from other in kinds.Components
-            let options = other.OptionsServing(requested)
+            let options = other.DescribeSupport(requested)
             where options is not null
             select $"{other.Called} supports '{kind.Name}' {options}";
         string[] its = supported.Length == 0 ? [] : [$"it supports {string.Join(", ", supported)}"];
@@ -53,7 +53,7 @@ internal sealed class WorkloadSupport(IReadOnlyList<PlannedComponent> components
     /// <summary>Returns the component that accepts only writes and ends a target's request path, or null.</summary>
     public PlannedComponent? FindWriteOnlyEnd(PlannedComponent target) =>
         ComponentGraph.Find(components, ComponentGraph.RequestPathOf(components, target.Name)[^1]) is { } last
-        && last.Kind.AcceptsCalls(last.Options) == CallKinds.Writes
+        && last.Kind.AcceptedCalls(last.Options) == CallKinds.Writes
             ? last
             : null;
 
@@ -72,13 +72,13 @@ internal sealed class WorkloadSupport(IReadOnlyList<PlannedComponent> components
         {
             _everyKeyCache[(component, function)] =
                 Supports(target, function)
-                && target.Kind.Serves(target.Options, function, SupportsForEveryKey)
+                && target.Kind.Supports(target.Options, function, SupportsForEveryKey)
                 && (
                     ReceiverBehindFirstEndpoint(target) is not { } receiver
                     || SupportsForEveryKey(receiver, function)
                 )
                 && target
-                    .Kind.Flows(component, target.Options)
+                    .Kind.WriteFlows(target.Options, component)
                     .Where(flow => flow is { From: null, IsOptional: true })
                     .All(flow => SupportsForEveryKey(flow.To!, function));
         }
@@ -106,7 +106,7 @@ internal sealed class WorkloadSupport(IReadOnlyList<PlannedComponent> components
         PlannedComponent? current = target;
         while (current is not null && seen.Add(current.Name) && !SupportsForEveryKey(current.Name, function))
         {
-            foreach (WriteFlow flow in current.Kind.Flows(current.Name, current.Options))
+            foreach (WriteFlow flow in current.Kind.WriteFlows(current.Options, current.Name))
             {
                 if (flow is { From: null, IsOptional: true, To: { } backend } && !Supports(backend, function))
                 {
@@ -137,8 +137,8 @@ internal sealed class WorkloadSupport(IReadOnlyList<PlannedComponent> components
         CallKinds needed = KvFunctions.IsRead(function) ? CallKinds.Reads : CallKinds.Writes;
         return _supportCache[(target.Name, function)] =
             !Excludes(target, function)
-            && target.Kind.AcceptsCalls(target.Options).HasFlag(needed)
-            && target.Kind.Serves(target.Options, function, Supports)
+            && target.Kind.AcceptedCalls(target.Options).HasFlag(needed)
+            && target.Kind.Supports(target.Options, function, Supports)
             && (ReceiverBehindFirstEndpoint(target) is not { } receiver || Supports(receiver, function));
     }
 

@@ -94,5 +94,5 @@ internal sealed class ComponentTraffic(ScenarioCell cell, DataPaths paths) : Tra
         component.Deployed.IsService
         || component.Plan.Kind.HoldsData
         || component.Forwards.Count > 0
-        || component.Plan.Kind.Flows(component.Name, component.Plan.Options).Count > 0;
+        || component.Plan.Kind.WriteFlows(component.Plan.Options, component.Name).Count > 0;
 }

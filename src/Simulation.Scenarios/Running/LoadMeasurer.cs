@@ -153,7 +153,7 @@ internal static class LoadMeasurer
     private static string? EndpointOf(WorkloadOptions workload, ScenarioCell cell) =>
         workload.Run is null && ComponentGraph.Find(cell.Components, workload.Target) is { } target
             ? target
-                .Kind.EndpointsOf(target.Options)
+                .Kind.EndpointOutlines(target.Options)
                 .Where(endpoint => (workload.Endpoint ?? endpoint.Name) == endpoint.Name)
                 .Select(endpoint => endpoint.Route ?? endpoint.Name)
                 .FirstOrDefault()

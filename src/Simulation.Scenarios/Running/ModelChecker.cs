@@ -307,7 +307,6 @@ internal static class ModelChecker
                 violated.Because,
                 violated.Operations
             ),
-            _ => throw new InvariantViolation("every verdict has a case"),
         };
 
     private sealed record CheckRequest(string Workload, string Model, JudgeOptions Options, bool IsWarning);

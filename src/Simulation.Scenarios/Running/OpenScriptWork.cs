@@ -29,7 +29,7 @@ internal sealed class OpenScriptWork : ScriptObserver
         // The audit describes the end of the run, and the settling phase may have delivered the messages since.
         return (
             from consumer in cell.Components
-            from flow in consumer.Kind.Flows(consumer.Name, consumer.Options)
+            from flow in consumer.Kind.WriteFlows(consumer.Options, consumer.Name)
             where
                 flow is { From: { } broker, To: not null }
                 && audit?.Findings.Any(one => one.Kind == WriteAnomaly.Pending && one.Component == broker)

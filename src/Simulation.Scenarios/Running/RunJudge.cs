@@ -308,7 +308,7 @@ internal sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         foreach (PlannedComponent service in cell.Components)
         {
             if (
-                service.Kind.CallsOf(service.Options) is [_, .., string last] calls
+                service.Kind.CallsPerRequest(service.Options) is [_, .., string last] calls
                 && ComponentGraph.PrimaryStoreOf(cell.Components, service.Name) is { } store
             )
             {

@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
@@ -67,4 +68,7 @@ public sealed record RunOptions
 
     /// <summary>Called with the run's world before anything is deployed. May be null.</summary>
     internal Action<World>? OnWorldCreated { get; init; }
+
+    /// <summary>Replaces each deployed component, so that a test can plant a bug in it.</summary>
+    internal Func<Component, Component> WrapComponent { get; init; } = component => component;
 }

@@ -32,7 +32,7 @@ internal sealed class TopologyMembers
         ];
         bool Consumes(PlannedComponent component, string used) =>
             !called.Contains(component.Name)
-            && component.Kind.SpeaksTo(component.Options, used) == ClientLanguage.Messages;
+            && component.Kind.RequiredApi(component.Options, used) == ClientLanguage.Messages;
         (string From, string To, bool IsDelivery)[] arrows =
         [
             .. from component in cell.Components
@@ -63,7 +63,7 @@ internal sealed class TopologyMembers
             bool isControl =
                 _componentIndexes[from] >= onRequestPathCount
                 && !source.Kind.HoldsData
-                && !source.Kind.UsesClientFor(source.Options, to);
+                && !source.Kind.UsesClient(source.Options, to);
             CallRole role = isControl ? CallRole.Control : CallRole.Request;
             _calls.Add(
                 new(_componentIndexes[from], _componentIndexes[to], isDelivery ? CallRole.Delivery : role)

@@ -2,6 +2,7 @@ using Simulation.Components;
 using Simulation.Language.Matrix;
 using Simulation.Language.Products;
 using Simulation.Language.Yaml;
+using Simulation.Results.Problems;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Yaml;
 
@@ -129,10 +130,7 @@ internal static class Controls
     private static Control? OfParameter(Parameter parameter, Setting[] settings, int useCount, bool hasScript)
     {
         string value = parameter.Value.Text;
-        if (
-            (useCount == 0 && !hasScript)
-            || Simulation.Results.Problems.Redaction.IsSensitive($"{parameter.Name}={value}")
-        )
+        if ((useCount == 0 && !hasScript) || Redaction.IsSensitive($"{parameter.Name}={value}"))
         {
             return null;
         }

@@ -60,10 +60,8 @@ internal sealed class ComponentFacts(
     /// <summary>Returns the facts that the component's options determine.</summary>
     private IEnumerable<SetupFact> Planned() =>
         ComponentGraph.Find(cell.Components, component.Parent ?? "") is { } parent
-            ? parent
-                .Kind.FactsOf(parent.Options)
-                .Where(fact => $"{parent.Name}.{fact.Part}" == component.Name)
-            : component.Kind.FactsOf(component.Options).Where(fact => fact.Part is null);
+            ? parent.Kind.Facts(parent.Options).Where(fact => $"{parent.Name}.{fact.Part}" == component.Name)
+            : component.Kind.Facts(component.Options).Where(fact => fact.Part is null);
 
     /// <summary>Returns all facts in the order in which reports show them.</summary>
     /// <param name="description">The component's own summary, which is used if its kind has no facts.</param>

@@ -11,7 +11,7 @@ internal static class StoreAssurance
     public static Assurance? Of(ScenarioCell cell, PlannedComponent component)
     {
         // A script can choose the consistency of each call.
-        if (cell.Script is not null || component.Kind.AssuranceOf(component.Options, null) is not { } usual)
+        if (cell.Script is not null || component.Kind.Assures(component.Options, null) is not { } usual)
         {
             return null;
         }
@@ -19,7 +19,7 @@ internal static class StoreAssurance
         Assurance? common = null;
         foreach (RequestConsistency? requested in RequestsOf(cell, component.Name))
         {
-            Assurance? own = component.Kind.AssuranceOf(component.Options, requested);
+            Assurance? own = component.Kind.Assures(component.Options, requested);
             if (own is null || (common is not null && !AreSame(common, own)))
             {
                 return null;
@@ -45,7 +45,7 @@ internal static class StoreAssurance
         return RequestsOfWorkloads(cell, component.Name)
             .Concat(ofSteps)
             .DefaultIfEmpty()
-            .Select(requested => component.Kind.AssuranceOf(component.Options, requested));
+            .Select(requested => component.Kind.Assures(component.Options, requested));
     }
 
     private static IEnumerable<RequestConsistency?> RequestsOfWorkloads(ScenarioCell cell, string store) =>

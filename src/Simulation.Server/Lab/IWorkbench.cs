@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Simulation.Server.Lab;
 
 /// <summary>
@@ -19,18 +17,13 @@ internal interface IWorkbench
     string Schema { get; }
 
     /// <summary>Returns all problems of a scenario, as <c>simlab validate</c> does.</summary>
-    IReadOnlyList<ScenarioProblem> Check(string text);
-
-    /// <summary>Returns all problems of a scenario. Override this to isolate the server from slow validation.</summary>
-    Task<IReadOnlyList<ScenarioProblem>> CheckAsync(string text, CancellationToken cancel) =>
-        Task.FromResult(Check(text));
+    Task<IReadOnlyList<ScenarioProblem>> CheckAsync(string text, CancellationToken cancel);
 
     /// <summary>Returns the topology diagram of one design, or null if the scenario cannot be drawn.</summary>
     /// <param name="text">The scenario text.</param>
     /// <param name="design">The zero-based index of the design. The first one is drawn if it is out of range.</param>
     /// <param name="cancel">Stops the drawing.</param>
-    Task<ScenarioDiagram?> DrawAsync(string text, int design, CancellationToken cancel) =>
-        Task.FromResult<ScenarioDiagram?>(null);
+    Task<ScenarioDiagram?> DrawAsync(string text, int design, CancellationToken cancel);
 
     /// <summary>Runs a scenario and stores its report, as <c>simlab run</c> does.</summary>
     /// <param name="text">The scenario text.</param>
@@ -38,37 +31,10 @@ internal interface IWorkbench
     /// <param name="cancel">Stops the run without storing anything.</param>
     Task<FinishedRun> RunAsync(string text, Action<RunProgress> told, CancellationToken cancel);
 
-    /// <summary>Repeats one run with more faults, and stores nothing.</summary>
-    /// <param name="resolved">The run's resolved scenario.</param>
-    /// <param name="faults">The faults to append, each as a YAML map.</param>
+    /// <summary>Answers a what-if, and stores nothing.</summary>
     /// <param name="onProgress">Receives the completed percentage.</param>
     /// <param name="cancel">Stops the run.</param>
-    Task<Rerun> RerunAsync(
-        string resolved,
-        IReadOnlyList<string> faults,
-        Action<int> onProgress,
-        CancellationToken cancel
-    ) => Task.FromResult(new Rerun(null, "", ["this server cannot repeat runs"]));
-
-    /// <summary>Answers a what-if, and stores nothing. By default, it can only add faults.</summary>
-    internal Task<Rerun> AnswerAsync(
-        RerunRequest request,
-        Action<int> onProgress,
-        CancellationToken cancel
-    ) =>
-        request switch
-        {
-            { Action: RerunAction.Run, Changes: [] } => RerunAsync(
-                request.Scenario,
-                request.Faults,
-                onProgress,
-                cancel
-            ),
-            { Action: RerunAction.Describe, Changes: [], Faults: [] } => Task.FromResult(
-                new Rerun(null, request.Scenario, []) { Scenario = request.Scenario }
-            ),
-            _ => Task.FromResult(new Rerun(null, "", ["this server cannot change settings"])),
-        };
+    Task<Rerun> RerunAsync(RerunRequest request, Action<int> onProgress, CancellationToken cancel);
 }
 
 /// <summary>The outcome of repeating a run with more faults.</summary>
@@ -78,20 +44,16 @@ internal interface IWorkbench
 internal sealed record Rerun(string? Playback, string Resolved, IReadOnlyList<string> Problems)
 {
     /// <summary>The scenario as its author would write it, with its secrets, or null if it is unknown.</summary>
-    [JsonInclude]
-    internal string? Scenario { get; init; }
+    public string? Scenario { get; init; }
 
     /// <summary>The settings that the page offers, as JSON, or null if the run cannot be changed.</summary>
-    [JsonInclude]
-    internal string? Settings { get; init; }
+    public string? Settings { get; init; }
 
     /// <summary>The result of <see cref="RerunAction.Vary"/>, as JSON, or null for another action.</summary>
-    [JsonInclude]
-    internal string? Search { get; init; }
+    public string? Search { get; init; }
 
     /// <summary>The path of the setting that the first problem is about, or null if it has none.</summary>
-    [JsonInclude]
-    internal string? RefusedPath { get; init; }
+    public string? RefusedPath { get; init; }
 }
 
 /// <summary>A scenario that the editor offers as a starting point.</summary>

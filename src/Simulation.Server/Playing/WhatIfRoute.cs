@@ -49,7 +49,7 @@ internal sealed class WhatIfRoute(
 
         context.Response.ContentType = "application/x-ndjson";
         int percent = 0;
-        Task<Rerun> rerun = workbench.AnswerAsync(whatIf, done => percent = done, context.RequestAborted);
+        Task<Rerun> rerun = workbench.RerunAsync(whatIf, done => percent = done, context.RequestAborted);
         while (
             await Task.WhenAny(rerun, Task.Delay(ProgressInterval, context.RequestAborted))
                 .ConfigureAwait(false) != rerun

@@ -74,7 +74,6 @@ internal static class TraceReader
             TraceDirection.Onward => index < query.From,
             TraceDirection.Since => ParseTime(line) < query.From,
             TraceDirection.Before or TraceDirection.Last => false,
-            _ => throw new ArgumentOutOfRangeException(nameof(query), query.Way, "unknown direction"),
         };
 
     /// <summary>

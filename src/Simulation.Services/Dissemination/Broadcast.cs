@@ -12,11 +12,11 @@ namespace Simulation.Services.Dissemination;
 internal static class Broadcast
 {
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new BroadcastDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new BroadcastDefinition();
 }
 
 /// <summary>Defines <c>kind: broadcast</c>.</summary>
-internal sealed class BroadcastDefinition : ComponentDefinition<BroadcastOptions>
+internal sealed class BroadcastDefinition : ModelDefinition<BroadcastOptions>
 {
     public override string Name => "broadcast";
 

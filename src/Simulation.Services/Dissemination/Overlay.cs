@@ -1,5 +1,3 @@
-using Simulation.Kernel;
-
 namespace Simulation.Services.Dissemination;
 
 /// <summary>Computes the neighbours of a node in an overlay network.</summary>
@@ -25,7 +23,6 @@ internal static class Overlay
                 place == 0 ? -1 : (place - 1) / treeDegree,
                 .. Enumerable.Range(place * treeDegree + 1, treeDegree),
             ],
-            _ => throw new InvariantViolation($"unknown overlay shape {shape}"),
         };
         return
         [

@@ -1,5 +1,3 @@
-using Simulation.Kernel;
-
 namespace Simulation.Services.Membership;
 
 /// <summary>One member's view of the group, with SWIM's rules for which updates override it.</summary>
@@ -74,7 +72,6 @@ internal sealed class MemberTable
             (MemberState.Dead, _) => news.Number.Start >= current.Number.Start,
             (MemberState.Suspect, MemberState.Alive) => order >= 0,
             (MemberState.Alive or MemberState.Suspect, _) => order > 0,
-            _ => throw new InvariantViolation($"unknown member state {news.State}"),
         };
     }
 }

@@ -25,11 +25,11 @@ internal static class SwimGroup
     public const string Rejoined = "member-rejoined";
 
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new SwimGroupDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new SwimGroupDefinition();
 }
 
 /// <summary>Defines <c>kind: membership</c>.</summary>
-internal sealed class SwimGroupDefinition : ComponentDefinition<SwimOptions>
+internal sealed class SwimGroupDefinition : ModelDefinition<SwimOptions>
 {
     public override string Name => "membership";
 

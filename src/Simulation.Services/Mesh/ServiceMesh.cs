@@ -17,11 +17,11 @@ namespace Simulation.Services.Mesh;
 internal static class ServiceMesh
 {
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new ServiceMeshDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new ServiceMeshDefinition();
 }
 
 /// <summary>Defines <c>kind: mesh</c>.</summary>
-internal sealed class ServiceMeshDefinition : ComponentDefinition<MeshOptions>
+internal sealed class ServiceMeshDefinition : ModelDefinition<MeshOptions>
 {
     public override string Name => "mesh";
 

@@ -195,7 +195,6 @@ internal static class PolicyPipeline
                 BackoffGrowth.Constant => DelayBackoffType.Constant,
                 BackoffGrowth.Linear => DelayBackoffType.Linear,
                 BackoffGrowth.Exponential => DelayBackoffType.Exponential,
-                _ => throw new InvariantViolation($"unknown back-off growth {retry.Backoff.Growth}"),
             },
             // Polly also calls this after the last attempt, which must not spend the budget.
             ShouldHandle = arguments =>

@@ -50,7 +50,6 @@ internal sealed class EndpointSelector(
             RoutingStrategy.Weighted => PickWeighted(number),
             RoutingStrategy.Latency => GetCandidates().MinBy(endpoint => LatencyTo(client, endpoint))!,
             RoutingStrategy.Geo => PickNearest(client),
-            _ => throw new InvariantViolation($"unknown routing strategy {options.Strategy}"),
         };
 
     /// <summary>Returns the healthy endpoints, or all endpoints if none is healthy.</summary>

@@ -28,11 +28,11 @@ internal static class TrafficRouter
     public const string TrafficMoved = "traffic-moved";
 
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new TrafficRouterDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new TrafficRouterDefinition();
 }
 
 /// <summary>Defines <c>kind: traffic-router</c>.</summary>
-internal sealed class TrafficRouterDefinition : ComponentDefinition<TrafficRouterOptions>
+internal sealed class TrafficRouterDefinition : ModelDefinition<TrafficRouterOptions>
 {
     public override string Name => "traffic-router";
 

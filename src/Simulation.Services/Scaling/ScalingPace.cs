@@ -5,7 +5,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Services.Scaling;
 
 /// <summary>An autoscaler's scaling behaviour in one direction.</summary>
-internal abstract record ScalingPace
+internal closed record ScalingPace
 {
     [Option(
         "The stabilization window. The autoscaler applies the smallest change that was recommended "

@@ -17,7 +17,7 @@ internal sealed record ChainEntry(long Sequence, KvRequest Request, ProcessRef C
 }
 
 /// <summary>A message between chain replicas. It is ignored outside its epoch.</summary>
-internal abstract record ChainMessage(long Epoch)
+internal closed record ChainMessage(long Epoch)
 {
     /// <summary>A heartbeat to the successor.</summary>
     public sealed record Ping(long Epoch) : ChainMessage(Epoch), IControlMessage;

@@ -15,7 +15,6 @@ internal static class CrdtFunctions
             CrdtType.LwwMap => LwwRegister.Empty,
             CrdtType.MvRegister or CrdtType.OrSet => DotSet.Empty,
             CrdtType.Counter => PnCounter.Zero,
-            _ => throw new InvariantViolation($"unknown CRDT type {type}"),
         };
 
     /// <summary>Returns whether a type supports an operation.</summary>
@@ -28,7 +27,6 @@ internal static class CrdtFunctions
                 is KvFunction.AddElement
                     or KvFunction.RemoveElement
                     or KvFunction.ReadSet,
-            _ => throw new InvariantViolation($"unknown CRDT type {type}"),
         };
 
     /// <summary>

@@ -1,6 +1,5 @@
 using Simulation.Components;
 using Simulation.Components.Placement;
-using Simulation.Kernel;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
@@ -86,7 +85,6 @@ internal record ReplicationOptions
                 GoAloneAfter = own.GoAloneAfter ?? (AckAcross is null ? 10.Seconds : null),
             },
             ReplicationWay.Sync => own with { Mode = ReplicationMode.Sync, Lag = null },
-            _ => throw new InvariantViolation($"unknown replication mode {Mode}"),
         };
 
     /// <summary>

@@ -28,7 +28,6 @@ internal static class CommitRule
             ),
             ReplicationMode.Sync => SyncPosition(options, ownEnd, backups),
             ReplicationMode.Majority => MajorityPosition(ownEnd, backups),
-            _ => throw new InvalidOperationException($"Unknown replication mode {options.Mode}."),
         };
 
     /// <summary>Returns the number of records that meet a write level: a count, a majority or all.</summary>

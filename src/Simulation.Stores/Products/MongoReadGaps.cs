@@ -1,5 +1,6 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores;
+using Simulation.Components.Stores.Raft;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Stores.PrimaryBackup;
@@ -79,7 +80,7 @@ internal static class MongoReadGaps
     private static bool HasCurrentSecondaries(ComponentRun run) =>
         IsOnRaft(run)
         && !HasTransactions(run)
-        && StoreGaps.SettingsOf(run).Raft.Reads != Simulation.Components.Stores.Raft.RaftReads.Local
+        && StoreGaps.SettingsOf(run).Raft.Reads != RaftReads.Local
         && run.Workloads.Any(ReadsSecondaries)
         && run.Workloads.Any(one => one.HasWrites);
 

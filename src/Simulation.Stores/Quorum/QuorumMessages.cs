@@ -8,7 +8,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Stores.Quorum;
 
 /// <summary>A peer's request that a replica with <see cref="QuorumRules.DropsExpired"/> may ignore.</summary>
-internal abstract record ExpiringRequest
+internal closed record ExpiringRequest
 {
     /// <summary>The true time at which the request times out, so that a wrong clock drops nothing.</summary>
     internal SimTime ExpiresAt { get; init; } = SimTime.MaxValue;

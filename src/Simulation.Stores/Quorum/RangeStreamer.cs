@@ -5,7 +5,7 @@ using Simulation.Kernel.Nodes;
 namespace Simulation.Stores.Quorum;
 
 /// <summary>A step in the transfer of one slice of a stream.</summary>
-internal abstract record StreamMessage
+internal closed record StreamMessage
 {
     internal required StreamSlice Slice { get; init; }
 }

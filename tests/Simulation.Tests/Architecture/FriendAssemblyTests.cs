@@ -24,5 +24,5 @@ public sealed class FriendAssemblyTests
             .Load(file)
             .Descendants(Grant)
             .SelectMany(item => item.Attribute("Include")!.Value.Split(';'))
-            .Where(friend => !friend.EndsWith(".Tests", StringComparison.Ordinal));
+            .Where(friend => !Directory.Exists(Repository.PathOf("tests", friend)));
 }

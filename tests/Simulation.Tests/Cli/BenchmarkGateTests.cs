@@ -14,15 +14,7 @@ public sealed class BenchmarkGateTests
     [InlineData("kernel/other", new[] { 100.0, 101, 102, 103, 104 }, ExitCode.Unknown)]
     public void A_benchmark_gate_passes_only_with_evidence(string name, double[] times, ExitCode expected)
     {
-        using Shell shell = new()
-        {
-            Out = TextWriter.Null,
-            Error = TextWriter.Null,
-            In = TextReader.Null,
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-        };
+        using Shell shell = InProcessCli.CreateShell(TextWriter.Null, TextWriter.Null);
         BenchmarkRecord before = Record("kernel/message", [100, 101, 102, 103, 104]);
 
         Assert.Equal(expected, BenchmarkGate.Check(shell, Record(name, times), before, threshold: 0.05));

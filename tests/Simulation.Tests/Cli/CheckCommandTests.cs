@@ -294,16 +294,7 @@ public sealed class CheckCommandTests : IDisposable
 
     private int Check(string path, params string[] options)
     {
-        using Shell shell = new()
-        {
-            Out = _out,
-            Error = _error,
-            In = new StringReader(""),
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-            DeterminismProblems = [],
-        };
+        using Shell shell = InProcessCli.CreateShell(_out, _error);
         return CommandLine.Run(["check", path, .. options], shell, new SampleLaboratory());
     }
 }

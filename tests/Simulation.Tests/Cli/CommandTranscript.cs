@@ -85,16 +85,7 @@ internal sealed partial class CommandTranscript
     {
         using StringWriter output = new();
         using StringWriter error = new();
-        using Shell shell = new()
-        {
-            Out = output,
-            Error = error,
-            In = TextReader.Null,
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-            Width = columns,
-        };
+        using Shell shell = InProcessCli.CreateShell(output, error, width: columns);
         return (CommandLine.Run(words, shell, Laboratory.Create(shell)), output.ToString(), error.ToString());
     }
 

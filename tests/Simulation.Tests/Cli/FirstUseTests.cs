@@ -100,15 +100,7 @@ public sealed class FirstUseTests
     private static string Run(ILaboratory laboratory, params string[] arguments)
     {
         using StringWriter output = new();
-        using Shell shell = new()
-        {
-            Out = output,
-            Error = output,
-            In = TextReader.Null,
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-        };
+        using Shell shell = InProcessCli.CreateShell(output, output);
         CommandLine.Run(arguments, shell, laboratory);
         return output.ToString();
     }

@@ -14,15 +14,7 @@ public sealed class FullOutputTests
     {
         using FullWriter full = new();
         using StringWriter error = new();
-        using Shell shell = new()
-        {
-            Out = full,
-            Error = isErrorFull ? full : error,
-            In = TextReader.Null,
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-        };
+        using Shell shell = InProcessCli.CreateShell(full, isErrorFull ? full : error);
 
         int exit = CommandLine.Run(["validate", "hello-partition"], shell, Laboratory.Create());
 

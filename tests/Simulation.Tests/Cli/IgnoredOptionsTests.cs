@@ -53,15 +53,7 @@ public sealed class IgnoredOptionsTests
     private static (int Exit, string Error) Run(string line)
     {
         using StringWriter error = new();
-        using Shell shell = new()
-        {
-            Out = TextWriter.Null,
-            Error = error,
-            In = TextReader.Null,
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-        };
+        using Shell shell = InProcessCli.CreateShell(TextWriter.Null, error);
         string[] words = [.. line.Split(' ').Select(word => word == "RUN" ? Stored : word)];
         return (CommandLine.Run(words, shell, new SampleLaboratory()), error.ToString());
     }

@@ -178,16 +178,7 @@ public sealed class ImportCommandTests : IDisposable
     private static (int Exit, string Output) Run(params string[] words)
     {
         using StringWriter output = new();
-        using Shell shell = new()
-        {
-            Out = output,
-            Error = output,
-            In = TextReader.Null,
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-            DeterminismProblems = [],
-        };
+        using Shell shell = InProcessCli.CreateShell(output, output);
         return (CommandLine.Run(words, shell, Laboratory.Create()), output.ToString());
     }
 

@@ -20,16 +20,27 @@ internal static class InProcessCli
         using StringWriter output = new();
         using StringWriter error = new();
         using StringReader input = new($"scenario: v1\nname: test\n{scenario}");
-        using Shell shell = new()
-        {
-            Out = output,
-            Error = error,
-            In = input,
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-        };
+        using Shell shell = CreateShell(output, error, input);
         int exit = CommandLine.Run(words, shell, createLaboratory(shell));
         return (exit, output.ToString(), error.ToString());
     }
+
+    /// <summary>Creates a shell that is no terminal, and has no environment variables.</summary>
+    public static Shell CreateShell(
+        TextWriter output,
+        TextWriter error,
+        TextReader? input = null,
+        int? width = null
+    ) =>
+        new()
+        {
+            Out = output,
+            Error = error,
+            In = input ?? TextReader.Null,
+            IsTerminal = false,
+            HasProgress = false,
+            Variable = _ => null,
+            DeterminismProblems = [],
+            Width = width,
+        };
 }

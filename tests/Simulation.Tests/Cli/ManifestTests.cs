@@ -168,16 +168,7 @@ public sealed class ManifestTests : IDisposable
 
     private Dictionary<string, string> Check(string path, IEnumerable<string> models)
     {
-        using Shell shell = new()
-        {
-            Out = _out,
-            Error = _error,
-            In = new StringReader(""),
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-            DeterminismProblems = [],
-        };
+        using Shell shell = InProcessCli.CreateShell(_out, _error);
         CommandLine.Run(
             ["check", path, "--model", string.Join(',', models), "-o", "json"],
             shell,

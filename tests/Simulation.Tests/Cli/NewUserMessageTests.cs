@@ -128,15 +128,7 @@ public sealed class NewUserMessageTests
             "scenario: v1\nname: a\nduration: 9s\nworkload: []\nreached: [failover]\n"
                 + $"components: {{db: {{product: {product}}}}}"
         );
-        using Shell shell = new()
-        {
-            Out = output,
-            Error = TextWriter.Null,
-            In = input,
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-        };
+        using Shell shell = InProcessCli.CreateShell(output, TextWriter.Null, input);
 
         Assert.Equal(0, CommandLine.Run(["validate", "-"], shell, Laboratory.Create()));
         Assert.Equal(summary, output.ToString());
@@ -148,15 +140,7 @@ public sealed class NewUserMessageTests
     public void Explain_finds_a_component_metric(string name)
     {
         using StringWriter output = new();
-        using Shell shell = new()
-        {
-            Out = output,
-            Error = output,
-            In = TextReader.Null,
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-        };
+        using Shell shell = InProcessCli.CreateShell(output, output);
 
         CommandLine.Run(["explain", name], shell, Laboratory.Create());
 

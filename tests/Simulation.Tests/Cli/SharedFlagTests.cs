@@ -225,15 +225,7 @@ public sealed class SharedFlagTests
 
     private static List<Command> Commands()
     {
-        using Shell shell = new()
-        {
-            Out = TextWriter.Null,
-            Error = TextWriter.Null,
-            In = TextReader.Null,
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-        };
+        using Shell shell = InProcessCli.CreateShell(TextWriter.Null, TextWriter.Null);
         return
         [
             .. CommandLine

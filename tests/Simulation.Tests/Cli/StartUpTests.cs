@@ -18,15 +18,7 @@ public sealed class StartUpTests
     [Fact]
     public void A_command_line_creates_only_the_command_that_it_names()
     {
-        using Shell shell = new()
-        {
-            Out = TextWriter.Null,
-            Error = TextWriter.Null,
-            In = TextReader.Null,
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-        };
+        using Shell shell = InProcessCli.CreateShell(TextWriter.Null, TextWriter.Null);
         IEnumerable<string> CreatedFor(string verb) =>
             CommandLine
                 .CreateRootCommand(shell, Laboratory.Create(), verb)

@@ -67,11 +67,11 @@ public sealed class AssuranceTests
             from file in ScenarioFiles.Valid
             from cell in ScenarioFiles.Load(file, ScenarioFiles.Text(file)).Cells
             from component in cell.Components
-            where component.Kind.AcceptsCalls(component.Options).HasFlag(CallKinds.ReadsAndWrites)
-            where component.Kind.Serves(component.Options, KvFunction.Read, (_, _) => true)
-            where component.Kind.Serves(component.Options, KvFunction.Write, (_, _) => true)
+            where component.Kind.AcceptedCalls(component.Options).HasFlag(CallKinds.ReadsAndWrites)
+            where component.Kind.Supports(component.Options, KvFunction.Read, (_, _) => true)
+            where component.Kind.Supports(component.Options, KvFunction.Write, (_, _) => true)
             group component by component.Kind.Name into kind
-            where kind.All(one => one.Kind.AssuranceOf(one.Options, null) is null)
+            where kind.All(one => one.Kind.Assures(one.Options, null) is null)
             select kind.Key;
 
         Assert.Empty(silent.Except([.. Forwarding, .. Unknown], StringComparer.Ordinal));

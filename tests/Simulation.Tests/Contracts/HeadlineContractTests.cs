@@ -39,7 +39,7 @@ public sealed class HeadlineContractTests
         Assert.All(kind.Headlines, headline =>
         {
             MetricExpression? expression = new DeclaredHeadline(component, headline).ToExpression();
-            Assert.Empty(headline.EventNames.Except(kind.Happenings));
+            Assert.Empty(headline.EventNames.Except(kind.Events));
             Assert.True(expression is not null || headline.EventNames.Count > 0, headline.Label);
             Assert.True(
                 headline.ChartTitle is null

@@ -4,6 +4,7 @@ using Simulation.Cli.Lab;
 using Simulation.Cli.Reference;
 using Simulation.Experiments.Lab;
 using Simulation.Testing;
+using Simulation.Tests.Cli;
 
 namespace Simulation.Tests.Documentation;
 
@@ -70,15 +71,7 @@ public sealed class TopicTests
     private static string Explain(string word)
     {
         using StringWriter output = new();
-        using Shell shell = new()
-        {
-            Out = output,
-            Error = output,
-            In = TextReader.Null,
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-        };
+        using Shell shell = InProcessCli.CreateShell(output, output);
         CommandLine.Run(["explain", word], shell, Lab);
         return output.ToString();
     }

@@ -7,6 +7,7 @@ using Simulation.Components;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Sweeps;
 using Simulation.Testing;
+using Simulation.Tests.Cli;
 using Simulation.Trial;
 
 namespace Simulation.Tests.Examples;
@@ -199,16 +200,7 @@ public sealed class ExtensionTests : IDisposable
     )
     {
         var messages = new StringWriter();
-        using var shell = new Shell
-        {
-            Out = messages,
-            Error = messages,
-            In = new StringReader(""),
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-            DeterminismProblems = [],
-        };
+        using Shell shell = InProcessCli.CreateShell(messages, messages);
         SweepBrief brief = new(SimlabExecutable.Version, "notes.yaml", [], null, [], FirstSeed: 1, Cells: 1)
         {
             ExtensionHashes = hasCode ? ["00"] : null,

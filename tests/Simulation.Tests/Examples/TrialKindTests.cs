@@ -7,6 +7,7 @@ using Simulation.Reports.Designs;
 using Simulation.Reports.Html;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
+using Simulation.Tests.Cli;
 using Simulation.Trial;
 
 namespace Simulation.Tests.Examples;
@@ -31,16 +32,7 @@ public sealed class TrialKindTests
     public void Commands_list_and_explain_a_custom_kind(string expected, params string[] words)
     {
         var output = new StringWriter();
-        using var shell = new Shell
-        {
-            Out = output,
-            Error = output,
-            In = new StringReader(""),
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-            DeterminismProblems = [],
-        };
+        using Shell shell = InProcessCli.CreateShell(output, output);
 
         int exit = CommandLine.Run(words, shell, Lab);
 

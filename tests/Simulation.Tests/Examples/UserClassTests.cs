@@ -4,6 +4,8 @@ using Simulation.Components.Extensions;
 using Simulation.Components.Services.Policies;
 using Simulation.Components.Stores;
 using Simulation.Scenarios.Loading;
+using Simulation.Services;
+using Simulation.Stores;
 
 namespace Simulation.Tests.Examples;
 
@@ -45,15 +47,7 @@ public sealed class UserClassTests
     [Fact]
     public void A_run_uses_the_strictest_isolation_that_any_component_requires()
     {
-        KindCatalog kinds = LabCatalog.Kinds with
-        {
-            Components =
-            [
-                .. LabCatalog.Kinds.Components.Select(kind =>
-                    kind.Name == "kv-store" ? kind with { IsolationOf = _ => Isolation.Machine } : kind
-                ),
-            ],
-        };
+        KindCatalog kinds = LabCatalog.Kinds with { Components = [Service.Kind, new IsolatedStore()] };
 
         Assert.Equal(Isolation.None, IsolationOf(LabCatalog.Kinds, ""));
         Assert.Equal(Isolation.ThreadPool, IsolationOf(LabCatalog.Kinds, ", policy: {timeout: 1s}"));
@@ -105,5 +99,17 @@ public sealed class UserClassTests
     public sealed class Other : IComparable
     {
         public int CompareTo(object? obj) => 0;
+    }
+
+    private sealed class IsolatedStore : ComponentDefinition<KvStoreOptions>
+    {
+        public override string Name => "kv-store";
+
+        public override string Summary => "A store that needs its own process.";
+
+        public override Isolation RequiredIsolation(KvStoreOptions options) => Isolation.Machine;
+
+        public override Component Deploy(ComponentDeployment deployment, KvStoreOptions options) =>
+            KvStore.Kind.Deploy(deployment, options);
     }
 }

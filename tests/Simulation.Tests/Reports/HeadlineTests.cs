@@ -184,14 +184,7 @@ public sealed class HeadlineTests
     [Fact]
     public void An_extension_declares_headlines_like_a_built_in_kind()
     {
-        ComponentKind kind = SingleCopyDefinition.Kind with
-        {
-            Headlines =
-            [
-                Headline.Total("requests", "operations").Charted(),
-                Headline.Max("depth", "no-such-metric"),
-            ],
-        };
+        ComponentKind kind = new CopyWithHeadlines();
         LoadResult loaded = ScenarioLoader.Load(
             "test.yaml",
             """
@@ -309,4 +302,17 @@ public sealed class HeadlineTests
                 new TerminalFacts(null, null, report.Runs.Count, 80, false, ExitCode.Held)
             )
         );
+
+    private sealed class CopyWithHeadlines : ComponentDefinition<SingleCopyOptions>
+    {
+        public override string Name => "single-copy";
+
+        public override string Summary => "A store with headlines.";
+
+        public override IReadOnlyList<Headline> Headlines =>
+            [Headline.Total("requests", "operations").Charted(), Headline.Max("depth", "no-such-metric")];
+
+        public override Component Deploy(ComponentDeployment deployment, SingleCopyOptions options) =>
+            new SingleCopyDefinition().Deploy(deployment, options);
+    }
 }

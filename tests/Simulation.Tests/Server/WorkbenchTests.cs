@@ -229,7 +229,17 @@ public sealed class WorkbenchTests
 
         public string? Text(string name) => name == "sample" ? "scenario: v1" : null;
 
-        public IReadOnlyList<ScenarioProblem> Check(string text) => [];
+        public Task<IReadOnlyList<ScenarioProblem>> CheckAsync(string text, CancellationToken cancel) =>
+            Task.FromResult<IReadOnlyList<ScenarioProblem>>([]);
+
+        public Task<ScenarioDiagram?> DrawAsync(string text, int design, CancellationToken cancel) =>
+            Task.FromResult<ScenarioDiagram?>(null);
+
+        public Task<Rerun> RerunAsync(
+            RerunRequest request,
+            Action<int> onProgress,
+            CancellationToken cancel
+        ) => throw new NotSupportedException();
 
         public async Task<FinishedRun> RunAsync(
             string text,

@@ -3,6 +3,7 @@ using Simulation.Cli;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Experiments.Lab;
+using Simulation.Tests.Cli;
 
 namespace Simulation.Tests.Surveys;
 
@@ -51,16 +52,7 @@ internal static class SurveyScenarios
         using StringWriter output = new();
         using StringWriter error = new();
         using StringReader input = new(scenario);
-        using Shell shell = new()
-        {
-            Out = output,
-            Error = error,
-            In = input,
-            IsTerminal = false,
-            HasProgress = false,
-            Variable = _ => null,
-            Width = 80,
-        };
+        using Shell shell = InProcessCli.CreateShell(output, error, input, width: 80);
         return (CommandLine.Run(words, shell, Lab), output.ToString(), error.ToString());
     }
 

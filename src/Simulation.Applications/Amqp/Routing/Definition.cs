@@ -3,7 +3,7 @@ using Simulation.Applications.Amqp.Wire;
 namespace Simulation.Applications.Amqp.Routing;
 
 /// <summary>An exchange or a queue as it was declared.</summary>
-internal abstract record Definition(
+internal closed record Definition(
     string Host,
     string Name,
     bool IsDurable,

@@ -18,7 +18,6 @@ internal static class LogAnomalyFormatter
             LogAnomalyKind.Skipped => "skipped",
             LogAnomalyKind.Twice => "twice",
             LogAnomalyKind.LostAfterCommit => "lost-after-commit",
-            _ => throw new ArgumentOutOfRangeException(nameof(fault), "unknown log anomaly"),
         };
 
     /// <summary>Describes a number of anomalies of one kind.</summary>
@@ -65,7 +64,6 @@ internal static class LogAnomalyFormatter
                 "an acknowledged record was never processed, although its group committed past it",
             (LogAnomalyKind.LostAfterCommit, _) =>
                 $"{count} acknowledged records were never processed, although a group committed past them",
-            _ => throw new ArgumentOutOfRangeException(nameof(fault), "unknown log anomaly"),
         };
 
     /// <summary>

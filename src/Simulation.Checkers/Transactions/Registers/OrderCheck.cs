@@ -4,7 +4,7 @@ using Simulation.Checkers.Transactions.Solving;
 namespace Simulation.Checkers.Transactions.Registers;
 
 /// <summary>The result of checking an <see cref="OrderModel"/>.</summary>
-internal abstract record OrderResult
+internal closed record OrderResult
 {
     private OrderResult() { }
 

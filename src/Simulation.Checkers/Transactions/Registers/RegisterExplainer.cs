@@ -53,7 +53,6 @@ internal sealed class RegisterExplainer(RegisterFacts facts)
             ReadAnomalyKind.Future => $"{read} before writing that value itself",
             ReadAnomalyKind.Internal =>
                 $"{read}, although it had written {FormatAssignment(anomaly.Key, anomaly.OwnValue)}",
-            _ => throw new ArgumentOutOfRangeException(nameof(anomaly), anomaly.Kind, "no such anomaly"),
         };
     }
 

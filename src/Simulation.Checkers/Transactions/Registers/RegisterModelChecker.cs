@@ -192,7 +192,6 @@ internal sealed class RegisterModelChecker(RegisterFacts facts, Inquiry inquiry)
                 model,
                 ConflictMinimizer.Run(facts, model, impossible.Conflict, _presentTransactions)
             ),
-            _ => throw new ArgumentOutOfRangeException(nameof(model), model.Model, "no such finding"),
         };
     }
 }

@@ -30,7 +30,7 @@ internal readonly record struct SubscriberId(int Broker, long Number) : ICompara
 }
 
 /// <summary>A command of the queue state machine.</summary>
-internal abstract record QueueCommand : ISized
+internal closed record QueueCommand : ISized
 {
     private QueueCommand() { }
 

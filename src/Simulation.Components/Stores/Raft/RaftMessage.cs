@@ -6,7 +6,7 @@ namespace Simulation.Components.Stores.Raft;
 
 /// <summary>A message between the replicas of a Raft group.</summary>
 /// <param name="Term">The sender's term, or the proposed term in a pre-vote.</param>
-internal abstract record RaftMessage(long Term) : ISized
+internal closed record RaftMessage(long Term) : ISized
 {
     /// <summary>The approximate size on the wire.</summary>
     public virtual long PayloadBytes => 0;

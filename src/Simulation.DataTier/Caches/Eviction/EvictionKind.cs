@@ -1,4 +1,3 @@
-using Simulation.Kernel;
 using Simulation.Kernel.Randomness;
 
 namespace Simulation.DataTier.Caches.Eviction;
@@ -50,6 +49,5 @@ internal static class EvictionPolicies
             EvictionKind.S3Fifo => new S3FifoPolicy(),
             EvictionKind.WTinyLfu => new WTinyLfuPolicy(),
             EvictionKind.Arc => new ArcPolicy(),
-            _ => throw new InvariantViolation("unknown eviction policy"),
         };
 }

@@ -10,7 +10,7 @@ namespace Simulation.DataTier.Sharding.Partitioning;
 internal readonly record struct RangeLoad(KeyRange Range, long KeyCount, string? MedianKey, long Requests);
 
 /// <summary>A decision to split or merge ranges.</summary>
-internal abstract record RangeDecision
+internal closed record RangeDecision
 {
     private RangeDecision() { }
 

@@ -168,7 +168,7 @@ internal sealed class Session(TransactionStart start, int client)
     public IReadOnlyList<ParticipantState> Participants => _participants;
 
     /// <summary>The shard map that has routed the current batch.</summary>
-    public Simulation.DataTier.Sharding.ShardMap Map { get; set; } = null!;
+    public Sharding.ShardMap Map { get; set; } = null!;
 
     /// <summary>The steps of the current batch that fences have rejected, or null if there are none.</summary>
     public List<(int Turn, TransactionStep Step)>? HeldSteps { get; set; }

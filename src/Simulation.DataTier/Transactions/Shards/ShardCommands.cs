@@ -8,7 +8,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>An entry in a shard's replicated log.</summary>
-internal abstract record ShardCommand : ISized
+internal closed record ShardCommand : ISized
 {
     /// <inheritdoc/>
     public virtual long PayloadBytes => Payload.Mark;

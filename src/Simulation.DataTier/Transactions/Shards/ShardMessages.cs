@@ -9,7 +9,7 @@ using Simulation.Kernel.Nodes;
 namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>A message about a transaction, usually addressed to a shard's leader.</summary>
-internal abstract record ShardRequest(TransactionId Id) : ICallMessage
+internal closed record ShardRequest(TransactionId Id) : ICallMessage
 {
     /// <summary>Executes one step.</summary>
     /// <param name="Start">The transaction's id and start timestamps.</param>
@@ -121,7 +121,7 @@ internal abstract record ShardRequest(TransactionId Id) : ICallMessage
 /// <summary>A shard's reply to a coordinator.</summary>
 /// <param name="Shard">The replying shard.</param>
 /// <param name="Clock">The highest timestamp that the shard has assigned or seen.</param>
-internal abstract record ShardReply(TransactionId Id, int Shard, long Clock) : ICallMessage
+internal closed record ShardReply(TransactionId Id, int Shard, long Clock) : ICallMessage
 {
     /// <summary>Returns the result of a step.</summary>
     public sealed record Executed(TransactionId Id, int Shard, long Clock, int Index, Value Result)

@@ -3,7 +3,7 @@ using Simulation.Histories;
 namespace Simulation.DataTier.Transactions.Shards;
 
 /// <summary>The outcome of executing a step on a shard.</summary>
-internal abstract record StepOutcome
+internal closed record StepOutcome
 {
     private StepOutcome() { }
 

@@ -1,5 +1,3 @@
-using Simulation.Kernel;
-
 namespace Simulation.Messaging.Logs.Cluster;
 
 /// <summary>
@@ -35,7 +33,6 @@ internal sealed class ClusterChanges(bool isUnclean, bool tracksEligible = false
             ClusterCommand.AlterInSync alter => ApplyIsrChange(image, alter),
             ClusterCommand.PreferFirst => ChangeLeaders(image, (state, _) => state.Replicas[0]),
             ClusterCommand.MoveLeaders => ChangeLeaders(image, NextAfterLeader),
-            _ => throw new InvariantViolation("every command has a case"),
         };
 
     /// <summary>

@@ -4,7 +4,7 @@ using Simulation.Kernel.Networking;
 namespace Simulation.Messaging.Logs.Cluster;
 
 /// <summary>An entry in the controllers' metadata log.</summary>
-internal abstract record ClusterCommand : ISized
+internal closed record ClusterCommand : ISized
 {
     private ClusterCommand() { }
 

@@ -30,6 +30,9 @@ internal sealed class PartitionTable : IReadOnlyList<PartitionState>
     /// <inheritdoc/>
     public PartitionState this[int index] => _chunks[index / ChunkLength][index % ChunkLength];
 
+    /// <inheritdoc/>
+    public override string ToString() => Count == 1 ? "1 partition" : $"{Count} partitions";
+
     /// <summary>Returns a copy in which one partition has a new state.</summary>
     public PartitionTable With(int partition, PartitionState state)
     {

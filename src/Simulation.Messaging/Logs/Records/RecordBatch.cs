@@ -90,7 +90,7 @@ internal sealed record RecordBatch : ISized
 
     /// <summary>Creates a batch that has not been appended yet.</summary>
     public static RecordBatch Of(LogRecord[] records) =>
-        Of(records, Simulation.Components.Payload.Sum(records, record => record.SizeBytes));
+        Of(records, Payload.Sum(records, record => record.SizeBytes));
 
     /// <summary>Creates a batch from records whose total size is known.</summary>
     public static RecordBatch Of(LogRecord[] records, long sizeBytes) =>

@@ -13,7 +13,7 @@ internal enum QueryType
 }
 
 /// <summary>The syntax tree of a PromQL query. Durations are in milliseconds.</summary>
-internal abstract record Query
+internal closed record Query
 {
     private Query() { }
 

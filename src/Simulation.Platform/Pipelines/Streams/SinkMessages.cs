@@ -18,7 +18,7 @@ internal readonly record struct SinkTransaction(long Attempt, int Worker, long C
 }
 
 /// <summary>A worker's request to the sink. Each worker numbers its requests.</summary>
-internal abstract record SinkRequest(long Number, int Worker) : ISized
+internal closed record SinkRequest(long Number, int Worker) : ISized
 {
     private const int ResultBytes = 32;
 

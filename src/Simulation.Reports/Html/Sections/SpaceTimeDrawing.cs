@@ -173,7 +173,6 @@ internal sealed class SpaceTimeDrawing
             Outage outage => outage.IsPaused ? "outage paused" : "outage",
             Pin => "pin",
             Band => "band",
-            _ => throw new ArgumentOutOfRangeException(nameof(mark), mark, "unknown mark"),
         };
 
     private static string CssClassOf(Operation operation) =>
@@ -182,7 +181,6 @@ internal sealed class SpaceTimeDrawing
             Outcome.Succeeded => "ok",
             Outcome.Refused => "refused",
             Outcome.Lost => "lost",
-            _ => throw new ArgumentOutOfRangeException(nameof(operation), "unknown outcome"),
         };
 
     private void DrawAxis()

@@ -1,4 +1,3 @@
-using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
@@ -106,7 +105,6 @@ internal static class TablesSection
                 TableValue.Share share => Figures.Share(share.Part, share.Whole),
                 TableValue.Length length => Figures.Length(length.Value),
                 TableValue.Name name => name.Value,
-                _ => throw new InvariantViolation("unknown kind of table value"),
             },
             cell.IsBad ? "bad" : ""
         );

@@ -15,11 +15,11 @@ namespace Simulation.Services.Routing.Gateways;
 internal static class Gateway
 {
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new GatewayDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new GatewayDefinition();
 }
 
 /// <summary>Defines <c>kind: gateway</c>.</summary>
-internal sealed class GatewayDefinition : ComponentDefinition<GatewayOptions>
+internal sealed class GatewayDefinition : ModelDefinition<GatewayOptions>
 {
     public override string Name => "gateway";
 

@@ -1,5 +1,6 @@
 using Simulation.Components.Calls;
 using Simulation.Kernel;
+using Simulation.Kernel.Events;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Services.Routing.Gateways;
@@ -7,7 +8,7 @@ namespace Simulation.Services.Routing.Gateways;
 /// <summary>Validates a client's token against a gateway's clock, which may be skewed.</summary>
 /// <param name="options">The authentication options.</param>
 /// <param name="loop">Provides the true time, at which tokens are issued.</param>
-internal sealed class TokenCheck(GatewayAuth options, Simulation.Kernel.Events.EventLoop loop)
+internal sealed class TokenCheck(GatewayAuth options, EventLoop loop)
 {
     /// <summary>Returns the reason for rejecting a token, or null if it is valid.</summary>
     /// <param name="client">The client's number, which determines when it renews its token.</param>

@@ -13,11 +13,11 @@ namespace Simulation.Services.Routing.KeyRouting;
 internal static class KeyRouter
 {
     /// <summary>The catalogue entry.</summary>
-    public static ComponentKind Kind { get; } = new KeyRouterDefinition().ToKind();
+    public static ComponentKind Kind { get; } = new KeyRouterDefinition();
 }
 
 /// <summary>Defines <c>kind: key-router</c>.</summary>
-internal sealed class KeyRouterDefinition : ComponentDefinition<KeyRouterOptions>
+internal sealed class KeyRouterDefinition : ModelDefinition<KeyRouterOptions>
 {
     public override string Name => "key-router";
 

@@ -1,8 +1,4 @@
-using Simulation.Catalogue;
-using Simulation.Components;
 using Simulation.Histories;
-using Simulation.Platform.Pipelines;
-using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
@@ -19,22 +15,17 @@ public sealed class StreamStoreTests
     public void Sink_writes_one_key_per_source_record_after_any_crash(string sink, string node, string upon)
     {
         GroundTruth? store = null;
-        ComponentKind watched = Pipeline.Kind with
-        {
-            Deploy = (deployment, options) =>
-            {
-                store = deployment.Find("bills").Truth;
-                return Pipeline.Kind.Deploy(deployment, options);
-            },
-        };
-        KindCatalog kinds = LabCatalog.Kinds with
-        {
-            Components = [.. LabCatalog.Kinds.Components.Where(kind => kind.Name != watched.Name), watched],
-        };
-        var loading = new LoadOptions { Kinds = kinds, ReadFile = _ => null };
 
-        RunResult run = TestScenario.Run(
-            ScenarioLoader.Load("test.yaml", Text(sink, node, upon), loading).Cells.Single()
+        RunResult run = ScenarioRunner.Run(
+            TestScenario.Load(Text(sink, node, upon)).Single(),
+            new RunOptions
+            {
+                WrapComponent = one =>
+                {
+                    store = one.Name == "bills" ? one.Truth : store;
+                    return one;
+                },
+            }
         );
 
         int sent = run.Workloads[0].History.Operations.Count(one => one.Function == Functions.Send);

@@ -143,7 +143,7 @@ public sealed class PlaybackTests
         );
         Assert.Empty(
             LabCatalog
-                .Kinds.Components.SelectMany(kind => kind.Happenings)
+                .Kinds.Components.SelectMany(kind => kind.Events)
                 .Except(EventSentences.Names, StringComparer.Ordinal)
         );
     }

@@ -1,5 +1,4 @@
 using Simulation.Results.Running;
-using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
@@ -156,19 +155,15 @@ public sealed partial class SabotageTests
             expect: [{{string.Join(", ", Checks.Select(check => $"{{that: {check}}}"))}}]
             """;
 
-    private static RunResult Run(string text, string hop = "", Sabotage sabotage = default)
-    {
-        LoadResult loaded = ScenarioLoader.Load(
-            "test.yaml",
-            text,
-            new LoadOptions { Kinds = SabotagedClient.Kinds(hop, sabotage), ReadFile = _ => null }
+    private static RunResult Run(string text, string hop = "", Sabotage sabotage = default) =>
+        ScenarioRunner.Run(
+            Assert.Single(TestScenario.Load(text)),
+            new RunOptions
+            {
+                NamesObserved = false,
+                WrapComponent = one => one.Name == hop ? SabotagedClient.Wrap(one, sabotage) : one,
+            }
         );
-        Assert.True(
-            loaded.Cells.Count == 1,
-            string.Join('\n', loaded.Problems.Select(problem => problem.Message))
-        );
-        return TestScenario.RunWithNamedModels(loaded.Cells[0]);
-    }
 
     private static Judgement VerdictOf(RunResult run, string check) =>
         run.Expectations.Single(outcome => outcome.That == check).Judgement;

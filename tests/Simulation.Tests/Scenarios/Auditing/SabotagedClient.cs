@@ -1,4 +1,3 @@
-using Simulation.Catalogue;
 using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;
@@ -47,33 +46,15 @@ internal sealed class SabotagedClient : IComponentClient
         _timer = context.CreateTimer("sabotage");
     }
 
-    /// <summary>Returns the built-in kinds, with one component's clients sabotaged.</summary>
-    public static KindCatalog Kinds(string component, Sabotage sabotage)
+    /// <summary>Returns a component with its clients sabotaged.</summary>
+    public static Component Wrap(Component target, Sabotage sabotage)
     {
-        Component Wrap(Component target)
+        int writes = 0;
+        return target with
         {
-            int writes = 0;
-            return target.Name != component
-                ? target
-                : target with
-                {
-                    ClientFactory = context => new SabotagedClient(target, context, sabotage, () =>
-                        ++writes == Victim
-                    ),
-                };
-        }
-
-        return LabCatalog.Kinds with
-        {
-            Components =
-            [
-                .. LabCatalog.Kinds.Components.Select(kind =>
-                    kind with
-                    {
-                        Deploy = (deployment, options) => Wrap(kind.Deploy(deployment, options)),
-                    }
-                ),
-            ],
+            ClientFactory = context => new SabotagedClient(target, context, sabotage, () =>
+                ++writes == Victim
+            ),
         };
     }
 

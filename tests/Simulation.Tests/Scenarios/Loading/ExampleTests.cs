@@ -54,14 +54,7 @@ public sealed class ExampleTests
     [Fact]
     public void A_kind_without_placement_options_needs_no_topology()
     {
-        ComponentKind kind = LabCatalog.Kinds.FindComponent("service")! with
-        {
-            Name = "echo",
-            OptionsType = typeof(NoOptions),
-            Serves = (_, _, _) => true,
-            UsesOf = _ => [],
-            IsolationOf = _ => Isolation.None,
-        };
+        ComponentKind kind = new EchoDefinition();
 
         LoadResult loaded = ScenarioLoader.Load(
             "echo.yaml",
@@ -90,5 +83,15 @@ public sealed class ExampleTests
             ScenarioFiles.Text(file),
             new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = ScenarioFiles.TextOrNull }
         );
+    }
+
+    private sealed class EchoDefinition : ComponentDefinition<NoOptions>
+    {
+        public override string Name => "echo";
+
+        public override string Summary => "A kind without options.";
+
+        public override Component Deploy(ComponentDeployment deployment, NoOptions options) =>
+            throw new NotSupportedException();
     }
 }

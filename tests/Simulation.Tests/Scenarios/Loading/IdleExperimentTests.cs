@@ -127,8 +127,7 @@ public sealed class IdleExperimentTests
         seen.AddRange(run.Happened.Select(one => (one.Process, one.Name)));
         return from one in seen.Distinct()
             join component in cell.Components on one.Process.Split('@', '.')[0] equals component.Name
-            where
-                cell.Kinds.Roles.Concat(component.Kind.Happenings).Contains(one.Name, StringComparer.Ordinal)
+            where cell.Kinds.Roles.Concat(component.Kind.Events).Contains(one.Name, StringComparer.Ordinal)
             where
                 !component
                     .Roles.Concat(component.Events)
