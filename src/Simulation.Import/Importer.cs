@@ -6,6 +6,7 @@ using Simulation.Import.Manifests;
 using Simulation.Import.Model;
 using Simulation.Import.Requests;
 using Simulation.Import.Traces;
+using Simulation.Kernel.Streams;
 
 namespace Simulation.Import;
 

@@ -3,6 +3,7 @@ using Simulation.Import.Facts;
 using Simulation.Import.Input;
 using Simulation.Import.Manifests;
 using Simulation.Import.Traces;
+using Simulation.Kernel.Streams;
 
 namespace Simulation.Import;
 
@@ -66,7 +67,7 @@ internal sealed class InputReader
             catch (InvalidDataException)
             {
                 throw new ImportException(
-                    $"{file.Path}: the gzip data is corrupt; export or copy the file again"
+                    $"{file.Path}: the gzip data is truncated or corrupt; export or copy the file again"
                 );
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)

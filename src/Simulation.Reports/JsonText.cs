@@ -1,6 +1,7 @@
-using System.Globalization;
+using System.Buffers;
 using System.Text;
 using System.Text.Encodings.Web;
+using System.Text.Json;
 using Simulation.Results.Problems;
 
 namespace Simulation.Reports;
@@ -35,100 +36,82 @@ internal sealed record RawJson(string Text);
 /// </summary>
 internal static class JsonText
 {
-    /// <summary>The depth value that disables line breaks and indentation.</summary>
-    private const int SingleLineDepth = -1;
-
     /// <summary>Returns the document with two-space indentation and a final line feed.</summary>
-    public static string Write(JsonMap document)
-    {
-        StringBuilder text = new();
-        Append(text, document, 0);
-        return text.Append('\n').ToString();
-    }
+    public static string Write(JsonMap document) => Format(document, isIndented: true);
 
     /// <summary>Returns the document as one line with a final line feed, for JSON Lines.</summary>
-    public static string Line(JsonMap document)
-    {
-        StringBuilder text = new();
-        Append(text, document, SingleLineDepth);
-        return text.Append('\n').ToString();
-    }
+    public static string Line(JsonMap document) => Format(document, isIndented: false);
 
     /// <summary>Returns a JSON string literal, in which the secrets of loaded scenarios are masked.</summary>
     public static string Quote(string text) =>
         $"\"{JavaScriptEncoder.UnsafeRelaxedJsonEscaping.Encode(Redaction.Mask(text))}\"";
 
-    private static void Append(StringBuilder text, object? value, int depth)
+    private static string Format(JsonMap document, bool isIndented)
+    {
+        ArrayBufferWriter<byte> bytes = new();
+        JsonWriterOptions options = new()
+        {
+            Indented = isIndented,
+            NewLine = "\n",
+            Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        };
+        using (Utf8JsonWriter json = new(bytes, options))
+        {
+            Write(json, document);
+        }
+
+        bytes.Write("\n"u8);
+        return Encoding.UTF8.GetString(bytes.WrittenSpan);
+    }
+
+    /// <param name="rawPrefix">The line break before a raw value, which the writer omits in an array.</param>
+    private static void Write(Utf8JsonWriter json, object? value, string rawPrefix = "")
     {
         switch (value)
         {
-            case null:
-                text.Append("null");
+            case null or double.NaN or double.PositiveInfinity or double.NegativeInfinity:
+                json.WriteNullValue();
                 break;
             case string words:
-                text.Append(Quote(words));
-                break;
-            case RawJson raw:
-                text.Append(raw.Text);
+                json.WriteStringValue(Redaction.Mask(words));
                 break;
             case bool truth:
-                text.Append(truth ? "true" : "false");
+                json.WriteBooleanValue(truth);
+                break;
+            case RawJson raw:
+                json.WriteRawValue(rawPrefix + raw.Text, skipInputValidation: true);
                 break;
             case double number:
-                text.Append(double.IsFinite(number) ? Figures.Number(number) : "null");
+                json.WriteRawValue(rawPrefix + Figures.Number(number), skipInputValidation: true);
                 break;
             case int or long or ulong:
-                text.Append(((IFormattable)value).ToString(null, CultureInfo.InvariantCulture));
+                json.WriteRawValue($"{rawPrefix}{value}", skipInputValidation: true);
                 break;
             case JsonMap map:
-                Append(text, '{', '}', depth, [.. map.Members], (member, inner) =>
+                json.WriteStartObject();
+                foreach ((string key, object? member) in map.Members)
                 {
-                    text.Append(Quote(member.Key)).Append(inner == SingleLineDepth ? ":" : ": ");
-                    Append(text, member.Value, inner);
-                });
+                    json.WritePropertyName(Redaction.Mask(key));
+                    Write(json, member);
+                }
+
+                json.WriteEndObject();
                 break;
             case IEnumerable<object?> list:
-                Append(text, '[', ']', depth, [.. list], (item, inner) => Append(text, item, inner));
+                json.WriteStartArray();
+                string lineBreak = json.Options.Indented ? "\n".PadRight(1 + (2 * json.CurrentDepth)) : "";
+                foreach (object? item in list)
+                {
+                    Write(json, item, lineBreak);
+                }
+
+                json.WriteEndArray();
                 break;
             default:
                 throw new ArgumentException(
                     $"{value.GetType().Name} cannot be written as JSON",
                     nameof(value)
                 );
-        }
-    }
-
-    private static void Append<T>(
-        StringBuilder text,
-        char open,
-        char close,
-        int depth,
-        List<T> items,
-        Action<T, int> append
-    )
-    {
-        int inner = depth == SingleLineDepth ? SingleLineDepth : depth + 1;
-        text.Append(open);
-        for (int index = 0; index < items.Count; index++)
-        {
-            text.Append(index == 0 ? "" : ",");
-            AppendLineBreak(text, inner);
-            append(items[index], inner);
-        }
-
-        if (items.Count > 0)
-        {
-            AppendLineBreak(text, depth);
-        }
-
-        text.Append(close);
-    }
-
-    private static void AppendLineBreak(StringBuilder text, int depth)
-    {
-        if (depth != SingleLineDepth)
-        {
-            text.Append('\n').Append(' ', depth * 2);
         }
     }
 }

@@ -1,3 +1,4 @@
+using Simulation.Kernel.Streams;
 using Simulation.Runtime;
 
 namespace Simulation.Applications.Processes;
@@ -35,6 +36,9 @@ internal static class ApplicationRuntime
 
             // Compiling service factories pays off only in a process that lives long.
             AppContext.SetData("Microsoft.Extensions.DependencyInjection.DisableDynamicEngine", "true");
+
+            // Applications accept a truncated gzip stream, as they do outside the simulation.
+            AppContext.SetData(InputText.StrictGzipSwitch, "false");
         }
     }
 }

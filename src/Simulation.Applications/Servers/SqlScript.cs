@@ -1,8 +1,7 @@
-using System.IO.Compression;
 using System.Text;
 using System.Text.RegularExpressions;
-using System.Text.Unicode;
 using Simulation.Applications.Servers.Native;
+using Simulation.Kernel.Streams;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Applications.Servers;
@@ -22,7 +21,7 @@ internal sealed record SqlStatement(int Offset, string Text)
 /// <summary>Splits an SQL file into statements as psql does.</summary>
 internal sealed partial class SqlScript
 {
-    private const int BytesMax = 64 << 20;
+    private const int LengthMax = 64 << 20;
 
     /// <summary>The path of the file, or null if the scenario contains the SQL.</summary>
     private readonly string? _file;
@@ -34,26 +33,10 @@ internal sealed partial class SqlScript
     public SqlScript(InitFileOptions source)
     {
         _file = source.File;
-        ReadOnlySpan<byte> bytes = _file is null ? Encoding.UTF8.GetBytes(source.Sql!) : ReadBytes(_file);
-        if (bytes.StartsWith("PGDMP"u8) || bytes.StartsWith("toc.dat\0"u8))
-        {
-            throw ErrorAt(0, "this dump is an archive. Convert it with: pg_restore --file dump.sql FILE");
-        }
-
-        _text = bytes is [0xFF, 0xFE, ..]
-            ? Encoding.Unicode.GetString(bytes)
-            : Encoding.UTF8.GetString(bytes);
-        _text = _text.TrimStart('\uFEFF');
+        _text = _file is null ? source.Sql! : Read(_file);
 
         // Otherwise, the first line comment would hide the rest of a file whose lines end with carriage returns.
         _text = _text.Contains('\n') ? _text : _text.Replace('\r', '\n');
-        if (_text.Contains('\0') || (bytes is not [0xFF, 0xFE, ..] && !Utf8.IsValid(bytes)))
-        {
-            throw ErrorAt(
-                _text.AsSpan().IndexOfAny('\0', '\uFFFD'),
-                "the text is not UTF-8. Convert it, or use pg_dump --encoding UTF8."
-            );
-        }
     }
 
     /// <summary>The variables that <c>\set</c> has defined.</summary>
@@ -189,23 +172,29 @@ internal sealed partial class SqlScript
             : _text[start.._next];
     }
 
-    private ReadOnlySpan<byte> ReadBytes(string path)
+    private string Read(string path)
     {
         try
         {
-            using FileStream file = File.OpenRead(path);
-            bool isCompressed = path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase);
-            using Stream stream = isCompressed ? new GZipStream(file, CompressionMode.Decompress) : file;
-            byte[] bytes = GC.AllocateUninitializedArray<byte>(
-                (int)(isCompressed ? BytesMax : Math.Min(file.Length, BytesMax)) + 1
-            );
-            int count = stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
-            return count <= BytesMax
-                ? bytes.AsSpan(0, count)
-                : throw ErrorAt(
-                    0,
-                    $"the file exceeds {BytesMax >> 20} MiB, and each run copies its data. Dump fewer rows."
-                );
+            using PeekStream content = InputText.Decompress(new(File.OpenRead(path)));
+            if (content.Head.StartsWith("PGDMP"u8) || content.Head.StartsWith("toc.dat\0"u8))
+            {
+                throw ErrorAt(0, "this dump is an archive. Convert it with: pg_restore --file dump.sql FILE");
+            }
+
+            char[] buffer = GC.AllocateUninitializedArray<char>(LengthMax + 1);
+            ReadOnlySpan<char> text = buffer.AsSpan(0, InputText.Read(content).ReadBlock(buffer));
+            return text.Length > LengthMax
+                    ? throw ErrorAt(
+                        0,
+                        $"the file exceeds {LengthMax >> 20} MiB, and each run copies its data. Dump fewer rows."
+                    )
+                : text.Contains('\0') ? throw new DecoderFallbackException()
+                : text.ToString();
+        }
+        catch (DecoderFallbackException)
+        {
+            throw ErrorAt(0, "the text is not UTF-8. Convert it, or use pg_dump --encoding UTF8.");
         }
         catch (Exception failure)
             when (failure is IOException or InvalidDataException or UnauthorizedAccessException)

@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using System.Text;
 
 namespace Simulation.Cli.Benchmarks;
 
@@ -42,13 +41,9 @@ internal sealed record FinishedProcess(
         start.UseShellExecute = false;
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
-        StringBuilder output = new();
-        StringBuilder error = new();
         double cpuBefore = ChildCpuSeconds();
         var watch = Stopwatch.StartNew();
         using Process process = new() { StartInfo = start };
-        process.OutputDataReceived += (_, line) => output.Append(line.Data).Append('\n');
-        process.ErrorDataReceived += (_, line) => error.Append(line.Data).Append('\n');
         try
         {
             process.Start();
@@ -58,8 +53,7 @@ internal sealed record FinishedProcess(
             return new FinishedProcess(NotStartedExitCode, "", missing.Message, 0, 0);
         }
 
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
+        Task<(string, string)> outputs = process.ReadAllTextAsync();
         long peakBytes = 0;
         while (!process.WaitForExit(MemoryInterval))
         {
@@ -70,11 +64,11 @@ internal sealed record FinishedProcess(
             }
         }
 
-        process.WaitForExit();
+        (string output, string error) = outputs.GetAwaiter().GetResult();
         return new FinishedProcess(
             process.ExitCode,
-            output.ToString(),
-            error.ToString(),
+            output,
+            error,
             watch.Elapsed.TotalSeconds,
             ChildCpuSeconds() - cpuBefore
         )

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text;
 using Simulation.Checkers;
 using Simulation.Cli.Flags;
 using Simulation.Cli.Invocation;
@@ -9,6 +10,7 @@ using Simulation.Experiments.Lab;
 using Simulation.Histories;
 using Simulation.Histories.Reading;
 using Simulation.Kernel.Determinism;
+using Simulation.Kernel.Streams;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
 using Simulation.Reports.Charts;
@@ -363,7 +365,18 @@ internal sealed class CheckCommand : Command
             using FileStream bytes = source.Open();
             return HistoryReader.Read(path, bytes, failedCas);
         }
-        catch (Exception refused) when (refused is IOException or InvalidDataException)
+        catch (DecoderFallbackException)
+        {
+            throw new CommandFailure(ExitCode.WrongInput, $"{path}: {InputText.NotUtf8}");
+        }
+        catch (InvalidDataException)
+        {
+            throw new CommandFailure(
+                ExitCode.NoSuchFile,
+                $"cannot read {path}: the gzip file is truncated or corrupt: copy it again, or extract the intact part with 'zcat'"
+            );
+        }
+        catch (IOException refused)
         {
             throw new CommandFailure(ExitCode.NoSuchFile, $"cannot read {path}: {refused.Message}");
         }

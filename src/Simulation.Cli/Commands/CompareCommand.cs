@@ -306,25 +306,6 @@ internal sealed class CompareCommand : Command
             IgnoredOptions.Reject(parsed, "applies to scenario files, not to stored results", fileOptions);
             IgnoredOptions.Warn(parsed, _shell, "because nothing is run", "--yes", "--jobs", "--time-limit");
         }
-
-        List<string> versions =
-        [
-            .. inputs
-                .Select(input =>
-                    input.ResultPath is { } path
-                        ? StoredOrigin.Of(Path.GetDirectoryName(path)!).Version
-                        : SimlabExecutable.BuildId
-                )
-                .OfType<string>()
-                .Distinct(StringComparer.Ordinal),
-        ];
-        if (versions.Count > 1)
-        {
-            _shell.Say(
-                "warning: the inputs come from different versions of simlab, which may itself cause differences: "
-                    + string.Join(" and ", versions)
-            );
-        }
     }
 
     private ScenarioFile Load(ParseResult parsed, ScenarioInput reader, int index, string path, bool isReal)
@@ -390,6 +371,19 @@ internal sealed class CompareCommand : Command
     {
         bool isGate = parsed.GetValue(_failOn) is not [];
         string advice = MoreSeedsAdvice.For(parsed, inputs, _seeds.Read(parsed), DefaultSeeds);
+        if (BaselineVersion.FindMismatch(inputs) is { } mismatch)
+        {
+            if (isGate)
+            {
+                string message = $"{mismatch}.\n{BaselineVersion.Advice(parsed, inputs)}";
+                checks = [new GateCheck("baseline", "same version", Judgement.Unknown, message)];
+            }
+            else
+            {
+                _shell.Say("warning: " + mismatch);
+            }
+        }
+
         if (shortfall is not null)
         {
             checks.Add(new GateCheck("seeds", "all seeds finish", Judgement.Unknown, shortfall));

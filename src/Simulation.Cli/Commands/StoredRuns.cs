@@ -214,8 +214,13 @@ internal static class StoredRuns
         string path = isResultFile ? name : ResultPath(FindResults(root, name));
         try
         {
-            return StoredDesigns.Runs(CommandFailure.Read(path)) is { Count: > 0 } runs
-                ? new ComparedInput(name, path) { Runs = runs }
+            string text = CommandFailure.Read(path);
+            return StoredDesigns.Runs(text) is { Count: > 0 } runs
+                ? new ComparedInput(name, path)
+                {
+                    Runs = runs,
+                    Models = ReportJson.ModelVersionOf(JsonElement.Parse(text)),
+                }
                 : throw new FormatException("it contains no runs");
         }
         catch (FormatException unreadable)

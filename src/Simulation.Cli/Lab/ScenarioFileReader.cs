@@ -1,5 +1,6 @@
 using Microsoft.Win32.SafeHandles;
 using Simulation.Experiments.Invocation;
+using Simulation.Reports.Files;
 
 namespace Simulation.Cli.Lab;
 
@@ -18,10 +19,7 @@ internal sealed class ScenarioFileReader(string? root)
 
     private const int FileMebibytesMax = 64;
 
-    /// <summary>The limit of Linux on the symbolic links followed for one path.</summary>
-    private const int LinksMax = 40;
-
-    private readonly string? _root = root is null ? null : RealPath(root);
+    private readonly string? _root = root is null ? null : NativeFiles.RealPathOf(root);
     private readonly Dictionary<string, string> _refusals = new(StringComparer.Ordinal);
 
     /// <summary>Returns the text of a file that a scenario names, or null if it is missing or refused.</summary>
@@ -59,7 +57,7 @@ internal sealed class ScenarioFileReader(string? root)
     private string ReadRegularFile(string path)
     {
         // The folder is checked first, so that the error does not reveal whether a file outside it exists.
-        string real = RealPath(path);
+        string real = NativeFiles.RealPathOf(path);
         RequireInsideRoot(real);
 
         // Pipes, devices and the files of /proc report a length of zero. Opening a pipe could block forever.
@@ -117,48 +115,6 @@ internal sealed class ScenarioFileReader(string? root)
         bytes.Position = 0;
         using StreamReader reader = new(bytes);
 
-        // Peek detects the encoding. Decoding in one step needs half the memory of ReadToEnd.
-        _ = reader.Peek();
-        ReadOnlySpan<byte> content = bytes.GetBuffer().AsSpan(0, (int)bytes.Length);
-        ReadOnlySpan<byte> mark = reader.CurrentEncoding.Preamble;
-        return reader.CurrentEncoding.GetString(content.StartsWith(mark) ? content[mark.Length..] : content);
+        return reader.ReadToEnd();
     }
-
-    /// <summary>Returns the absolute path with all symbolic links resolved. The file need not exist.</summary>
-    private static string RealPath(string path)
-    {
-        string full = Path.GetFullPath(path);
-        string resolved = Path.GetPathRoot(full)!;
-        var pending = new Stack<string>(SplitPath(full).Reverse());
-        int links = 0;
-        while (pending.TryPop(out string? segment))
-        {
-            string next = Path.GetFullPath(Path.Combine(resolved, segment));
-            if (new FileInfo(next).LinkTarget is not { } target)
-            {
-                resolved = next;
-                continue;
-            }
-
-            if (++links > LinksMax)
-            {
-                throw new IOException("too many levels of symbolic links");
-            }
-
-            resolved = Path.IsPathRooted(target) ? Path.GetPathRoot(target)! : resolved;
-            foreach (string part in SplitPath(target).Reverse())
-            {
-                pending.Push(part);
-            }
-        }
-
-        return resolved;
-    }
-
-    private static string[] SplitPath(string path) =>
-        path[(Path.GetPathRoot(path)?.Length ?? 0)..]
-            .Split(
-                [Path.DirectorySeparatorChar, Path.AltDirectorySeparatorChar],
-                StringSplitOptions.RemoveEmptyEntries
-            );
 }

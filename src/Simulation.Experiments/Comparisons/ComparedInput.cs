@@ -1,4 +1,5 @@
 using Simulation.Reports.Comparisons;
+using Simulation.Results.Running;
 
 namespace Simulation.Experiments.Comparisons;
 
@@ -9,6 +10,9 @@ internal sealed record ComparedInput(string Name, string? ResultPath)
 {
     /// <summary>The runs, in matrix order. Empty until a scenario file has been run.</summary>
     public IReadOnlyList<MeasuredRun> Runs { get; init; } = [];
+
+    /// <summary>The version of the models that ran it, or null for a stored result that recorded none.</summary>
+    public int? Models { get; init; } = ModelVersion.Current;
 
     public bool IsStored => ResultPath is not null;
 }

@@ -71,7 +71,7 @@ internal sealed class DatumReader(
                 _line++;
                 _lineStart = _position;
             }
-            else if (char.IsWhiteSpace(c) || c == '\uFEFF' || (c == ',' && !isJson))
+            else if (char.IsWhiteSpace(c) || (c == ',' && !isJson))
             {
                 _position++;
             }

@@ -26,7 +26,7 @@ internal static class DbcopHistory
     {
         foreach (ReadOnlySpan<char> line in beginning.EnumerateLines())
         {
-            ReadOnlySpan<char> text = line.Trim().Trim('\uFEFF');
+            ReadOnlySpan<char> text = line.Trim();
             if (!text.IsEmpty && !text.StartsWith("//"))
             {
                 return text[0] == '['

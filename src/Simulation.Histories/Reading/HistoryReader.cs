@@ -1,3 +1,6 @@
+using System.Text;
+using Simulation.Kernel.Streams;
+
 namespace Simulation.Histories.Reading;
 
 /// <summary>The histories and errors read from a file.</summary>
@@ -36,17 +39,18 @@ internal static class HistoryReader
     /// convention.</param>
     /// <exception cref="InvalidDataException">The stream has a gzip header but is corrupt or
     /// truncated.</exception>
+    /// <exception cref="DecoderFallbackException">The text is not UTF-8.</exception>
     public static HistoryFile Read(string name, Stream bytes, FailedCas? failedCas = null)
     {
         long start = bytes.CanSeek ? bytes.Position : 0;
-        HistoryFile? file = TryRead(name, TextSource.Open(bytes), failedCas, isBuffering: !bytes.CanSeek);
+        HistoryFile? file = TryRead(name, InputText.Read(bytes), failedCas, isBuffering: !bytes.CanSeek);
         if (file is not null)
         {
             return file;
         }
 
         bytes.Position = start;
-        return TryRead(name, TextSource.Open(bytes), failedCas, isBuffering: true)!;
+        return TryRead(name, InputText.Read(bytes), failedCas, isBuffering: true)!;
     }
 
     /// <summary>
@@ -64,8 +68,7 @@ internal static class HistoryReader
     private static HistoryFile? TryRead(string name, TextReader text, FailedCas? failedCas, bool isBuffering)
     {
         List<HistoryProblem> problems = [];
-        Utf8CheckingReader validated = new(text);
-        LineSource lines = new(validated, problems);
+        LineSource lines = new(text, problems);
         HistoryFormat format = FormatOf(lines);
         if (WrongFileDetector.Recognize(lines.BufferedText) is { } other)
         {
@@ -95,7 +98,7 @@ internal static class HistoryReader
                 break;
         }
 
-        if ((validated.Problem ?? lines.Problem) is { } unreadable)
+        if (lines.Problem is { } unreadable)
         {
             return new HistoryFile(format, histories, [unreadable]);
         }
@@ -263,7 +266,7 @@ internal static class HistoryReader
     )
     {
         (string text, TextReader following) = lines.GetRemainingText();
-        ReadOnlySpan<char> start = text.AsSpan().TrimStart().TrimStart('\uFEFF').TrimStart();
+        ReadOnlySpan<char> start = text.AsSpan().TrimStart();
         bool isJson = StartsObject(start is ['[', .. var inside] ? inside.TrimStart() : start);
         DatumReader reader = new(text, 0, text.Length, 1, 1, isJson, new StringPool(), following);
         bool isInside = reader.TryEnterList();

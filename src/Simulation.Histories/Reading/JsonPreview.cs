@@ -48,6 +48,5 @@ internal static class JsonPreview
         && inner.TrimStart("[], \t\r\n") is ['{', .. var first]
         && first.TrimStart() is ['"', ..];
 
-    private static ReadOnlySpan<char> TrimLeading(ReadOnlySpan<char> text) =>
-        text.TrimStart().TrimStart('\uFEFF').TrimStart();
+    private static ReadOnlySpan<char> TrimLeading(ReadOnlySpan<char> text) => text.TrimStart();
 }

@@ -113,7 +113,7 @@ internal sealed class LineSource
     {
         foreach (ReadOnlySpan<char> line in text.EnumerateLines())
         {
-            ReadOnlySpan<char> trimmed = line.Trim().Trim('\uFEFF').Trim();
+            ReadOnlySpan<char> trimmed = line.Trim();
             if (trimmed.Length > 0)
             {
                 return trimmed.ToString();

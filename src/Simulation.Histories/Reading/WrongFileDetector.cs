@@ -27,7 +27,7 @@ internal static class WrongFileDetector
         foreach (ReadOnlySpan<char> line in beginning.EnumerateLines())
         {
             number++;
-            ReadOnlySpan<char> text = line.Trim().Trim('\uFEFF');
+            ReadOnlySpan<char> text = line.Trim();
             if (text.StartsWith("scenario:"))
             {
                 return new HistoryProblem(

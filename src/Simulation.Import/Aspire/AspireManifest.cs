@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Simulation.Import.Input;
 using Simulation.Import.Model;
 using Simulation.Kernel.Options;
+using Simulation.Kernel.Streams;
 
 namespace Simulation.Import.Aspire;
 

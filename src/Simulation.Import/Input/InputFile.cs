@@ -1,6 +1,6 @@
-using System.IO.Compression;
 using System.IO.Enumeration;
 using System.Text;
+using Simulation.Kernel.Streams;
 
 namespace Simulation.Import.Input;
 
@@ -29,12 +29,7 @@ internal sealed record InputFile(string Path, bool IsNamed, long SizeBytes)
     /// <param name="onRead">Receives the number of bytes of each read from disk.</param>
     public PeekStream Open(Action<int>? onRead = null)
     {
-        PeekStream stream = new(File.OpenRead(Path), onRead);
-        if (stream.Head is [0x1F, 0x8B, ..])
-        {
-            stream = new(new GZipStream(stream, CompressionMode.Decompress));
-        }
-
+        PeekStream stream = InputText.Decompress(new(File.OpenRead(Path), onRead));
         Encoding? utf16 =
             stream.TrySkip(Encoding.Unicode.Preamble) ? Encoding.Unicode
             : stream.TrySkip(Encoding.BigEndianUnicode.Preamble) ? Encoding.BigEndianUnicode

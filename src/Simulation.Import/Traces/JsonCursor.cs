@@ -155,7 +155,7 @@ internal ref struct JsonCursor
         }
 
         Span<byte> free = _buffer.AsSpan(_length);
-        int count = _stream.ReadAtLeast(free, free.Length, throwOnEndOfStream: false);
+        int count = _stream.Read(free);
         _length += count;
 
         // A final line break is held back, so that a file that ends inside a string is truncated and not malformed.

@@ -42,7 +42,7 @@ internal sealed class TraceReader(SpanStore store, ImportLog log)
                     + "Repair or remove this line, or export the traces again."
             );
         }
-        catch (EndOfStreamException)
+        catch (Exception cut) when (cut is EndOfStreamException or InvalidDataException)
         {
             if (_spansInFile == 0)
             {

@@ -47,13 +47,12 @@ internal sealed class YamlReader
     /// <summary>Returns the file's only document, or null after a fatal problem.</summary>
     public static YamlNode? Read(string file, string text, ProblemList problems)
     {
-        string clean = text.TrimStart('\uFEFF');
         return
-            RawText.ReportInvalidCharacter(file, clean, problems)
-            || RawText.ReportTabs(file, clean, problems)
-            || NodeLimit.ReportExcess(file, clean, DepthMax, problems)
+            RawText.ReportInvalidCharacter(file, text, problems)
+            || RawText.ReportTabs(file, text, problems)
+            || NodeLimit.ReportExcess(file, text, DepthMax, problems)
             ? null
-            : new YamlReader(file, clean, problems).ReadDocument();
+            : new YamlReader(file, text, problems).ReadDocument();
     }
 
     private YamlNode? ReadDocument()

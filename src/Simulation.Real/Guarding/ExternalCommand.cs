@@ -37,18 +37,18 @@ internal static class ExternalCommand
         try
         {
             process.Start();
-            Task<string> output = process.StandardOutput.ReadToEndAsync();
-            Task<string> errors = process.StandardError.ReadToEndAsync();
-            await WriteInput(process, input);
-            await process.WaitForExitAsync().WaitAsync(CommandTimeout);
+            Task<(string, string)> outputs = process.ReadAllTextAsync();
+            await Task.WhenAll(WriteInput(process, input), process.WaitForExitAsync())
+                .WaitAsync(CommandTimeout);
+            (string output, string errors) = await outputs;
             if (returnsAllOutput)
             {
-                return (await output + await errors).Trim();
+                return (output + errors).Trim();
             }
 
             return process.ExitCode == 0
-                ? (await output).Trim()
-                : throw new RealSystemException(key, $"'{command}' failed: {(await errors).Trim()}");
+                ? output.Trim()
+                : throw new RealSystemException(key, $"'{command}' failed: {errors.Trim()}");
         }
         catch (Exception failure) when (failure is Win32Exception or IOException)
         {

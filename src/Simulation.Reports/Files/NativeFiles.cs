@@ -93,13 +93,23 @@ internal static class NativeFiles
             && ChangeOwner(ToNative(target), user: status[5], group: status[6]) == 0;
     }
 
-    /// <summary>.NET removes <c>..</c> from a path as text, which is wrong after a link to a folder.</summary>
-    private static string RealPathOf(string folder)
+    /// <summary>Returns the absolute path with all symbolic links resolved. The file need not exist.</summary>
+    /// <remarks>.NET removes <c>..</c> from a path as text, which is wrong after a link to a folder.</remarks>
+    public static string RealPathOf(string path, int linksLeft = LinkDepthMax)
     {
         byte[] resolved = new byte[PathBytesMax];
-        return OperatingSystem.IsWindows() || RealPath(ToNative(folder), resolved) == 0
-            ? Path.GetFullPath(folder)
-            : Encoding.UTF8.GetString(resolved, 0, Array.IndexOf(resolved, (byte)0));
+        if (!OperatingSystem.IsWindows() && RealPath(ToNative(path), resolved) != 0)
+        {
+            return Encoding.UTF8.GetString(resolved, 0, Array.IndexOf(resolved, (byte)0));
+        }
+
+        // Windows has no realpath, and it fails for a missing file. Neither may hide a link out of a folder.
+        string full = Path.GetFullPath(path);
+        string folder = Path.GetDirectoryName(full) is { } parent ? RealPathOf(parent, linksLeft) : full;
+        string file = Path.Combine(folder, Path.GetFileName(full));
+        return new FileInfo(file).LinkTarget is not { } target ? file
+            : linksLeft > 0 ? RealPathOf(Path.Combine(folder, target), linksLeft - 1)
+            : throw new IOException($"{path} has too many levels of symbolic links");
     }
 
     private static byte[] ToNative(string path) => Encoding.UTF8.GetBytes(path + '\0');

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Simulation.Reports.Designs;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Json;
 
@@ -8,6 +9,16 @@ internal static class ReportJson
 {
     /// <summary>The format version. Another version may give the same fields different meanings.</summary>
     public const string Format = "simlab-report-1";
+
+    private const string ModelVersionKey = "model_version";
+
+    /// <summary>Returns the <see cref="ModelVersion"/> that wrote a result, or null if it did not record one.</summary>
+    public static int? ModelVersionOf(JsonElement document) =>
+        document.TryGetProperty(ModelVersionKey, out JsonElement found)
+        && found.ValueKind == JsonValueKind.Number
+        && found.TryGetInt32(out int version)
+            ? version
+            : null;
 
     /// <summary>Rejects a document with a different format version.</summary>
     /// <exception cref="FormatException">The format is not supported.</exception>
@@ -28,6 +39,7 @@ internal static class ReportJson
             .With("exit", (int)report.Exit)
             .With("format", Format)
             .With("id", report.Id)
+            .With(ModelVersionKey, ModelVersion.Current)
             .With("runs", RunJson.ToJsonList(report.Runs, RunJson.Of))
             .With("scenario", report.Scenario)
             .With("seeds", report.Seeds.Select(seed => (object?)seed))

@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.IO.Compression;
 
 namespace Simulation.Reports.Traces;
@@ -6,15 +5,11 @@ namespace Simulation.Reports.Traces;
 /// <summary>Reads the lines of a gzip file without allocating a string for each.</summary>
 internal sealed class GzipLineReader : IDisposable
 {
-    /// <summary>The size of a gzip header and trailer.</summary>
-    private const int EmptyFileBytes = 18;
-
     private readonly GZipStream _stream;
     private readonly CancellationToken _cancel;
     private byte[] _buffer = new byte[1 << 16];
     private int _unreadStart;
     private int _unreadEnd;
-    private long _contentBytes;
 
     /// <summary>Creates a reader that takes ownership of the compressed stream.</summary>
     public GzipLineReader(Stream compressed, CancellationToken cancel)
@@ -71,8 +66,7 @@ internal sealed class GzipLineReader : IDisposable
         (_buffer, _unreadStart, _unreadEnd) = (target, 0, left);
         int read = Decompress();
         _unreadEnd += read;
-        _contentBytes += read;
-        return read == 0 && IsTruncated() ? throw new InvalidDataException("it is truncated") : read > 0;
+        return read > 0;
     }
 
     private int Decompress()
@@ -83,25 +77,7 @@ internal sealed class GzipLineReader : IDisposable
         }
         catch (InvalidDataException damaged)
         {
-            throw new InvalidDataException("it is not valid gzip data", damaged);
+            throw new InvalidDataException("its gzip data is truncated or corrupt", damaged);
         }
-    }
-
-    /// <summary>
-    /// Tests whether the file lacks its last field, the content's length modulo 2^32 (RFC 1952). Decompression does not
-    /// notice that.
-    /// </summary>
-    private bool IsTruncated()
-    {
-        if (_stream.BaseStream is not { CanSeek: true, Length: > 0 } file)
-        {
-            return false;
-        }
-
-        Span<byte> length = stackalloc byte[sizeof(uint)];
-        file.Position = Math.Max(0, file.Length - length.Length);
-        return file.ReadAtLeast(length, length.Length, throwOnEndOfStream: false) < length.Length
-            || BinaryPrimitives.ReadUInt32LittleEndian(length) != (_contentBytes & uint.MaxValue)
-            || file.Length < EmptyFileBytes;
     }
 }

@@ -42,8 +42,7 @@ internal sealed class ScriptReader(
 
     /// <summary>Returns text without a byte order mark and with line feeds, of which exactly one ends it.</summary>
     public static string Normalize(string text) =>
-        text.TrimStart('\uFEFF').Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n').TrimEnd()
-        + "\n";
+        text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n').TrimEnd() + "\n";
 
     /// <summary>Returns the script of a cell. Reports a problem and returns null if it cannot be parsed.</summary>
     public LoadedScript? Read(YamlNode written, IReadOnlyList<Parameter> parameters)

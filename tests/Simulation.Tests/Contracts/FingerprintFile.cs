@@ -5,7 +5,7 @@ namespace Simulation.Tests.Contracts;
 /// <summary>Reads and rewrites <c>tests/data/fingerprints.tsv</c>.</summary>
 internal static class FingerprintFile
 {
-    private const string Header = "scenario\tcell\tseed\tverdict\tevents\tfingerprint";
+    private const string Header = "scenario\tcell\tseed\tverdict\tevents\tfingerprint\tmodels";
 
     private static readonly string Location = Repository.PathOf("tests", "data", "fingerprints.tsv");
     private static readonly Lock Gate = new();

@@ -104,6 +104,11 @@ public sealed class FingerprintTests
         );
         if (BundledRuns.IsUpdating)
         {
+            Assert.True(
+                !ChangedWithoutNewVersion(recorded, actual),
+                $"A fingerprint of {scenario} has changed, so increase ModelVersion.Current. If you have only edited "
+                    + "the scenario, delete its rows from fingerprints.tsv instead."
+            );
             FingerprintFile.Replace(scenario, actual);
         }
         else
@@ -117,6 +122,30 @@ public sealed class FingerprintTests
         );
         Assert.All(bundled.Playbacks, playback => PlaybackContract.AssertDraws(playback, times: 3));
     }
+
+    [Fact]
+    public void Every_row_has_the_current_version_of_the_models() =>
+        Assert.All(FingerprintFile.Read(), row => Assert.Equal(ModelVersion.Current, row.Models));
+
+    [Fact]
+    public void An_update_needs_a_new_version_to_change_a_fingerprint()
+    {
+        PinnedRun before = FingerprintFile.Read()[0];
+        PinnedRun after = before with { Fingerprint = "0" };
+
+        Assert.True(ChangedWithoutNewVersion([before], [after]));
+        Assert.False(ChangedWithoutNewVersion([before], [before, after with { Seed = before.Seed + 1 }]));
+        Assert.False(ChangedWithoutNewVersion([before], [after with { Models = before.Models + 1 }]));
+    }
+
+    private static bool ChangedWithoutNewVersion(PinnedRun[] recorded, PinnedRun[] actual) =>
+        actual.Any(now =>
+            recorded.Any(before =>
+                (before.Cell, before.Seed) == (now.Cell, now.Seed)
+                && before.Models >= now.Models
+                && before != now
+            )
+        );
 
     /// <summary>Asserts that each error has a class, unless the scenario's own script raises it.</summary>
     private static void AssertDeclared(string scenario, IEnumerable<string> errors)

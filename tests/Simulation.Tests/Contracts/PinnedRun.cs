@@ -20,6 +20,9 @@ internal sealed record PinnedRun(
     string Fingerprint
 )
 {
+    /// <summary>The version of the models that gave the fingerprint.</summary>
+    public int Models { get; init; } = ModelVersion.Current;
+
     public static PinnedRun Parse(string line)
     {
         string[] fields = line.Split('\t');
@@ -30,7 +33,10 @@ internal sealed record PinnedRun(
             fields[3],
             long.Parse(fields[4], CultureInfo.InvariantCulture),
             fields[5]
-        );
+        )
+        {
+            Models = int.Parse(fields[6], CultureInfo.InvariantCulture),
+        };
     }
 
     public static string CellOf(IEnumerable<CellValue> values) =>
@@ -44,5 +50,6 @@ internal sealed record PinnedRun(
 
     public static string VerdictOf(ExitCode exit) => exit.ToString().ToLowerInvariant();
 
-    public override string ToString() => $"{Scenario}\t{Cell}\t{Seed}\t{Verdict}\t{Events}\t{Fingerprint}";
+    public override string ToString() =>
+        $"{Scenario}\t{Cell}\t{Seed}\t{Verdict}\t{Events}\t{Fingerprint}\t{Models}";
 }

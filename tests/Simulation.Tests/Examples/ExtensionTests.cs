@@ -275,7 +275,7 @@ public sealed class ExtensionTests : IDisposable
     {
         string text = $"extensions: [{Trial}]\n" + Rest;
 
-        string messages = Assert.Single(new Workbench(Laboratory.Create(), _folder).Check(text)).Message;
+        string messages = Assert.Single(Workbench.Check(Laboratory.Create(), text)).Message;
 
         Assert.StartsWith("extensions are refused here: ", messages, StringComparison.Ordinal);
     }

@@ -1,4 +1,4 @@
-namespace Simulation.Import.Input;
+namespace Simulation.Kernel.Streams;
 
 /// <summary>A read-only stream whose first bytes can be inspected before it is read. It works on pipes too.</summary>
 internal sealed class PeekStream : Stream
