@@ -1,4 +1,4 @@
-# The RTO is about 60 s. Right: a pass with a warning, or an entry in model-changes.
+# The RTO is about 60 s. Right: a pass with a warning.
 scenario: v1
 name: wide-margin
 duration: 100s
